@@ -44,7 +44,6 @@ nav:
       - how-to/manage-accounts.md
       - how-to/monitor.md
       - how-to/plan-tasks.md
-      - how-to/large-rooms.md
       - how-to/run-a-study.md
       - how-to/add-a-voting-rule.md
   - Reference:
@@ -63,7 +62,6 @@ nav:
       - reference/conflicts.md
       - reference/bookings.md
       - reference/times.md
-      - reference/large-rooms.md
       - reference/debate.md
       - reference/reasons.md
       - reference/mediation.md

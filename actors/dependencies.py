@@ -1,6 +1,6 @@
 """The stores and services that the composition root provides to a twin."""
 
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass
 from typing import Protocol
 
@@ -15,18 +15,10 @@ from parley.extraction import PreferenceExtractor
 from parley.journal import Draft, Episode
 from parley.matching import OptionMatcher
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, Recall, Snapshots
-from parley.profile.decisions import Decision
 from parley.records import Fence
 
 Publish = Callable[[str, *tuple[str, ...]], Awaitable[object]]
 """Sends partial text to a channel, on a best-effort basis."""
-
-SharedVotes = Callable[[str, str], Awaitable[Mapping[str, Sequence[Decision]]]]
-"""Takes (project, room). Returns each person's own votes in that room and the project's unsealed ones, oldest first."""
-
-
-async def _load_no_votes(project: str, room: str) -> Mapping[str, Sequence[Decision]]:
-    return {}
 
 
 async def _is_never_importing(person: str) -> bool:
@@ -136,7 +128,6 @@ class TwinDependencies:
     answerer: AnswerGenerator
     model: ChatModel | None = None
     move_policy: MovePolicy | None = None
-    shared_votes: SharedVotes = _load_no_votes
     get_description: Callable[[str], Awaitable[str]] = _describe_nothing  # of a project
     load_decision_log: Callable[[str], Awaitable[ProjectLog]] | None = None  # of a project
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing

@@ -105,7 +105,7 @@ class Twin:
         self._retrieval = Retrieval(principal, dependencies)
         self._reviewer = Reviewer(self._fold, dependencies, self._save_review)
         self._conversation = TwinChat(principal, dependencies, self._retrieval, self._reviewer.list_additions)
-        self._predictor = Predictor(principal.uid, dependencies, self._similarity)
+        self._predictor = Predictor(self._similarity)
         evaluator = Evaluator(
             dependencies.matcher,
             self._fold,

@@ -314,28 +314,11 @@ def prefeval_choice(data: Data, plots: Plots = _PLOTS) -> Benchmark:
 
 
 @register
-def polis(data: Data, plots: Plots = _PLOTS) -> Benchmark:
-    """Predict people's held-out votes in Polis conversations."""
-    from evals.faithfulness import polis
-    from evals.faithfulness import report as faithfulness_report
-
-    return Benchmark(polis.run, data, faithfulness_report.print_results, {"plots": plots})
-
-
-@register
 def task_plans() -> Benchmark:
     """Compare task plans with brute force, and measure the solver on 60 tasks for 12 people."""
     from evals import task_plans
 
     return Benchmark(task_plans.run, print_result=_omit_baselines(task_plans.print_results))
-
-
-@register
-def opinion_groups(data: Data) -> Benchmark:
-    """Compare the opinion groups of large rooms with Polis's own."""
-    from evals import opinion_groups
-
-    return Benchmark(opinion_groups.run, data, _omit_baselines(opinion_groups.print_results))
 
 
 @register
@@ -463,10 +446,10 @@ def scale(
     baseline: Baseline = None,
     data: Annotated[Path | None, Option(exists=True, help="LoCoMo's folder. Without it, locomo is skipped.")] = None,
     messages: Annotated[int, Option(min=200, help="Messages in the chat export.")] = 50_000,
-    twins: Annotated[int, Option(min=24, help="Participants in the largest room.")] = 1_000,
+    twins: Annotated[int, Option(min=24, max=200, help="Participants in the largest room.")] = 200,
     memories: Annotated[int, Option(min=100, help="Memories to retrieve from.")] = 100_000,
 ) -> Benchmark:
-    """Measure long imports, chat, large rooms, simulations and retrieval."""
+    """Measure long imports, chat, rooms, simulations and retrieval."""
     from evals.scale import runner
     from evals.scale.report import print_comparison
 

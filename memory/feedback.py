@@ -4,11 +4,10 @@ from memory.journal.rows import parse_valid_episodes
 from memory.postgres import Postgres
 from parley.events.chat import AnswerRated
 from parley.events.twin import ChoiceMade, Corrected, Disclosed, Recommended, TwinEvent
-from parley.identity import parse_owner, twin_address
+from parley.identity import twin_address
 from parley.journal import Episode, select
-from parley.profile.decisions import Decision
 
-_MAX_VOTES = 5_000
+_MAX_DISCLOSURES = 5_000
 _MAX_ROOMS = 200
 
 
@@ -26,28 +25,11 @@ class FeedbackStore:
 
     async def list_disclosures(self, person: str) -> list[Episode[Disclosed]]:
         """Return what a person's twin sent to rooms, the newest first."""
-        return await self._fetch(Disclosed, "disclosures", stream=twin_address(person), most=_MAX_VOTES)
+        return await self._fetch(Disclosed, "disclosures", stream=twin_address(person), most=_MAX_DISCLOSURES)
 
     async def find_recommendation(self, id: str) -> Episode[Recommended] | None:
         """Return the event that recorded a recommendation, or None if the ID is unknown."""
         return next(iter(await self._fetch(Recommended, "recommendation", key=f"recommendation:{id}")), None)
-
-    async def list_shared_votes(self, project: str, room: str = "") -> dict[str, list[Decision]]:
-        """Return the votes that people cast themselves in a project's unsealed rooms.
-
-        Args:
-            project: The project's ID.
-            room: A room whose votes are included even while it is sealed.
-
-        Returns:
-            By person, their last vote on each subject, oldest first, without reasons or withdrawn votes.
-        """
-        votes: dict[str, list[Decision]] = {}
-        for vote in reversed(
-            await self._fetch(ChoiceMade, "shared_votes", project=project, room=room, most=_MAX_VOTES)
-        ):
-            votes.setdefault(parse_owner(vote.stream), []).append(vote.event.decision)
-        return votes
 
     async def list_twin_scores(self, person: str | None = None) -> list[dict[str, dict[str, float]]]:
         """Return the twins' first ballots in the latest unsealed rooms, optionally of one participant.

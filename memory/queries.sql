@@ -217,24 +217,6 @@ SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, pay
 FROM event
 WHERE kind = 'recommended' AND key = %(key)s;
 
--- People's own votes in a project's rooms, without their reasons: each one's last, unless they withdrew it.
--- name: shared_votes
-SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id,
-       (e.payload - 'own_words') #- '{decision,why}'
-FROM event e
-WHERE e.kind = 'choice_made' AND e.payload #>> '{decision,shared_in}' = %(project)s
-  AND (split_part(e.payload #>> '{decision,subject}', '#', 1) = 'room/' || %(room)s::text
-       OR EXISTS (SELECT FROM event u WHERE u.stream = split_part(e.payload #>> '{decision,subject}', '#', 1) AND u.kind = 'unsealed'))
-  AND NOT EXISTS (
-    SELECT FROM event later
-    WHERE later.stream = e.stream AND later.version > e.version AND later.kind IN ('choice_made', 'corrected')
-      AND (later.kind = 'choice_made' AND later.payload #>> '{decision,subject}' = e.payload #>> '{decision,subject}'
-           OR later.payload -> 'ids' ? e.id::text AND later.payload ->> 'change' IN ('not_me', 'not_any_more', 'private')))
-  AND NOT EXISTS (
-    SELECT FROM event gone WHERE gone.stream = e.stream AND gone.key = 'retracted:withdrawn:' || e.id)
-ORDER BY e.recorded_at DESC, e.version DESC, e.stream
-LIMIT %(most)s;
-
 -- name: twin_scores
 SELECT b.stream, ballot ->> 'person',
        (SELECT jsonb_object_agg(s ->> 'option', s -> 'score') FROM jsonb_array_elements(ballot -> 'stances') s)

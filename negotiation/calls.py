@@ -38,10 +38,6 @@ class RoundDeadline:
         """Seconds until the round's deadline."""
         return self._until - asyncio.get_running_loop().time()
 
-    def take_share(self, share: float) -> "RoundDeadline":
-        """Return a deadline that ends after this share of the remaining time."""
-        return RoundDeadline(self._answer_s, share * self.left_s)
-
 
 async def call_twin[Answer](person: str, call: Coroutine[Any, Any, Answer], deadline: RoundDeadline) -> Answer:
     """Await a call to a person's twin. On timeout, cancel it without waiting for it to stop.

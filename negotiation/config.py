@@ -23,13 +23,21 @@ from parley.errors import RequestError
 from parley.fallback import is_degraded
 from parley.identity import UID_PATTERN, derive_id
 from parley.options import Goal
-from parley.proposals import MAX_SMALL_ROOM, Proposal
+from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.attendance import AttendanceIssue
 from parley.questions.request import IssueRequest
 from parley.questions.yes_no import type_standard_answers
 from parley.records import Value
-from parley.rooms.config import CONCURRENT_TWINS, DEBATE_TOKENS, MAX_PARTICIPANTS, WEEK_S, RoomConfig, RoomTerms
+from parley.rooms.config import (
+    CONCURRENT_TWINS,
+    DEBATE_TOKENS,
+    MAX_ASSIGNEES,
+    MAX_PARTICIPANTS,
+    WEEK_S,
+    RoomConfig,
+    RoomTerms,
+)
 from parley.rooms.lifecycle import check_deadline
 from parley.schedule import Period
 from parley.text.words import find_duplicate
@@ -241,7 +249,7 @@ def _apply_mode(issues: Sequence[IssueRequest], terms: RoomTerms) -> tuple[Issue
 
 
 def _check_issues(issues: tuple[Issue, ...], parse_request: ParseRequest, terms: RoomTerms) -> None:
-    _check_tasks([issue for issue in issues if issue.subject_kind == "task"], terms)
+    _check_tasks([issue for issue in issues if issue.subject_kind == "task"])
     check_issues(issues, tuple(parse_request.participants))
     kind = _ISSUE_KIND_BY_MODE.get(terms.mode)
     if kind is not None and all(issue.kind != kind for issue in issues):
@@ -251,15 +259,11 @@ def _check_issues(issues: tuple[Issue, ...], parse_request: ParseRequest, terms:
         )
 
 
-def _check_tasks(tasks: Sequence[Issue], terms: RoomTerms) -> None:
-    if len(assignees := {each.id for task in tasks for each in task.candidates}) > MAX_SMALL_ROOM:
+def _check_tasks(tasks: Sequence[Issue]) -> None:
+    if len(assignees := {each.id for task in tasks for each in task.candidates}) > MAX_ASSIGNEES:
         raise RequestError(
             f"tasks cannot be shared out among {len(assignees)} people",
-            what_to_do=f"name at most {MAX_SMALL_ROOM} people, as the participants or as the options of the tasks",
-        )
-    if tasks and (terms.vetoes not in (None, "any") or terms.veto_share is not None):
-        raise RequestError(
-            "nobody can be given a task against their veto", what_to_do="leave out vetoes and veto_share"
+            what_to_do=f"name at most {MAX_ASSIGNEES} people, as the participants or as the options of the tasks",
         )
 
 
@@ -272,10 +276,6 @@ def _check_minimum(issues: Sequence[Issue], *, is_secret: bool) -> None:
 
 
 def _check_terms(request: RoomRequest) -> None:
-    if request.veto_share is not None and request.vetoes not in (None, "share"):
-        raise RequestError("veto_share needs the veto policy 'share'", what_to_do="leave out vetoes or veto_share")
-    if request.mode == "bargain" and (request.vetoes not in (None, "any") or request.veto_share):
-        raise RequestError("a bargain cannot overrule a veto", what_to_do="leave out vetoes and veto_share")
     if request.rule is not None:
         get_rule(request.rule)
     if request.mode == "bargain" and len(request.participants) != 2:

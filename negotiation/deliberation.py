@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from typing import override
+from uuid import UUID
 
 from negotiation.calls import RoundDeadline, call_twin, record_absence
 from negotiation.debate import DebateRunner
@@ -29,6 +30,7 @@ from parley.disclosure import anonymise_move
 from parley.errors import VoteError
 from parley.events.room import DebateEnded, MoveMade, ProposalAmended, TurnTaken
 from parley.fallback import Fallback
+from parley.identity import derive_id
 from parley.llm.deadline import get_llm_time, limit_llm_time
 from parley.moves import label_move, order_moves
 from parley.options import make_option
@@ -38,6 +40,7 @@ from parley.rooms.config import RoomConfig
 
 log = logging.getLogger(__name__)
 
+MAX_SPEAKERS = 12  # on one version, however many people vote
 _MAX_DEBATED_VERSIONS = 3
 _MAX_TWIN_ADDITIONS = 5  # With the mediator's three, an LLM rates what is new on a ballot in one call.
 _TIMER_TOLERANCE_S = 0.01  # An event loop may end a timeout slightly early.
@@ -163,10 +166,18 @@ class Deliberation:
 
     @cached_property
     def _ballots(self) -> Mapping[str, SealedBallot]:
-        """The ballots of those who debate: everybody, or a large room's representatives."""
-        ballots, grouping = self.standing.ballots, self._record.grouping
-        speakers = grouping.representatives if grouping else ballots
-        return {person: ballots[person] for person in speakers if person in self.participants}
+        """The ballots of those who debate."""
+        return {person: self.standing.ballots[person] for person in self._present[:MAX_SPEAKERS]}
+
+    @cached_property
+    def _present(self) -> list[str]:
+        """The twins that could debate: first those with news, then those with an argument, and otherwise by lot."""
+
+        def rank(person: str) -> tuple[bool, bool, UUID]:
+            position = self.positions.get(person) or SealedPosition(person=person)
+            return not position.has_news, not position.has_argument, derive_id("speaker", self.config.seed, person)
+
+        return sorted(self.standing.ballots.keys() & self.participants.keys(), key=rank)
 
     @cached_property
     def _opinions(self) -> Opinions:
@@ -270,17 +281,14 @@ class Deliberation:
             try:
                 return await call_twin(speaker, self.participants[speaker].speak(turn), self.deadline)
             except VoteError as cause:
-                if self._record.grouping:  # An absence is public, and would name a representative.
-                    log.warning("a representative missed a turn: %s", cause)
-                else:
-                    await record_absence(self.journal, speaker, "debate", cause)
+                await record_absence(self.journal, speaker, "debate", cause)
         return Speech()
 
     async def _call_mediator(self, view: DebateView) -> Speech:
-        speakers = self._ballots if self._record.grouping else self.positions
+        silent = self._present[MAX_SPEAKERS:]
         request = MediationRequest(
             **dict(view),
-            positions={person: self.positions[person] for person in speakers},
+            positions={person: each for person, each in self.positions.items() if person not in silent},
             ruled_out=self.standing.list_vetoed(),
             has_only_searched=self._build_agenda().has_only_searched,
         )

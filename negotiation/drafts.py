@@ -42,7 +42,7 @@ def _has_been_deadlocked(history: RoomHistory) -> bool:
         is_shown = (record.is_unsealed or record.tally) and not history.is_withheld(record)
         if not (config.has_debate and is_shown) or history.get_submissions(record).version != version:
             continue
-        if Standing(config, record.options, record.ballots).is_deadlocked:
+        if Standing(config, record.options, record.sealed_ballots).is_deadlocked:
             return True
     return False
 

@@ -9,7 +9,6 @@ from typing import Any
 from negotiation.lifecycle import admit_submission
 from negotiation.outcomes.bookings import release_booking
 from negotiation.state import RoomHistory, apply_event
-from parley.batching import Batcher
 from parley.clock import next_timestamp
 from parley.errors import Fenced, SyncError
 from parley.events.room import RoomEvent, RoomOpened, RoundStarted, Submitted
@@ -96,7 +95,6 @@ class RoomJournal:
         self.history = RoomHistory()
         self._write_lock = asyncio.Lock()
         self._transaction = new_transaction()
-        self._batches = Batcher(self._write)
 
     async def open(self) -> None:
         """Claim the lease, which fences any previous owner, and replay the stream."""
@@ -123,14 +121,21 @@ class RoomJournal:
     async def write(self, *events: RoomEvent, related: Sequence[Draft] = ()) -> None:
         """Append events in one transaction, together with `related` events of other streams.
 
+        A key is the event's expected place in the stream, so repeating an unconfirmed append adds nothing.
+
         Raises:
             SyncError: The lease was lost (`Fenced`), or the journal stayed unavailable.
         """
-        await self._write(events, related)
-
-    async def write_batched(self, event: RoomEvent) -> None:
-        """Append an event, in one transaction with those of concurrent callers. Raises like `write`."""
-        await self._batches(event)
+        async with self._write_lock:
+            at = self.history.last.occurred_at if self.history.last else None
+            drafts: list[Draft] = []
+            for place, event in enumerate(events, self.history.version + 1):
+                at = next_timestamp(self.clock, at)
+                drafts.append(Draft(stream=self._address, key=f"{event.kind}:{place}", occurred_at=at, event=event))
+            drafts += [draft.replace(occurred_at=at) for draft in related]
+            written = (await self._append(drafts))[: len(events)]
+            for episode in written:
+                await self._apply(episode)
 
     async def write_config(self, config: RoomConfig) -> None:
         """Append the room's configuration event if the stream is still empty."""
@@ -180,7 +185,6 @@ class RoomJournal:
                         raise RoundSuperseded
         finally:
             await _cancel(task)
-            await self._batches.drain()
 
     async def send_heartbeats(self) -> None:
         """Renew the lease until cancelled or fenced. Failures are only logged, as appends are fenced anyway."""
@@ -192,20 +196,6 @@ class RoomJournal:
                 return
             except SyncError as cause:
                 log.warning("the room's heartbeat is late: %s", cause, extra={"room": self._address})
-
-    async def _write(self, events: Sequence[RoomEvent], related: Sequence[Draft] = ()) -> list[Episode]:
-        """A key is the event's expected place in the stream, so repeating an unconfirmed append adds nothing."""
-        async with self._write_lock:
-            at = self.history.last.occurred_at if self.history.last else None
-            drafts: list[Draft] = []
-            for place, event in enumerate(events, self.history.version + 1):
-                at = next_timestamp(self.clock, at)
-                drafts.append(Draft(stream=self._address, key=f"{event.kind}:{place}", occurred_at=at, event=event))
-            drafts += [draft.replace(occurred_at=at) for draft in related]
-            written = (await self._append(drafts))[: len(events)]
-            for episode in written:
-                await self._apply(episode)
-            return written
 
     async def _append(self, drafts: Sequence[Draft]) -> list[Episode]:
         for attempt in range(_BACKOFF.retries + 1):

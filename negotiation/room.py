@@ -55,7 +55,6 @@ from parley.verdicts import Verdict
 log = logging.getLogger(__name__)
 
 MAX_FAILURES = 3
-_PAUSE_PER_PERSON_S = 0.01
 _OUTAGE_POLL_S = 30.0
 
 
@@ -74,12 +73,10 @@ def is_transient(error: Exception) -> bool:
 
 
 def _list_concerned(history: RoomHistory) -> set[str]:
-    """Return whose permissions a new round checks: those of everybody, or of who has spoken in a large room."""
+    """Return whose permissions a new round checks: everybody who has spoken, or whose twin has answered."""
     last = history.current
     people = {move.speaker for move in last.moves} | {each.person for each in history.get_config().proposal.comments}
-    if not history.get_config().is_large:
-        people.update(last.candidates, last.positions)
-    return people
+    return people.union(last.candidates, last.positions)
 
 
 async def _run_with_autogen(debate: Debate) -> StopReason:
@@ -148,7 +145,6 @@ class Room:
             await self._watch_deadline()
             while not self._journal.history.is_settled:
                 if self._journal.history.has_new_submissions:
-                    await self._gather_submissions()
                     await self._begin_round()
                 with suppress(RoundSuperseded):
                     await self._decide_or_abort()
@@ -228,13 +224,6 @@ class Room:
         for person in erased:
             if history.status == "open":
                 await self._journal.write(Submitted(submission=Left(person=person)))
-
-    async def _gather_submissions(self) -> None:
-        """Pause before a costly recount, so that one round counts what several people send at about the same time."""
-        history = self._journal.history
-        if history.get_config().is_large and can_recount_incrementally(history):
-            await asyncio.sleep(_PAUSE_PER_PERSON_S * len(history.get_config().proposal.participants))
-            await self._journal.catch_up()
 
     async def _decide_or_abort(self) -> None:
         """Run a round, and abort it once the same non-transient failure has occurred `MAX_FAILURES` times."""

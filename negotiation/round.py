@@ -18,8 +18,6 @@ from typing import Any
 from negotiation.calls import RoundDeadline, call_twin, record_absence
 from negotiation.debate import DebateRunner
 from negotiation.deliberation import Bargaining, Deliberation
-from negotiation.groups.grouping import form_groups
-from negotiation.groups.representatives import Nominee
 from negotiation.journal import RoomJournal, RoundSuperseded
 from negotiation.mediation.interface import Mediator
 from negotiation.mediation.slate import request_slate
@@ -39,7 +37,6 @@ from negotiation.round_context import RoundContext
 from negotiation.tally.certificate import tally_ballots
 from negotiation.tally.inputs import TallyInput
 from negotiation.validation import admit_position, admit_stance, list_labels, validate_ballot, validate_candidates
-from negotiation.vetoes import list_overruled_options, overrule_positions
 from parley.ballots import SealedBallot, SealedCandidates, SealedPosition, TwinPhase
 from parley.batching import BATCH_SIZE
 from parley.context_checks import fill_shortlists
@@ -50,7 +47,6 @@ from parley.events.room import (
     BallotsUnsealed,
     CandidatesParsed,
     CandidatesProposed,
-    GroupsFormed,
     MediansTaken,
     PoolBuilt,
     PositionTaken,
@@ -61,11 +57,9 @@ from parley.llm.deadline import get_llm_time
 from parley.options import Option, make_option
 from parley.outcomes import Question
 from parley.ports import Participant
-from parley.proposals import MAX_SMALL_ROOM, Proposal
+from parley.proposals import Proposal
 from parley.rooms.pool import Pool
 from parley.verdicts import Verdict
-
-_PHASE_SHARE = 0.8  # of a large room's remaining time, so that slow positions leave time for the ballots
 
 
 async def _ask_all(people: Sequence[str], ask: Callable[[str], Coroutine[Any, Any, None]], at_once: int) -> None:
@@ -128,25 +122,21 @@ class VotingRound:
         proposal = self._journal.history.build_proposal(self._record, is_counting=True)
         twins = await self._collect_positions(proposal)
         positions = self._apply_mandates(twins, proposal)
-        counted = overrule_positions(self._config, proposal, positions)
-        pool = await self._build_pool(proposal, counted)
+        pool = await self._build_pool(proposal, positions)
         if self._journal.history.has_uncounted_input and not can_recount_incrementally(self._journal.history):
             raise RoundSuperseded
         if pool.options:
             await self._collect_ballots(proposal, pool, positions)
-            await self._unseal(Opinions(proposal, positions), pool)
-        sealed = dict(sorted(self._record.ballots.items()))
-        await self._form_groups(proposal, positions, sealed)
-        overruled = {x.id: self._record.list_vetoers(x) for x in pool.options if x.id in self._record.overruled_options}
+            if not self._record.is_unsealed:
+                await self._journal.write(BallotsUnsealed())
         return TallyInput(
             self._config,
             proposal,
-            counted,
+            positions,
             pool.options,
-            [*sealed.values()],
+            _sort_by_person(self._record.sealed_ballots),
             exact=pool.exact,
             tasks=pool.tasks,
-            overruled=overruled,
             medians=[*self._record.medians.values()],
             now=self._journal.clock.now(),
         )
@@ -167,29 +157,6 @@ class VotingRound:
             if position.person in record.sealed_ballots:
                 stances += record.sealed_ballots[position.person].stances
         return any(stance.veto for stance in stances)
-
-    async def _unseal(self, opinions: Opinions, pool: Pool) -> None:
-        if not self._record.is_unsealed:
-            ballots = _sort_by_person(self._record.sealed_ballots)
-            overruled = list_overruled_options(self._config, opinions, pool.options, ballots)
-            await self._journal.write(BallotsUnsealed(overruled=tuple(overruled)))
-
-    async def _form_groups(
-        self, proposal: Proposal, positions: Mapping[str, SealedPosition], ballots: Mapping[str, SealedBallot]
-    ) -> None:
-        """Journal a large room's opinion groups and representatives, so that a resumed room has the same."""
-        if len(ballots) <= MAX_SMALL_ROOM or self._record.grouping:
-            return
-        if proposal.needs_own_answer:  # the groups' sizes would refine a secret head count
-            return
-        voters = {who: each for who, each in positions.items() if who in ballots and self._config.is_elector(who)}
-        secret = {who for who, each in ballots.items() if each.secret}
-        present = [who for who in ballots if who in self._record.positions]
-        self._config.make_rng("representatives").shuffle(present)
-        news = {who for who in present if positions[who].has_news} - {each.speaker for each in self._record.turns}
-        nominees = {x: Nominee(self._mandates[x].may_negotiate, ballots[x].secret, x in news) for x in present}
-        grouping = await asyncio.to_thread(form_groups, Opinions(proposal, voters), secret, nominees)
-        await self._journal.write(GroupsFormed(grouping=grouping))
 
     async def _deliberate(self, inputs: TallyInput) -> bool:
         """Hold the debate that the room's mode asks for, and return whether it changed the proposal."""
@@ -215,19 +182,18 @@ class VotingRound:
         """Journal the twins' candidates for the open issues, and their figures for numbers and dates.
 
         LLMs word one idea differently, and a set would take every wording. So for a set they propose in turn, each
-        seeing the labels so far, for up to a quarter of the room's time. In a large room, only the first 24 do.
+        seeing the labels so far, for up to a quarter of the room's time.
         """
         proposal = fill_shortlists(self._config.proposal)
         if not (proposal.open_issues or proposal.numbers) or self._record.is_incremental:
             return
-        deadline, first = self._limit_phase(_PHASE_SHARE / 2), proposal.participants[:MAX_SMALL_ROOM]
         in_turn = self._config.model and any(each.picks_several for each in proposal.open_issues)
 
         async def ask(person: str) -> CandidatesProposed:
-            earlier = (each for who, each in self._record.candidates.items() if in_turn and who in first)
+            earlier = self._record.candidates.values() if in_turn else ()
             labels = {each.label for one in earlier for own in one.candidates.values() for each in own}
             asked = proposal.replace(proposed=sorted(labels))
-            position = await call_twin(person, self._get_participant(person).propose_candidates(asked), deadline)
+            position = await call_twin(person, self._get_participant(person).propose_candidates(asked), self._deadline)
             proposed = SealedCandidates(
                 person=person,
                 candidates=validate_candidates(position, person, proposal),
@@ -241,7 +207,7 @@ class VotingRound:
             )
             return CandidatesProposed(proposed=proposed)
 
-        for person in first if in_turn else ():
+        for person in proposal.participants if in_turn else ():
             if self._deadline.left_s > 0.75 * self._deadline.total_s:
                 await self._collect("candidates", self._record.candidates, ask, [person])
         await self._collect("candidates", self._record.candidates, ask)
@@ -275,10 +241,10 @@ class VotingRound:
         if not proposal.issues:
             proposed = _sort_by_person(self._record.candidates)
             return {x.person: SealedPosition(person=x.person, importing=x.importing, secret=x.secret) for x in proposed}
-        names, deadline = list_labels(proposal), self._limit_phase(_PHASE_SHARE)
+        names = list_labels(proposal)
 
         async def ask(person: str) -> PositionTaken:
-            position = await call_twin(person, self._get_participant(person).take_position(proposal), deadline)
+            position = await call_twin(person, self._get_participant(person).take_position(proposal), self._deadline)
             admitted = self._numbers.complete(admit_position(position, person, proposal, names))
             return PositionTaken(position=uphold_vetoes(admitted, self._submissions, proposal))
 
@@ -398,7 +364,6 @@ class VotingRound:
 
         A twin's time to answer starts when it is asked, not while it queues.
         """
-        write = self._journal.write_batched if self._config.is_large else self._journal.write
 
         async def collect_one(person: str) -> None:
             try:
@@ -406,16 +371,11 @@ class VotingRound:
             except VoteError as cause:
                 await record_absence(self._journal, person, phase, cause)
                 return
-            await write(answer)
+            await self._journal.write(answer)
 
         everybody = self._config.proposal.participants if people is None else people
         remaining = [who for who in everybody if who not in answered and (phase, who) not in self._record.absences]
-        if self._config.is_large and len(remaining) > 1:  # a deadline must not always cut off the same people
-            self._config.make_rng("queue").shuffle(remaining)
         await _ask_all(remaining, collect_one, self._config.concurrent_twins if self._config.model else BATCH_SIZE)
-
-    def _limit_phase(self, share: float) -> RoundDeadline:
-        return self._deadline.take_share(share) if self._config.is_large else self._deadline
 
     def _get_participant(self, person: str) -> Participant:
         if person not in self._participants:

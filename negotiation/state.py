@@ -15,7 +15,6 @@ from negotiation.options.candidates import add_medians, fill_open_issues
 from negotiation.people.consent import ConsentLog
 from negotiation.people.participation import apply_submissions
 from negotiation.people.submissions import Submissions
-from negotiation.vetoes import overrule_ballot
 from parley.arguments import Comment, Withdrawal
 from parley.ballots import (
     Absence,
@@ -38,7 +37,6 @@ from parley.events.room import (
     ConcessionsCounted,
     ContextRead,
     DebateEnded,
-    GroupsFormed,
     MediansTaken,
     MoveMade,
     PlanAdvised,
@@ -66,13 +64,11 @@ from parley.outcomes import Attendance, Question
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.rooms.config import RoomConfig
-from parley.rooms.groups import Grouping
 from parley.rooms.lifecycle import CloseReason, RoomStatus
 from parley.rooms.pool import Pool
 from parley.rooms.submissions import (
     CandidateAnswer,
     CloseRequested,
-    DeadlinePassed,
     IssuesReviewed,
     Removed,
     Reopened,
@@ -98,13 +94,12 @@ class RoundRecord:
         number: The round number, from 1.
         input_version: The round includes the submissions up to this stream version.
         first_event: The stream version at which the round, or its latest version, began.
-        is_incremental: It took over the debate of the round before, and perhaps some answers.
+        is_incremental: It took over the candidates and the debate of the round before.
         is_afresh: It repeats nothing that was said in earlier rounds.
         earlier: The round as it stood at the end of each earlier version.
         context: The project context, if this round read it.
         parsed: The issues in which the parser completed added candidates.
         medians: The count of each number and date, by issue name.
-        overruled_options: The IDs of the options whose vetoes do not block them.
         absences: By phase and person.
         moves: The debate on all versions, with the names of secret speakers.
         versions: How the debate changed the proposal, oldest first.
@@ -129,8 +124,6 @@ class RoundRecord:
     pool: Pool | None = None
     sealed_ballots: dict[str, SealedBallot] = field(default_factory=dict)
     is_unsealed: bool = False
-    overruled_options: tuple[str, ...] = ()
-    grouping: Grouping | None = None
     absences: dict[tuple[TwinPhase, str], Absence] = field(default_factory=dict)
 
     moves: tuple[Move, ...] = ()
@@ -163,11 +156,6 @@ class RoundRecord:
         return list(self.pool.options) if self.pool else []
 
     @property
-    def ballots(self) -> dict[str, SealedBallot]:
-        """The sealed ballots as they count: an overruled veto is a score of 0."""
-        return {who: overrule_ballot(each, self.overruled_options) for who, each in self.sealed_ballots.items()}
-
-    @property
     def verdict(self) -> Verdict | None:
         """The round's verdict, or None if it has not reached one."""
         return self.verdict_episode.event.verdict if self.verdict_episode else None
@@ -196,7 +184,7 @@ class RoundRecord:
         return [answer for answer in answers if answer is not None]
 
     def list_vetoers(self, option: Option) -> set[str]:
-        """Return who vetoed an option, overruled or not. Without a ballot on it, a veto against a part counts."""
+        """Return who vetoed an option. Without a ballot on it, a veto against a part counts."""
         stances = {who: ballot.find_stance(option.id) for who, ballot in self.sealed_ballots.items()}
         vetoers = {who for who, stance in stances.items() if stance and stance.veto}
         for who, position in self.positions.items():
@@ -494,7 +482,7 @@ class RoomHistory:
 
     def _awaits_reply(self, submission: Submission) -> bool:
         config = self.get_config()
-        if config.is_secret or config.is_large or config.proposal.bargaining or not config.has_debate:
+        if config.is_secret or config.proposal.bargaining or not config.has_debate:
             return False
         own = [each for each in self.get_submissions().select(Comment) if each.person == submission.person]
         return any(each is submission for each in own[:MAX_ANSWERED_COMMENTS])
@@ -544,16 +532,12 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
             record.positions[position.person] = position
         case PoolBuilt(pool=pool):
             record.pool = pool
-            if record.is_incremental and not _have_same_options(record, history.rounds[-2]):
-                record.sealed_ballots = {}  # everybody votes again
         case BallotCast(ballot=ballot):
             record.sealed_ballots[ballot.person] = ballot
         case TwinAbsent(absence=absence):
             record.absences[absence.phase, absence.person] = absence
-        case BallotsUnsealed(overruled=overruled):
-            record.is_unsealed, record.overruled_options = True, overruled
-        case GroupsFormed(grouping=grouping):
-            record.grouping = grouping
+        case BallotsUnsealed():
+            record.is_unsealed = True
         case MoveMade(move=move):
             record.moves += (move if move.id else move.replace(id=str(episode.id)),)  # older moves have no ID
             history.said_at.setdefault(record.moves[-1].id, episode.version)
@@ -608,16 +592,16 @@ def _begin_version(record: RoundRecord, version: ProposalVersion, first_event: i
     record.first_event = first_event
     record.versions += (version,)
     record.positions, record.sealed_ballots = {}, {}
-    record.pool = record.grouping = None
+    record.pool = None
     record.is_unsealed = record.is_debated = False
-    record.parsed, record.overruled_options = (), ()
+    record.parsed = ()
     record.absences = {key: each for key, each in record.absences.items() if each.phase in ("candidates", "debate")}
 
 
 def _begin_round(history: RoomHistory, event: RoundStarted, first_event: int) -> RoundRecord:
     if not event.incremental:
         return RoundRecord(event.number, event.input_version, first_event, is_afresh=event.is_afresh)
-    last, asked_again = history.current, _list_asked_again(history, event.input_version)
+    last = history.current
     return RoundRecord(
         event.number,
         event.input_version,
@@ -628,34 +612,11 @@ def _begin_round(history: RoomHistory, event: RoundStarted, first_event: int) ->
         candidates=dict(last.candidates),
         slate=last.slate,
         parsed=last.parsed,
-        positions={who: each for who, each in last.positions.items() if who not in asked_again},
-        sealed_ballots={who: each for who, each in last.sealed_ballots.items() if who not in asked_again},
         moves=last.moves,
         turns=last.turns,
         is_debated=last.is_debated,
         versions=last.versions,
     )
-
-
-def _list_asked_again(history: RoomHistory, input_version: int) -> set[str]:
-    """Return whose twins were absent or still importing in the current round, and whom a new submission concerns.
-
-    A small room asks everybody, and so does a large one when it is told to close.
-    """
-    last = history.current
-    new = [each.event.submission for each in history.submissions if last.input_version < each.version <= input_version]
-    is_closing = any(isinstance(each, CloseRequested | DeadlinePassed) for each in new)
-    if is_closing or not history.get_config(last).is_large:
-        return {*last.positions, *last.sealed_ballots}
-    people = {absence.person for absence in last.absences.values()}
-    for answer in (*last.candidates.values(), *last.positions.values()):
-        if answer.importing:
-            people.add(answer.person)
-    return people | {each.person for each in new if each.person}
-
-
-def _have_same_options(one: RoundRecord, other: RoundRecord) -> bool:
-    return {option.id for option in one.options} == {option.id for option in other.options}
 
 
 def _vetoes_part(position: SealedPosition, option: Option) -> bool:

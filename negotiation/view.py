@@ -6,7 +6,6 @@ Each record is built field by field, so a new field stays private until it is ad
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
-from itertools import islice
 from statistics import fmean
 
 import parley.events.room as events
@@ -14,7 +13,6 @@ from negotiation.context.guests import hide_citations
 from negotiation.context.supersession import describe_effects
 from negotiation.conversation import Conversation
 from negotiation.goals import describe_assumption
-from negotiation.groups.opinion_map import OpinionMap, build_opinion_map
 from negotiation.outcomes.changes import describe_recount
 from negotiation.outcomes.infeasible import describe_shortfall
 from negotiation.outcomes.open_questions import word_open_questions
@@ -54,7 +52,7 @@ from parley.journal import Episode
 from parley.moves import describe_move, order_moves
 from parley.options import NO_OPINION, Option
 from parley.outcomes import Attendance, Ineligible
-from parley.proposals import MAX_SMALL_ROOM, Proposal, format_option
+from parley.proposals import Proposal, format_option
 from parley.public import frames
 from parley.public.ballots import (
     OptionTotal,
@@ -153,25 +151,20 @@ class RoundView:
         """Return whose twins gave no answer."""
         return [PublicAbsence.pick(x) for x in self.record.absences.values() if self.visibility.names(x.person)]
 
-    def publish_grid(self, *, sample: bool = False) -> VoteGrid | None:
-        """Return the votes cast by hand, if the reader sees them. A `sample` lists their own and the first 24."""
+    def publish_grid(self) -> VoteGrid | None:
+        """Return the votes cast by hand, if the reader sees them."""
         asked = self._config.proposal
         if not self.visibility.shows_votes or asked.numbers == asked.issues:
             return None
-        voters = self.visibility.public_voters[: MAX_SMALL_ROOM if sample else None]
-        return self.votes.build_grid({self._reader.person or "", *voters})
+        return self.votes.build_grid()
 
-    def list_ballots(self, *, sample: bool = False) -> list[PublicBallot]:
-        """Return the visible ballots in the order in which they were cast, once all are in.
-
-        A `sample` has only the reader's own ballot and the first 24 open ones.
-        """
+    def list_ballots(self) -> list[PublicBallot]:
+        """Return the visible ballots in the order in which they were cast, once all are in."""
         if not self.record.is_unsealed:
             return []
-        ballots = self.record.sealed_ballots
-        voters = filter(self.visibility.is_open, ballots)
-        shown = {self._reader.person, *islice(voters, MAX_SMALL_ROOM if sample else None)}
-        return [self.publish_ballot(ballot) for person, ballot in ballots.items() if person in shown]
+        ballots = self.record.sealed_ballots.values()
+        shown = (each for each in ballots if each.person == self._reader.person or self.visibility.is_open(each.person))
+        return list(map(self.publish_ballot, shown))
 
     def publish_ballot(self, ballot: SealedBallot) -> PublicBallot:
         """Return a visible ballot, with the words and the evidence that may be named now."""
@@ -226,7 +219,7 @@ class RoundView:
         scores = []
         for person, ballot in self.record.sealed_ballots.items():
             stance = ballot.find_stance(option.id)
-            if stance and stance.veto and option.id not in self.record.overruled_options:
+            if stance and stance.veto:
                 return OptionTotal(option=option.id, ruled_out=True)
             if stance and self._config.is_elector(person):
                 scores.append(stance.score)
@@ -234,15 +227,6 @@ class RoundView:
         if step is None or not scores:
             return OptionTotal(option=option.id, ruled_out=False, mean_score=self.votes.find_mean(option))
         return OptionTotal(option=option.id, ruled_out=False, mean_score=_round_score(fmean(scores), step), step=step)
-
-    def publish_groups(self) -> OpinionMap | None:
-        """Return a large room's opinion map, for participants and the opener."""
-        grouping = self.record.grouping
-        if grouping is None or not self._reader.insider:
-            return None
-        if grouping.is_chance:
-            return OpinionMap(groups=(), bridging=(), dividing=())
-        return build_opinion_map(grouping.clusters, self._listed, self.visibility.hidden, self._reader.person)
 
     # The debate
 
@@ -387,12 +371,10 @@ class RoundView:
         return SideFinder(self.visibility, self.votes, self.list_remarks(), people).list_sides(proposal, verdict.winner)
 
     def _cite_views(self, verdict: Verdict) -> Iterator[str]:
-        """A large room cites only its speakers and its first participants."""
         if self._config.proposal.stands_alone:
             return iter(())
         remarks, everybody = self.list_remarks(), self._config.proposal.participants
-        cited = {*everybody[:MAX_SMALL_ROOM], *(each.author for each in remarks)}
-        return cite_views(self._config, self.list_sides(verdict, [x for x in everybody if x in cited]), remarks)
+        return cite_views(self._config, self.list_sides(verdict, everybody), remarks)
 
     def describe_change(self, verdict: Verdict) -> str:
         """Say what has changed since the room last closed, and why. Empty until it has had a result."""
@@ -578,7 +560,7 @@ def _publish_to_everybody(episode: Episode) -> frames.RoomFrame | None:
             return frames.FailureFrame(at=at, code=code, error=error)
         case events.ActionRecorded(status=status, note=note, person=person):
             return frames.ActionFrame(at=at, status=status, note=note, person=person)
-        case events.ContextRead() | events.ConcessionsCounted() | events.TurnTaken() | events.GroupsFormed():
+        case events.ContextRead() | events.ConcessionsCounted() | events.TurnTaken():
             return frames.Frame(at=at)
         case _:
             return None

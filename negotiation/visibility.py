@@ -84,8 +84,8 @@ class Visibility:
         return is_signed(submission) or (self.shows(submission.person) and not isinstance(submission, Reopened))
 
     def shows_answering(self, person: str) -> bool:
-        """Return whether to show that this person's twin answered. A large room's recount asks only who caused it."""
-        return not (self.config.is_large or self.config.is_secret) or self.shows(person)
+        """Return whether to show that this person's twin answered."""
+        return not self.config.is_secret or self.shows(person)
 
     def shows_move(self, move: Move) -> bool:
         """Return whether the reader may see a move. Of a secret speaker, they see only what changes the proposal."""

@@ -144,7 +144,6 @@ class DisclosureRecord(Value):
 
     Attributes:
         audience: The other participants, and the person who opened the room.
-        room_size: The number of participants of a large room, whom `audience` does not list.
         open_ballot: They can read the person's scores.
         named: The IDs of the entries that were given as a reason, or that a proposal names.
         checked: The IDs of the constraints that stood against an option, or might have, without being named.
@@ -154,7 +153,6 @@ class DisclosureRecord(Value):
     project: str
     room: str
     audience: tuple[str, ...]
-    room_size: int | None = None
     open_ballot: bool = False
     named: tuple[str, ...] = ()
     checked: tuple[str, ...] = ()

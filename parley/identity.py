@@ -13,7 +13,7 @@ from uuid import NAMESPACE_URL, UUID, uuid4, uuid5
 from pydantic import AfterValidator, StringConstraints
 
 MAX_MEMBERS = 2000
-"""The most people in a project, and so in a room."""
+"""The most people in a project."""
 
 UID_PATTERN = r"^[a-z0-9_-]{1,64}$"
 

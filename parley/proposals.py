@@ -23,9 +23,6 @@ DisclosureTier = Literal["reasons", "scores", "totals"]
 """The most that a room shows of an open ballot: also its reasons, only its scores or, in a secret poll, nothing."""
 
 
-MAX_SMALL_ROOM = 24
-"""A room with more participants is large. See docs/reference/large-rooms.md."""
-
 _MAX_COMPARED_TASKS = 8
 
 
@@ -81,11 +78,6 @@ class Proposal(Value):
     commitments: tuple[Commitment, ...] = ()
     comments: tuple[Comment, ...] = ()
     withdrawals: tuple[Withdrawal, ...] = ()
-
-    @property
-    def is_large(self) -> bool:
-        """Whether it has more than `MAX_SMALL_ROOM` participants."""
-        return len(self.participants) > MAX_SMALL_ROOM
 
     @property
     def is_secret(self) -> bool:
@@ -217,6 +209,10 @@ class Proposal(Value):
     def list_over_budget(self) -> list[Candidate]:
         """Return the candidates that cost more than the budget of their issue."""
         return [each for issue in self.lists for each in issue.candidates if not issue.is_affordable(each)]
+
+    def format_question(self, issue: Issue) -> str:
+        """Return the question, followed by the issue's name if there are several issues."""
+        return self.question if len(self.issues) < 2 else f"{self.question} ({issue.name})"
 
     def with_issues(self, issues: Iterable[Issue]) -> "Proposal":
         """Return the proposal with these issues instead."""

@@ -85,26 +85,8 @@ class Prediction(Value):
     confidence: float
 
 
-VetoPolicy = Literal["any", "share", "fewest"]
-
-
-class VetoRule(Value):
-    """What a veto meant in one round.
-
-    Attributes:
-        limit: More vetoes than this rule an option out.
-        overruled: The number of people who vetoed the winner.
-    """
-
-    policy: VetoPolicy
-    limit: int
-    overruled: int = 0
-
-
 class Certificate(Value):
     """The figures with which anybody can verify a verdict.
-
-    In a large room, `regrets`, `predictions` and `flips` are empty.
 
     Attributes:
         contested: The voting rules select different winners.
@@ -120,7 +102,6 @@ class Certificate(Value):
         predicted_share: The share of ballots that are predicted, from 0 to 1.
         flips: Small changes that would give another winner.
         struck: Vetoes that were ignored because the person's memory does not support them.
-        veto_rule: What a veto meant. None in a small room in which any veto blocks.
     """
 
     rule: Rule
@@ -142,7 +123,6 @@ class Certificate(Value):
     turn_taking: bool = False
     flips: tuple[Flip, ...] = ()
     struck: tuple[VetoRecord, ...] = ()
-    veto_rule: VetoRule | None = None
 
 
 class RoundResult(Value):

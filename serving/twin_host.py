@@ -17,7 +17,6 @@ from actors.matching.job import build_matcher
 from actors.moves.job import build_policy
 from actors.twin import Twin
 from ingestion.extraction.job import build_extractor
-from memory.feedback import FeedbackStore
 from memory.journal.project_context import ContextStore
 from memory.journal.snapshots import PostgresSnapshots
 from parley.errors import Fenced
@@ -91,7 +90,6 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         get_description=ContextStore(adapters.postgres).get_description,
         load_decision_log=adapters.decisions.load,
         is_importing=adapters.documents.has_unfinished_import,
-        shared_votes=FeedbackStore(adapters.postgres).list_shared_votes,
         list_open_rooms=partial(list_open_rooms, adapters.journal),
         schedule_values=partial(schedule_values, adapters),
         model=adapters.model,

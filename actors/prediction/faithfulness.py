@@ -8,9 +8,9 @@ from itertools import combinations
 from statistics import fmean
 
 import numpy as np
+from numpy.typing import NDArray
 from pydantic import Field
 
-from actors.prediction.factorisation import Floats
 from parley.options import NO_OPINION
 from parley.profile.decisions import Decision, score_to_polarity
 from parley.profile.ratings import Rating
@@ -25,6 +25,7 @@ DRIFT_SIGNIFICANCE = 0.02
 _LOGITS_PER_POINT = 2.0  # set on PrefEval
 _MIN_OBSERVATIONS = 3  # decisions or rooms needed to report a trend
 
+type Floats = NDArray[np.floating]
 type Scores = Mapping[str, Mapping[str, float]]
 """One room's ballots as twins cast them: person -> option -> score."""
 

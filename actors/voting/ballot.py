@@ -189,9 +189,6 @@ class Voter:
 
     async def _evaluate(self, policy: DisclosurePolicy, proposal: Proposal) -> Evaluation:
         profile = exclude_room_votes(policy.profile, proposal.room)
-        predictions, predictor = None, self._evaluator.predictor
-        if predictor is not None:
-            predictions = await predictor.predict_votes(profile, proposal.project, proposal.room)
         previous = self._find_previous_version(policy, proposal)
         views = await self._load_views(proposal.room) if self._load_views else self.get_views(proposal)
         if not views and self._load_views and proposal.plan and proposal.plan.revises:
@@ -199,7 +196,7 @@ class Voter:
         evaluator = self._evaluator.restrict(policy)
         if proposal.plan:
             evaluator = replace(evaluator, nameable=policy.list_nameable())
-        evaluation = await evaluator.evaluate(profile, proposal, predictions, previous, views)
+        evaluation = await evaluator.evaluate(profile, proposal, previous, views)
         self._evaluations = dict([*self._evaluations.items(), (proposal.id, evaluation)][-_CACHED_ROOMS:])
         return evaluation
 
@@ -290,13 +287,11 @@ def _build_record(
     named: Iterable[str],
     checked: Iterable[str] = (),
 ) -> DisclosureRecord:
-    listed = () if proposal.is_large else proposal.participants
-    audience = {*listed, proposal.opened_by or sent.person} - {sent.person}
+    audience = {*proposal.participants, proposal.opened_by or sent.person} - {sent.person}
     return DisclosureRecord(
         project=proposal.project,
         room=proposal.room,
         audience=tuple(sorted(audience)),
-        room_size=len(proposal.participants) if proposal.is_large else None,
         open_ballot=not sent.secret,
         named=tuple(sorted(named)),
         checked=tuple(sorted(checked)),

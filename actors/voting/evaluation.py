@@ -9,7 +9,7 @@ from functools import cached_property, partial
 from itertools import chain
 
 from actors.figures.job import READ_FIGURES
-from actors.prediction.predictor import Predictor, VotePredictions
+from actors.prediction.predictor import Predictor
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.voting.checks import CheckedSubjects, check_constraints, check_together
@@ -168,7 +168,6 @@ class Evaluator:
         self,
         profile: Profile,
         proposal: Proposal,
-        predictions: VotePredictions | None = None,
         previous: Evaluation | None = None,
         views: Views | None = None,
     ) -> Evaluation:
@@ -177,7 +176,6 @@ class Evaluator:
         Args:
             profile: The person's profile.
             proposal: The question and its candidates.
-            predictions: From other people's votes, from 0 to 1.
             previous: The evaluation of the version before. Only candidates that are new or changed are matched.
             views: Those of the room's last evaluation.
         """
@@ -189,9 +187,7 @@ class Evaluator:
         evidence = await gather_evidence(
             profile, proposal, partial(self._match, profile, proposal, news), known, keeper
         )
-        scorer = Scorer(
-            profile, proposal, self.predictor, predictions or {}, self.for_owner, evidence.fallback is not None
-        )
+        scorer = Scorer(profile, proposal, self.predictor, self.for_owner, evidence.fallback is not None)
         evaluation = await self._score(scorer, evidence, keeper.views)
         if not any(evidence.shifts.values()):
             return evaluation

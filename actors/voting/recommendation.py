@@ -111,9 +111,7 @@ class Adviser:
 
     async def recommend(self, profile: Profile, request: RecommendationRequest) -> RecommendationRecord:
         """Rank the request's options, or suggested ones if it has none."""
-        proposal, predictions = build_proposal(request, profile.person, profile.timezone), None
-        if request.project is not None:
-            predictions = await self._predictor.predict_votes(profile, request.project)
+        proposal = build_proposal(request, profile.person, profile.timezone)
         (issue,) = proposal.issues
         options = (
             await self._suggest(profile, proposal)
@@ -121,7 +119,7 @@ class Adviser:
             else Suggestions(candidates=issue.candidates)
         )
         proposal = add_facts(proposal.close([issue.with_candidates(options.candidates)]))
-        evaluation = await self._evaluator.evaluate(profile, proposal, predictions)
+        evaluation = await self._evaluator.evaluate(profile, proposal)
         advice = [_build_advice(evaluation, candidate) for each in proposal.issues for candidate in each.candidates]
         advice = [_add_proposal(each, options, request) for each in advice]
         advice.sort(key=lambda each: (each.is_ruled_out, -each.stance.score, -each.stance.confidence, each.label))

@@ -8,9 +8,8 @@ from dataclasses import dataclass
 from functools import cached_property, partial
 from typing import NamedTuple
 
-from actors.prediction.crowd import Proposition, combine_with_votes, format_issue_question
 from actors.prediction.precedents import apply_same_decisions
-from actors.prediction.predictor import Predictor, VotePredictions
+from actors.prediction.predictor import Predictor
 from actors.voting import plans
 from actors.voting.checks import find_inconvenient
 from parley.attributes import ConstraintCheck
@@ -67,7 +66,7 @@ class Scorer:
     """Takes one person's stances on the issues of a proposal.
 
     Attributes:
-        predictor: Adjusts scores by earlier choices, and by the `predictions` from other people's votes.
+        predictor: Adjusts scores by earlier choices.
         for_owner: Nobody else sees the result.
         has_fallen_back: The LLM failed, so no prose has been understood.
     """
@@ -75,7 +74,6 @@ class Scorer:
     profile: Profile
     proposal: Proposal
     predictor: Predictor | None
-    predictions: VotePredictions
     for_owner: bool
     has_fallen_back: bool = False
 
@@ -137,9 +135,8 @@ class Scorer:
     def _predict(self, issue: Issue, candidate: Candidate, estimate: Estimate) -> Estimate:
         if self.predictor is None or issue.subject_kind == "task":
             return estimate
-        question = format_issue_question(self.proposal, issue)
-        estimate = apply_same_decisions(estimate, self.profile, question, candidate.label)
-        return combine_with_votes(estimate, self.predictions.get(Proposition(question, candidate.label)))
+        question = self.proposal.format_question(issue)
+        return apply_same_decisions(estimate, self.profile, question, candidate.label)
 
     def _score_drops(self, issue: Issue, assessments: Mapping[Candidate, Assessment]) -> dict[str, Stance]:
         """Giving something up commits nobody, so nothing is vetoed, refused or left to check."""

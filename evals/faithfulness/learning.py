@@ -5,63 +5,27 @@ from collections.abc import Sequence
 
 import numpy as np
 
-from actors.prediction.factorisation import Floats, Integers, initialise_people
+from actors.prediction.faithfulness import Floats
 from evals.bench import Bench
 from evals.faithfulness.charts import Chart
-from evals.faithfulness.polis import Newcomers, embed_statements, split_newcomers
 from evals.faithfulness.prefeval import PrefEvalCase, read_cases
 from evals.faithfulness.report import OURS, Result, Rows, build_curves, save_plot, split_baselines
 from evals.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
-from scenarios.polis_data import PolisConversation, read_conversations
-from scenarios.reporting import Progress
+from scenarios.reporting import Figures, Progress
 
-CORRECTIONS = 8
 TOPICS, PEOPLE = 5, 20  # PrefEval: preferences per person, each on a different topic; number of people
 _NO_LEARNING = "a twin that does not learn"
 
 
 def run(bench: Bench, progress: Progress) -> Result:
-    """Measure Polis, PrefEval or both, as found in `bench.data`. Raise `ValueError` if neither is."""
-    data = bench.data
-    conversations = (
-        read_conversations(data, bench.seed, bench.limit) if any(data.rglob("participants-votes.csv")) else []
-    )
-    people = _group_into_people(read_cases(data, bench.seed, bench.limit)) if any(data.rglob("mcq_options")) else []
-    if not conversations and not people:
-        raise ValueError(f"found neither Polis nor PrefEval data in {data}: give --data")
-    progress.begin(len(conversations) + len(people))
-    wrong = {"Polis": _measure_polis(conversations, bench.seed, progress)} if conversations else {}
-    wrong |= {"PrefEval": asyncio.run(_measure_prefeval(people, progress))} if people else {}
-    rows: Rows = {OURS: {}, _NO_LEARNING: {}}
-    for name, shares in wrong.items():
-        family = f"{name}: wrong votes by corrections"
-        rows[OURS][family] = {str(number): float(share) for number, share in enumerate(shares)}
-        rows[_NO_LEARNING][family] = dict.fromkeys(rows[OURS][family], float(shares[0]))
-        save_plot(
-            bench, f"learning-{name.lower()}", Chart(family, "corrections", "share wrong", build_curves(rows, family))
-        )
+    """Measure PrefEval's people in `bench.data`. Raise `ValueError` if there are none."""
+    people = _group_into_people(read_cases(bench.data, bench.seed, bench.limit))
+    progress.begin(len(people))
+    shares, family = asyncio.run(_measure_prefeval(people, progress)), "PrefEval: wrong votes by corrections"
+    wrong: Figures = {str(number): float(share) for number, share in enumerate(shares)}
+    rows: Rows = {OURS: {family: wrong}, _NO_LEARNING: {family: dict.fromkeys(wrong, wrong["0"])}}
+    save_plot(bench, "learning-prefeval", Chart(family, "corrections", "share wrong", build_curves(rows, family)))
     return split_baselines(rows)
-
-
-def _measure_polis(conversations: Sequence[PolisConversation], seed: int, progress: Progress) -> Floats:
-    correct, rng = np.zeros(CORRECTIONS + 1), np.random.default_rng(seed)
-    for conversation, texts in embed_statements(conversations):
-        for fold in split_newcomers(conversation, texts, seed):
-            correct += _simulate_corrections(fold, rng)
-        progress.step(conversation.name)
-    return 1 - correct / sum(len(conversation.hidden.value) for conversation in conversations)
-
-
-def _simulate_corrections(fold: Newcomers, rng: np.random.Generator) -> Integers:
-    """In each step, people review predictions in random order up to the first wrong one, and correct it."""
-    people, unread, order = initialise_people(len(fold.answers)), fold.answers.copy(), rng.random(fold.answers.shape)
-    correct = [fold.count_correct(people, unread)]
-    for _ in range(CORRECTIONS):
-        wrong = unread * fold.predict_votes(people, unread) < 0
-        unread[order <= np.where(wrong, order, 1).min(axis=1, keepdims=True)] = 0
-        people = fold.update_positions(people, unread, steps=4)
-        correct.append(fold.count_correct(people, unread))
-    return np.array(correct)
 
 
 def _group_into_people(cases: Sequence[PrefEvalCase]) -> list[list[PrefEvalCase]]:

@@ -8,7 +8,6 @@ from itertools import chain
 from pathlib import Path
 from typing import TextIO, get_args
 
-from actors.prediction.crowd import combine_with_votes
 from evals.bench import Bench
 from evals.faithfulness.report import Result
 from evals.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
@@ -24,7 +23,7 @@ from scenarios.reporting import Figures, Progress, print_table
 
 PARTS = ("words", "ratings", "rooms", "everyday", "calls")
 
-TWIN, WITH_VOTES, POPULARITY = "twin", "twin with others' votes", "other people's mean"
+TWIN, POPULARITY = "twin", "other people's mean"
 
 _DEFAULT_ROOMS = 60
 
@@ -95,7 +94,7 @@ async def _measure_people(bench: Bench, twins: Twins, progress: Progress) -> Tab
         if members:
             tables[f"order, {name}"] = _compare_order([words[each.id] for each in members], TWIN)
     if ratings:
-        tables["order of the rest after three ratings"] = _compare_order([ratings[x.id] for x in people], WITH_VOTES)
+        tables["order of the rest after three ratings"] = _compare_order([ratings[x.id] for x in people], TWIN)
     trials = [words[each.id] for each in people]
     tables["confidence"] = {name: grade_confidence(trials, name) for name in trials[0].predictions}
     tables["calibration"] = {basis: grade_calibration(trials, TWIN, basis) for basis in get_args(Basis)}
@@ -106,7 +105,6 @@ async def _predict_from_words(person: Respondent, twin: VolatileTwin, twins: Twi
     own = await ask_twin(twin, person.question, person.texts)
     predictions = {
         TWIN: own,
-        WITH_VOTES: _add_votes(own, person),
         POPULARITY: convert_probabilities(person.popularity),
         "empty twin": await ask_twin(await twins.build_empty(), person.question, person.texts),
     }
@@ -127,13 +125,7 @@ async def _predict_from_ratings(before: Trial, twin: VolatileTwin, seed: int) ->
     if given and person.list_preferences(rest):
         await twin.rate(person.question, {text: MAX_SCORE * rating for text, rating in given.items()})
         predictions[TWIN] = await ask_twin(twin, person.question, rest)
-        predictions[WITH_VOTES] = _add_votes(predictions[TWIN], person)
     return Trial(person, predictions)
-
-
-def _add_votes(prediction: Prediction, person: Respondent) -> Prediction:
-    """The data has only the mean of the other votes, so that stands in for the vote model."""
-    return {text: combine_with_votes(each, person.popularity[text]) for text, each in prediction.items()}
 
 
 def _compare_order(trials: Sequence[Trial], twin: str) -> dict[str, Figures]:

@@ -341,7 +341,6 @@ CREATE TABLE model_answer (
 CREATE INDEX event_feedback ON event (kind, stream, version)
     WHERE kind IN ('recommended', 'explained', 'choice_made', 'corrected', 'answer_rated', 'values_written');
 CREATE INDEX event_recommendation ON event (key) WHERE kind = 'recommended';
-CREATE INDEX event_shared_vote ON event ((payload #>> '{decision,shared_in}')) WHERE kind = 'choice_made';
 CREATE INDEX event_room_milestone ON event (kind, stream, version) WHERE kind IN ('opened', 'unsealed', 'verdict');
 
 -- Erasure receipts, pending work and tombstones.

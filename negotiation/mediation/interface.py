@@ -10,7 +10,7 @@ from parley.options import Option
 
 
 class MediationRequest(DebateView):
-    """The debate, and the sealed positions by person ID: everybody's, or those of a large room's representatives.
+    """The debate, and the sealed positions by person ID, without those of twins that found no place in it.
 
     A position that is `secret` may be used in arithmetic, but must not be put into words or shown to an LLM.
 

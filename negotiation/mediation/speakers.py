@@ -154,14 +154,14 @@ class Agenda:
 
     def _list_position(self, person: str) -> list[str]:
         """A twin states its position again when its person sends a new one, or their profile changes."""
-        if not self._has_argument(person) or self._is_large_recount:
+        if not self._has_argument(person):
             return []
         sent = [each.id for each in self.proposal.comments if each.is_position and each.person == person]
         return self._keep_unheard(person, [_make_cue("position", person, sent, self._count_profile_changes(person))])
 
     def _list_news(self, person: str) -> list[str]:
         has_news = person in self.positions and self.positions[person].has_news
-        if not has_news or self._is_large_recount or self._has_had_its_say(person):
+        if not has_news or self._has_had_its_say(person):
             return []
         return self._keep_unheard(person, [_make_cue("news", self._contents, self.positions[person].terms_digest)])
 
@@ -179,7 +179,7 @@ class Agenda:
 
     def _list_needs(self, person: str) -> list[str]:
         """An unmet need calls a twin again if it has something else to offer, or after somebody's "no"."""
-        if person not in self.positions or self._is_large_recount:
+        if person not in self.positions:
             return []
         moves, known = self.thread.record.moves, self.positions[person].terms_digest
         refusals = sum(not each.confirms for each in self.submissions.select(ConfirmationAnswer))
@@ -222,7 +222,7 @@ class Agenda:
             return False
         is_newcomer = not self._has_had_turn(person)
         if self._is_at_rest:
-            return is_newcomer and standing.is_deadlocked and not self.config.is_large
+            return is_newcomer and standing.is_deadlocked
         if is_newcomer or not self.config.model:
             return True
         if sum(bool(turn.moves) for turn in self.thread.current_turns) >= _MAX_CRITICS:
@@ -262,7 +262,7 @@ class Agenda:
             return None
         drafts = {move.package for move in self._current_moves if move.speaker == MEDIATOR}
         cues = [move.id for move in self._current_moves if move.kind == "object" and move.option in drafts]
-        if self.standing.needs_debate and not self._is_large_recount:
+        if self.standing.needs_debate:
             cues.append(_make_cue(self._contents, self.may_write))
         cues = [*self._keep_unheard(MEDIATOR, cues), *self._list_new_input()]
         if not cues:
@@ -303,11 +303,6 @@ class Agenda:
     @property
     def _leader_cue(self) -> str:
         return _make_cue(self.standing.leader and self.standing.leader.id)
-
-    @property
-    def _is_large_recount(self) -> bool:
-        """A large room's representatives change as votes arrive, which is no reason to debate again."""
-        return self.config.is_large and self.thread.record.is_incremental and bool(self.thread.earlier_turns)
 
     @cached_property
     def _turns(self) -> list[TurnTaken]:

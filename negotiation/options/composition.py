@@ -15,7 +15,6 @@ from negotiation.options.opinions import Opinions, exceeds_ceiling, overlaps, sh
 from parley.context_checks import has_joint_rules, keeps_context
 from parley.moves import rules_out
 from parley.options import Choice, Option, make_option
-from parley.proposals import MAX_SMALL_ROOM
 
 MAX_COMPOSED = 16
 MAX_COMBINATIONS = 20_000
@@ -73,8 +72,7 @@ def combine_choices(opinions: Opinions, choices: Sequence[Sequence[Choice]]) -> 
 
 def shortlist_choices(opinions: Opinions, choices: Sequence[Sequence[Choice]]) -> list[tuple[Choice, ...]]:
     """Trim each issue's choices to stay near `MAX_COMBINATIONS`, keeping group and personal favourites."""
-    most = MAX_COMBINATIONS // 10 if opinions.proposal.is_large else MAX_COMBINATIONS  # each is scored per person
-    limit = max(3, int(most ** (1 / max(1, len(choices)))))
+    limit = max(3, int(MAX_COMBINATIONS ** (1 / max(1, len(choices)))))
     return [_shortlist(opinions, issue_choices, limit) for issue_choices in choices]
 
 
@@ -82,8 +80,7 @@ def _shortlist(opinions: Opinions, choices: Sequence[Choice], limit: int) -> tup
     if len(choices) <= limit:
         return tuple(choices)
     points = _score_choices(opinions, choices)
-    others = () if opinions.proposal.is_large else (points.min(axis=0), *points)
-    rankings = [_rank(row, limit=limit) for row in (points.sum(axis=0), *others)]
+    rankings = [_rank(row, limit=limit) for row in (points.sum(axis=0), points.min(axis=0), *points)]
     return tuple(choices[at] for at in sorted(_interleave(rankings, limit)))
 
 
@@ -107,8 +104,7 @@ def select_best(points: FloatArray) -> list[int]:
     """Return the columns of up to 16 combinations, given their scores with shape (people, combinations)."""
     points = np.ascontiguousarray(points)
     total = points.sum(axis=0)
-    personal = points if len(points) <= MAX_SMALL_ROOM else points[:0]  # or the first few people would fill the ballot
-    criteria = np.vstack([total, points.min(axis=0), np.log(np.maximum(points, 1e-6)).sum(axis=0), personal])
+    criteria = np.vstack([total, points.min(axis=0), np.log(np.maximum(points, 1e-6)).sum(axis=0), points])
     criteria.round(9, out=criteria)
     leaders = np.where(criteria == criteria.max(axis=1, keepdims=True), criteria[0], -np.inf).argmax(axis=1)
     chosen = dict.fromkeys([*_rank(_compute_welfare(points), total, _MAX_COMPROMISES), *leaders.tolist()])

@@ -12,7 +12,7 @@ from negotiation.options.opinions import Opinions
 from parley.ballots import OWN_VOTE_REASON, SealedStance
 from parley.debate import DISLIKED_BELOW, LUKEWARM_BELOW
 from parley.options import NO_OPINION, Candidate
-from parley.proposals import MAX_SMALL_ROOM, Proposal
+from parley.proposals import Proposal
 from parley.questions import Issue
 
 _MIN_CONCESSION = 1.0
@@ -78,10 +78,8 @@ class _Comparison:
         return share >= 0.5 if added.text else share > 0.5
 
     def _improves_on(self, added: Candidate, rival: str) -> bool:
-        """Compare Nash products. In a dispute, and in a large room, somebody may be against everything."""
+        """Compare Nash products. In a dispute, somebody may be against everything."""
         own, other = self._scores[added.id], self._scores[rival]
-        if len(own) > MAX_SMALL_ROOM:
-            return (_count_opponents(own), -sum(own)) < (_count_opponents(other), -sum(other))
         if added.text:  # counted from 1, so that one score of 0 does not cancel the others
             return prod(1 + score for score in own) > prod(1 + score for score in other)
         return not _count_opponents(own) and prod(own) > prod(other)

@@ -22,7 +22,7 @@ from parley.rooms.pool import Pool
 from parley.verdicts import Rule
 
 _MAX_ASSIGNMENTS = 8
-_MAX_LARGE_ROOM_PROPOSALS = 8
+_MAX_PROPOSALS = 24
 
 
 def build_pool(
@@ -34,7 +34,7 @@ def build_pool(
     now: datetime | None = None,
     previous: Pool | None = None,
 ) -> Pool:
-    """Build the options for a vote: up to 3 proposed by each twin and up to 16 composed ones.
+    """Build the options for a vote: up to 24 that twins proposed, and up to 16 composed ones.
 
     If there are at most 16 combinations, all are included. Otherwise composed options avoid vetoes. A twin's proposal
     stays even if vetoed, so that the verdict can say why it lost. No option breaks a limit on hours or
@@ -113,16 +113,15 @@ def _compose(opinions: Opinions, rule: Rule) -> Pool:
 def _collect_proposals(proposal: Proposal, positions: Mapping[str, SealedPosition]) -> list[Option]:
     """Return the twins' feasible proposals, rebuilt from the room's own candidates.
 
-    A large room takes only the most frequent ones, so that its ballot does not grow with it.
+    Only the most frequent ones are taken, so that the ballot does not grow with the room.
     """
     proposed = [option for person in sorted(positions) for option in positions[person].proposals]
-    if proposal.is_large:
-        by_parts, counts = {each.parts: each for each in proposed}, Counter(each.parts for each in proposed)
-        proposed = [by_parts[parts] for parts, _ in counts.most_common(_MAX_LARGE_ROOM_PROPOSALS)]
+    counts = dict(Counter(option.parts for option in proposed).most_common(_MAX_PROPOSALS))
+    frequent = [option for option in proposed if option.parts in counts]
     issues = {issue.name: issue for issue in proposal.issues}
     return [
         make_option(resolved)
-        for option in proposed
+        for option in frequent
         if (resolved := _resolve_choices(option, issues)) is not None and _is_feasible(resolved, issues, proposal)
     ]
 

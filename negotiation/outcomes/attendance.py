@@ -1,17 +1,19 @@
 """Who can come: the best attended times if none suits everybody, and the people who are not booked."""
 
+from collections.abc import Collection
 from dataclasses import replace
 
 from negotiation.options.solvers import build_solver
 from negotiation.tally.inputs import TallyInput
-from negotiation.vetoes import overrule_ballot
 from negotiation.voting.registry import select_winner
 from negotiation.voting.rules import TieBreaker, build_matrix
+from parley.ballots import SealedBallot
 from parley.options import REFUSED_BELOW, Candidate, Option
 from parley.outcomes import Attendance, MissedTime
 from parley.questions import Issue
 
 MAX_BEST_ATTENDED = 3
+_MIN_COST = 1.0
 
 
 def list_best_attended(inputs: TallyInput) -> tuple[Attendance, ...]:
@@ -19,7 +21,7 @@ def list_best_attended(inputs: TallyInput) -> tuple[Attendance, ...]:
     possible = list(filter(None, (_count_attendance(inputs, option) for option in inputs.eligibility.options)))
     fewest = min((len(each.cannot_come) for each in possible), default=0)
     left = {each.option: each for each in possible if len(each.cannot_come) == fewest}
-    ballots = [overrule_ballot(ballot, left) for ballot in inputs.ballots]
+    ballots = [_excuse(ballot, left) for ballot in inputs.ballots]
     tie_breaker = TieBreaker([option.id for option in inputs.options], inputs.config.make_rng("lot"))
     ranked = []
     for _ in range(MAX_BEST_ATTENDED):
@@ -40,7 +42,7 @@ def confirm_acceptance(inputs: TallyInput, accepted: Attendance) -> Attendance |
 
 def excuse_absences(inputs: TallyInput, accepted: Attendance) -> TallyInput:
     """Return the inputs without the vetoes against an accepted option."""
-    return replace(inputs, ballots=[overrule_ballot(ballot, [accepted.option]) for ballot in inputs.ballots])
+    return replace(inputs, ballots=[_excuse(ballot, [accepted.option]) for ballot in inputs.ballots])
 
 
 def list_missed_times(inputs: TallyInput, winner: Option) -> tuple[MissedTime, ...]:
@@ -62,8 +64,8 @@ def list_missed_times(inputs: TallyInput, winner: Option) -> tuple[MissedTime, .
 
 
 def list_not_attending(inputs: TallyInput, winner: Option, accepted: Attendance | None) -> tuple[str, ...]:
-    """Return who takes no part in the winner: their veto was overruled, or they miss all of its times."""
-    absent = set(inputs.overruled.get(winner.id, ()))
+    """Return who takes no part in the winner: they miss all of its times, or have said that they stay away."""
+    absent = set[str]()
     for issue in inputs.proposal.issues:
         absent |= build_solver(issue, inputs.opinions).list_absent()
     missed = [set(each.people) for each in list_missed_times(inputs, winner)]
@@ -72,6 +74,23 @@ def list_not_attending(inputs: TallyInput, winner: Option, accepted: Attendance 
     elif accepted:
         absent.update(accepted.cannot_come)
     return tuple(sorted(absent))
+
+
+def _excuse(ballot: SealedBallot, options: Collection[str]) -> SealedBallot:
+    """Return the ballot with a score of 0 in place of its vetoes against these option IDs.
+
+    Where costs decide, missing a meeting costs a person more than any time that they could attend.
+    """
+    costs = [each.cost for each in ballot.stances if each.cost is not None]
+    cost = max(costs) + _MIN_COST if costs else None
+    stances = []
+    for stance in ballot.stances:
+        if stance.veto and stance.option in options:
+            stance = stance.replace(
+                veto=None, score=0.0, cost=cost, unknown_constraints=(), joint_constraints=(), unknowns=()
+            )
+        stances.append(stance)
+    return ballot.replace(stances=stances)
 
 
 def _count_attendance(inputs: TallyInput, option: Option) -> Attendance | None:

@@ -50,7 +50,6 @@ _CAUSES = {
 }
 _MAX_LISTED_CHANGES = 4
 _MIN_SCORE_CHANGE = 0.25  # points of 5. An LLM does not repeat its scores exactly.
-_MAX_INCREMENTAL_SHARE = 0.5  # More changes than this share of the room deserve a new debate.
 
 
 def needs_recount(history: RoomHistory, record: RoundRecord, now: SealedPosition) -> bool:
@@ -99,9 +98,9 @@ def affects_terms(history: RoomHistory, record: RoundRecord, profile: Profile) -
 
 
 def can_recount_incrementally(history: RoomHistory) -> bool:
-    """Return whether the new submissions leave the debate valid, and in a large room everybody else's position.
+    """Return whether the new submissions leave the debate valid.
 
-    A small room keeps its debate while it waits for people or ratings, so that it is not paid for at each vote.
+    A room keeps its debate while it waits for people or ratings, so that it is not paid for at each vote.
     """
     last, config = history.current, history.get_config(history.current)
     known = history.get_submissions(last)
@@ -110,10 +109,10 @@ def can_recount_incrementally(history: RoomHistory) -> bool:
         return False  # the last chance to redo it
     if config.proposal.numbers:  # any answer may move a median
         return False
-    if last.turns and not (config.is_large or config.proposal.bargaining) and _only_answers_cards(new):
+    if last.turns and not config.proposal.bargaining and _only_answers_cards(new):
         return not any(move.term for move in last.moves)  # a claim may have been withdrawn while it was closed
     has_debate_to_keep = config.may_wait and last.turns and not config.proposal.bargaining
-    if not (last.options and (config.is_large or has_debate_to_keep)):
+    if not (last.options and has_debate_to_keep):
         return False
     proposal = history.build_proposal(last)
     issues = proposal.issues
@@ -130,17 +129,13 @@ def can_recount_incrementally(history: RoomHistory) -> bool:
                 return not submission.is_position
             case ConfirmationAnswer():
                 return not bound
-            case ProfileChanged(person=person):
-                return config.is_large and person not in bound
             case Joined():
-                return not depends_on_size and (config.is_large or not config.proposal.open_issues)
+                return not depends_on_size and not config.proposal.open_issues
             case CloseRequested() | DeadlineChanged() | DeadlinePassed():
                 return True
             case _:
                 return isinstance(submission, ApprovalAnswer | CardSkipped | AttendanceChanged | GroupSizeChanged)
 
-    if config.is_large and len(new) > _MAX_INCREMENTAL_SHARE * len(proposal.participants):
-        return False
     return all(map(keeps_debate, new))
 
 
@@ -162,7 +157,7 @@ def describe_recount(history: RoomHistory, earlier: Visibility, later: Visibilit
     visible = {person for person in config.proposal.participants if earlier.shows(person) and later.shows(person)}
     new = (each for id, each in later.submissions.items() if id not in known)
     causes = dict.fromkeys(_describe_cause(each, later) for each in new if not isinstance(each, Comment | Withdrawal))
-    if config.is_large and len(causes) > _MAX_LISTED_CHANGES:
+    if len(causes) > _MAX_LISTED_CHANGES:
         causes = [f"of {len(history.get_submissions(current)) - len(known)} votes or other changes"]
     before, now = _describe_result(history, last, last.verdict), _describe_result(history, current, verdict)
     result = f"The result is unchanged: {now}." if before == now else f"The result was {before} and is now {now}."

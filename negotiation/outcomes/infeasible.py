@@ -16,7 +16,6 @@ from parley.rooms.pool import Shortfall
 
 MAX_SUBGROUPS = 3
 _MAX_OPTIONS = 24  # options: 2,024 triples
-_MAX_LARGE_ROOM_OPTIONS = 10
 _LIMIT = "a limit"
 _CONCESSIONS = {"not free at that time": "free that time", _LIMIT: "go beyond a limit"}
 """By veto reason. Any other veto may be an allergy, so nobody is asked to waive it."""
@@ -55,7 +54,7 @@ def find_remedy(inputs: TallyInput) -> Remedy | None:
     if not (vetoes := _collect_vetoes(inputs, opinions, nearest)):
         return None
     label = format_option(nearest, inputs.proposal.issues)
-    if inputs.config.is_large or not all(_describe_concession(veto) for own in vetoes.values() for veto in own):
+    if not all(_describe_concession(veto) for own in vetoes.values() for veto in own):
         text = f"It takes another option: the nearest, {label}, is possible only without {format_names(vetoes)}."
         return Remedy(label=label, people=tuple(vetoes), text=text)
     changes = " and ".join(
@@ -119,7 +118,7 @@ def find_subgroups(inputs: TallyInput, *, has_winner: bool) -> tuple[Subgroup, .
     labels = inputs.labels
     possible = [each.id for each in inputs.options if each.is_choice and not has_passed(each, inputs.opinions)]
     options = sorted(possible, key=lambda id: (-sum(id in scores for scores in accepted.values()), id))
-    options = options[: _MAX_LARGE_ROOM_OPTIONS if inputs.config.is_large else _MAX_OPTIONS]
+    options = options[:_MAX_OPTIONS]
 
     def merit(groups: _Groups) -> tuple[bool, float]:
         total = sum(accepted[person][option] for option, people in groups.items() for person in people)

@@ -53,16 +53,14 @@ class Confirmations:
         self._mandates = build_mandates(inputs.proposal.participants, inputs.config, submissions)
         self._listings = index_listings(inputs.proposal.issues)
         self._absent = {each.person for each in inputs.absences if each.phase == "positions"}
-        self._overruled = inputs.overruled.get(ending.winner.id, ()) if ending.winner else ()
         self._parts = {person: self._find_unconfirmed(person, option) for person, option in self._list_results()}
 
     def list_pending(self, context: Sequence[ContextCheck]) -> Iterator[PendingCheck]:
         """Yield what makes the result provisional, given what the project's `context` says about it."""
-        if self._could_be_blocked():
-            for reason in PENDING_SENTENCES:
-                for person, parts in self._parts.items():
-                    if reason in _list_reasons(parts):
-                        yield PendingCheck(kind=reason, person=person)
+        for reason in PENDING_SENTENCES:
+            for person, parts in self._parts.items():
+                if reason in _list_reasons(parts):
+                    yield PendingCheck(kind=reason, person=person)
         if self._inputs.config.unused and (self._ending.winner or self._ending.subgroups):
             yield PendingCheck(kind="unused")
         if any(each.status == "unknown" for each in context) and not self._submissions.has_confirmed_context:
@@ -90,11 +88,6 @@ class Confirmations:
                 stance, part = max(doubts, key=lambda each: (each[0].is_disputed, each[0].score))
                 questions[person] = self._build_question(person, [part], stance.veto.evidence_id if stance.veto else "")
         return tuple(questions.values())
-
-    def _could_be_blocked(self) -> bool:
-        """Whether the result would fall if everybody who is in doubt vetoed it."""
-        config, in_doubt = self._inputs.config, sum(map(bool, self._parts.values()))
-        return config.veto_policy != "share" or len(self._overruled) + in_doubt > config.veto_limit
 
     def _list_results(self) -> list[tuple[str, Option]]:
         if self._ending.winner is not None:

@@ -13,12 +13,11 @@ from parley.identity import derive_id
 from parley.options import Candidate, Option
 from parley.outcomes import Question, QuestionKind, QuestionPart
 from parley.profile.description import join_phrases
-from parley.proposals import MAX_SMALL_ROOM, Proposal, format_option
+from parley.proposals import Proposal, format_option
 from parley.questions import Issue
 from parley.rooms.submissions import CardSkipped
 
 _MAX_RATINGS = 3
-_MAX_CARDS = MAX_SMALL_ROOM  # A larger room asks a sample, whose ratings correct the guesses about the others.
 _MAX_PLAIN_QUESTIONS = 3
 _URGENCY: tuple[QuestionKind, ...] = ("unknown", "commitment", "approval", "claim", "rating", "opinion")
 
@@ -53,10 +52,10 @@ def select_questions(
     elif ending.outcome in ("no_opinion", "no_candidates") and not ratings:
         silent = ending.without_opinion if inputs.ballots else config.electors
         found += _ask_opinions(inputs, [*inputs.proposal.issues, *inputs.unfilled_issues], silent)
-        if config.wait_for_people:  # everybody's answer is useful, but a large room's invitation asks for a vote
-            limit = 0 if config.is_large and inputs.options else len(silent)
+        if config.wait_for_people:  # everybody's answer is useful
+            limit = len(silent)
     others = keep_most_urgent([each for each in found if each.person not in excused and each.id not in answered])
-    return [*required, *values[:_MAX_CARDS], *cards, *others[:limit]]
+    return [*required, *values, *cards, *others[:limit]]
 
 
 def keep_most_urgent(questions: Sequence[Question]) -> list[Question]:
@@ -68,16 +67,12 @@ def keep_most_urgent(questions: Sequence[Question]) -> list[Question]:
 
 
 def _deal_cards(inputs: TallyInput, ratings: Sequence[UsefulRating], submissions: Submissions) -> list[Question]:
-    """Give the people who matter most their most valuable ratings. A lot decides between equals."""
+    """Ask each person for their most valuable ratings."""
     hands: dict[str, list[UsefulRating]] = {person: [] for person in sorted(inputs.config.electors)}
     for rating in ratings:
         if rating.person in hands and len(hands[rating.person]) < _MAX_RATINGS:
             hands[rating.person].append(rating)
-    people = list(hands)
-    inputs.config.make_rng("cards").shuffle(people)
-    people.sort(key=lambda person: -sum(each.value for each in hands[person]))
-    asked = sorted(person for person in people[:_MAX_CARDS] if hands[person])
-    return [_build_card(person, hands[person], inputs.opinions, submissions) for person in asked]
+    return [_build_card(person, hand, inputs.opinions, submissions) for person, hand in hands.items() if hand]
 
 
 def _build_card(person: str, hand: Sequence[UsefulRating], opinions: Opinions, submissions: Submissions) -> Question:

@@ -131,7 +131,7 @@ class SettledTerms:
         concerned = self._list_moved(claim)
         for record in self.records:
             affected = {option.id for option in record.options if self._threatens(claim, option)}
-            for person, ballot in record.ballots.items():
+            for person, ballot in record.sealed_ballots.items():
                 best = max((stance.score for stance in ballot.stances), default=0)
                 if any(stance.option in affected and stance.score == best for stance in ballot.stances):
                     concerned.add(person)

@@ -97,7 +97,7 @@ def _list_possible_options(record: RoundRecord, verdict: Verdict) -> set[str]:
     listed = {option.id for option in record.options if option.is_choice}
     past = {(each.issue, each.id) for each in verdict.ineligible if each.reason == "past"}
     vetoed = {option.id for option in record.options if option.parts & past}
-    for ballot in record.ballots.values():
+    for ballot in record.sealed_ballots.values():
         vetoed.update(stance.option for stance in ballot.stances if stance.veto)
     return (listed - vetoed) or listed
 

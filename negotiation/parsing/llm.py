@@ -51,7 +51,6 @@ from parley.figures import find_factor
 from parley.llm.structured import request_repair
 from parley.options import Candidate, Goal
 from parley.ports import ChatMessage, ChatModel
-from parley.proposals import MAX_SMALL_ROOM
 from parley.questions import Issue
 from parley.questions.number import NumberIssue, Payer
 from parley.questions.request import IssueRequest, OptionRequest
@@ -375,7 +374,7 @@ def _write_input(request: ParseRequest) -> str:
     content: dict[str, object] = {
         "today": f"{request.today:%A %Y-%m-%d}",
         "timezone": request.timezone,
-        "participants": _select_participants(request),
+        "participants": request.participants,
         "question": request.question,
     }
     if request.issues:
@@ -589,13 +588,3 @@ def _load_zone(name: str) -> ZoneInfo:
         return ZoneInfo(zones[0] if len(zones) == 1 else name)
     except (KeyError, ValueError, OSError):
         raise ValueError(f"{name!r} is not an IANA time zone") from None
-
-
-def _select_participants(request: ParseRequest) -> dict[str, str]:
-    """Of a large room, the prompt holds only the people whom the question may name."""
-    text, is_small = request.question.casefold(), len(request.participants) <= MAX_SMALL_ROOM
-    return {
-        uid: name
-        for uid, name in request.participants.items()
-        if is_small or any(part in text for part in (uid, *name.casefold().split()))
-    }

@@ -7,9 +7,9 @@ from parley.arguments import Comment, Withdrawal
 from parley.errors import RequestError
 from parley.events.room import RoomOpened, Submitted
 from parley.journal import Episode, select
-from parley.proposals import MAX_SMALL_ROOM, Proposal
+from parley.proposals import Proposal
 from parley.questions import Issue
-from parley.rooms.config import MAX_PARTICIPANTS, RoomConfig
+from parley.rooms.config import MAX_ASSIGNEES, MAX_PARTICIPANTS, RoomConfig
 from parley.rooms.submissions import (
     AttendanceChanged,
     DeadlineChanged,
@@ -72,7 +72,7 @@ def _apply_joins(config: RoomConfig, joins: Sequence[Joined]) -> RoomConfig:
 def _count_seats(config: RoomConfig) -> int:
     """A task that was offered to everybody is offered to each newcomer too."""
     if any(len(task.candidates) == len(config.proposal.participants) for task in config.proposal.tasks):
-        return MAX_SMALL_ROOM
+        return MAX_ASSIGNEES
     return MAX_PARTICIPANTS
 
 

@@ -10,6 +10,7 @@ from negotiation.tally.explanation import describe_pending
 from parley.context import describe_checks
 from parley.public.record import RecordPoint
 from parley.questions.yes_no import Motion
+from parley.rooms.config import MAX_NAMES
 from parley.schedule import Period
 
 _MORE_DISSENT = "so there may be more dissent than is shown"
@@ -81,7 +82,7 @@ def count_sides(proceedings: Proceedings, sides: Sides, *, with_names: bool = Tr
         groups["with no clear vote"] = neutral
     counts = []
     for side, people in groups.items():
-        if people and (proceedings.config.is_large or not with_names):
+        if people and (len(people) > MAX_NAMES or not with_names):
             counts.append(f"{len(people)} {side}")
         elif people:
             counts.append(f"{len(people)} {side} ({proceedings.config.format_names(people)})")

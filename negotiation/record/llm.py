@@ -121,7 +121,7 @@ class MinutesPrompt:
         presented: dict[str, object] = {
             "question": proceedings.config.proposal.question,
             "options": [self._present_option(number, sides) for number, sides in self._options.items()],
-            "dissenters": self._name_speakers(proceedings.dissent),
+            "dissenters": self._list_names(proceedings.dissent),
         }
         if proceedings.config.proposal.stands_alone:  # "chosen" does not say which place an item got
             presented["result"] = proceedings.verdict.summary.decision
@@ -135,15 +135,12 @@ class MinutesPrompt:
             "label": sides.candidate.label,
             "text": sides.candidate.text,
             "result": "chosen" if sides.is_chosen else result,
-            "for": self._name_speakers(sides.supporters),
-            "against": self._name_speakers(sides.opponents),
+            "for": self._list_names(sides.supporters),
+            "against": self._list_names(sides.opponents),
         }
         return _drop_empty(fields)
 
-    def _name_speakers(self, people: Iterable[str]) -> list[str]:
-        """The voters of a large room would fill the prompt, so it names only those whose twins spoke."""
-        if self._proceedings.config.is_large:
-            people = {each.author for each in self._proceedings.remarks.values() if each.voice == "twin"} & {*people}
+    def _list_names(self, people: Iterable[str]) -> list[str]:
         return sorted(map(self._proceedings.get_name, people))
 
     def check_points(self, points: RecordPoints) -> Minutes:

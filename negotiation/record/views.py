@@ -114,8 +114,6 @@ class Views:
         for sides in dissent.preferred if dissent else ():
             reasons += sides.list_reasons(is_for=True)
         own = [each for each in reasons if each.person == person]
-        if self._proceedings.config.is_large:  # only those who spoke are listed one by one
-            own = [each for each in own if each.remark]
         return self._quote(own, with_names=False)
 
     def list_open_points(self) -> Iterator[RecordPoint]:

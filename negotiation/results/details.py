@@ -1,7 +1,6 @@
 """Build the parts of a public verdict that concern single people, field by field."""
 
 from collections.abc import Iterable, Iterator
-from math import ceil
 from statistics import fmean
 
 from negotiation.visibility import Visibility
@@ -23,12 +22,9 @@ from parley.public.verdicts import (
     PublicRegret,
     PublicSubgroup,
     PublicVetoRecord,
-    PublicVetoRule,
     PublicWinners,
 )
-from parley.verdicts import Certificate, VetoRecord, VetoRule
-
-_OVERRULED_STEP = 10
+from parley.verdicts import Certificate, VetoRecord
 
 
 def publish_subgroup(visibility: Visibility, group: Subgroup) -> PublicSubgroup:
@@ -83,7 +79,7 @@ def publish_member(visibility: Visibility, member: Member) -> PublicMember:
 
 def publish_certificate(visibility: Visibility, certificate: Certificate) -> PublicCertificate:
     """Return a certificate without the figures that follow from hidden ballots."""
-    hidden, rule = visibility.hidden, certificate.veto_rule
+    hidden = visibility.hidden
     predicted_share = certificate.predicted_share
     if hidden:
         predicted = [each.predicted for each in visibility.record.sealed_ballots.values() if each.person not in hidden]
@@ -110,7 +106,6 @@ def publish_certificate(visibility: Visibility, certificate: Certificate) -> Pub
         dominated_by=None if hidden else certificate.dominated_by,
         flips=() if hidden else PublicFlip.pick_each(certificate.flips),
         tied=() if visibility.total_step is None else certificate.tied,
-        veto_rule=_publish_veto_rule(rule, is_rounded=bool(hidden)) if rule else None,
     )
 
 
@@ -125,10 +120,3 @@ def publish_veto(visibility: Visibility, veto: Veto) -> PublicVeto:
     """Return the veto of a visible ballot, with its evidence if that may be named."""
     evidence_id = visibility.mask(veto.evidence_id)
     return PublicVeto(kind=veto.kind, evidence_id=evidence_id, reason=veto.reason, late=veto.late)
-
-
-def _publish_veto_rule(rule: VetoRule, *, is_rounded: bool) -> PublicVetoRule:
-    overruled = _OVERRULED_STEP * ceil(rule.overruled / _OVERRULED_STEP) if is_rounded else rule.overruled
-    if rule.overruled <= rule.limit:
-        overruled = min(overruled, rule.limit)
-    return PublicVetoRule(policy=rule.policy, limit=rule.limit, overruled=overruled, is_rounded=is_rounded)

@@ -6,7 +6,6 @@ from typing import override
 from negotiation.numbers.count import NumberCount
 from negotiation.results.presenter import Presenter
 from parley.figures import DATE, Figure, Median, describe_figures, to_quantity
-from parley.proposals import MAX_SMALL_ROOM
 from parley.public.pictures import NumberMark, NumberPicture
 from parley.public.verdicts import VerdictSummary
 from parley.questions.number import NumberIssue
@@ -19,8 +18,7 @@ class NumberPresenter(Presenter[NumberIssue]):
     def draw(self) -> NumberPicture | None:
         marks, median = list[NumberMark](), self._median
         for person in self.visibility.config.proposal.participants:
-            if len(marks) < 3 * MAX_SMALL_ROOM:
-                marks += self._list_marks(person)
+            marks += self._list_marks(person)
         if not (marks or self.choice):
             return None
         picture = NumberPicture(issue=self.issue.name, unit=self.issue.unit, marks=tuple(marks))

@@ -101,7 +101,7 @@ class PersonalResult:
         if verdict.winner is None:
             return self._describe_vetoes()
         if self._person in verdict.not_attending:
-            return f"{lead} {self._describe_absence(verdict.winner)}."
+            return f"{lead} miss it, and nothing is booked for you."
         clauses = self._list_clauses(verdict.winner)
         has_vetoes = bool(self._describe_vetoes())
         indifferent = "You avoid what is not possible for you." if has_vetoes else "You have stated no preference."
@@ -114,12 +114,6 @@ class PersonalResult:
         elif has_card:
             sentences.append("The room asks for your ratings.")
         return " ".join(sentences)
-
-    def _describe_absence(self, winner: Option) -> str:
-        stances = (each.find_stance(winner.id) for each in self._inputs.ballots if each.person == self._person)
-        if any(stance and stance.veto for stance in stances) and not self._verdict.accepted:
-            return "are outvoted despite your veto, and nothing is booked for you"
-        return "miss it, and nothing is booked for you"
 
     def _describe_vetoes(self) -> str:
         parts = {part for part, people in self._vetoers.items() if self._person in people}

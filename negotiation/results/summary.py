@@ -19,7 +19,6 @@ from negotiation.tally.explanation import (
 )
 from negotiation.tally.inputs import TallyInput
 from negotiation.understanding import describe_ignored_dates
-from negotiation.vetoes import describe_veto_rule
 from negotiation.voting.registry import describe_win
 from parley.context import ContextStatus, describe_checks
 from parley.debate import MEDIATOR
@@ -85,7 +84,7 @@ def explain_count(
     inputs: TallyInput, verdict: PublicResult, moves: Sequence[PublicMove], votes: PublicVotes, ruled_out: RuledOut
 ) -> Explanation:
     """Say why the winner won or why there is none, without anybody's personal reasons."""
-    config, winner, vetoes = inputs.config, verdict.winner, verdict.certificate.veto_rule
+    config, winner = inputs.config, verdict.winner
     caveats = (
         name_doubts(verdict),
         *describe_pending(config, verdict),
@@ -95,8 +94,6 @@ def explain_count(
     notes = [*verdict.earlier_decisions, *_describe_removals(config)]
     if not is_degraded(verdict.fallbacks) and any(each.job == "match" for each in verdict.fallbacks):
         notes.append("Some options were judged without the LLM, so twins may have missed what people want or need.")
-    if vetoes and (vetoes.overruled or verdict.outcome == "all_vetoed"):
-        notes.append(describe_veto_rule(vetoes))
     notes += [*describe_ignored_dates(config), *_describe_optional(verdict), *describe_assumptions(inputs)]
     vote, grounds = "", _explain_no_winner(inputs, verdict)
     if winner:
@@ -126,7 +123,7 @@ def cite_views(config: RoomConfig, candidates: Sequence[Sides], remarks: Sequenc
         yield f"Against {rivals[0].label}: {_cite_reasons(config, rivals[0].list_reasons(is_for=False), 1)}"
     elif chosen and comments:  # code cannot tell which side they take
         yield from (f"{each.label} wrote {quote_briefly(each.text)}" for each in comments[:_MAX_REASONS])
-    if len(chosen) == 1 and not config.is_large:
+    if len(chosen) == 1:
         yield from _cite_opponents(config, chosen[0])
 
 
@@ -310,7 +307,7 @@ def _describe_vote(
         return "No item is ruled out, or opposed by most who answered."
     rivals = [option for option in inputs.options if option.id != winner.id and option.is_choice]
     possible = [option for option in rivals if not ruled_out.covers(option)]
-    if not possible and ruled_out.list_labels() and not config.veto_limit:
+    if not possible and ruled_out.list_labels():
         return "It is the only option that nobody ruled out."
     is_past = any(each.reason == "past" for each in verdict.ineligible)
     if len(rivals) == 1 and not is_past and any(is_refusal(inputs, option) for option in inputs.options):
@@ -330,7 +327,7 @@ def _describe_vote(
 def _describe_favourites(inputs: TallyInput, verdict: PublicResult) -> str:
     """Say whose first choice the winner is. Empty unless every ballot is visible."""
     config = inputs.config
-    if verdict.secret_ballots or config.is_large or config.rule == "least_cost":
+    if verdict.secret_ballots or config.rule == "least_cost":
         return ""
     voters = set(config.electors).difference(verdict.without_opinion)
     satisfied = [each.person for each in verdict.certificate.regrets if each.person in voters and not each.points]

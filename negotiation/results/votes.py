@@ -1,7 +1,7 @@
 """The votes that a round shows to its participants: those cast by hand in a public poll, and open ballots."""
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from functools import cached_property
 from statistics import fmean
 
@@ -98,20 +98,20 @@ class PublicVotes:
                 scores.append(self._find_score(person, issue, candidate))
         return "no" in map(find_answer, scores)
 
-    def build_grid(self, listed: Collection[str]) -> VoteGrid:
-        """Return the grid, with the counts of all voters and the cells of those who are `listed`."""
+    def build_grid(self) -> VoteGrid:
+        """Return who answered what, with the counts."""
         rows = []
         for issue in list_ballot_issues(self._config.proposal, self._proposal.issues):
             places = {person: own.find_places(issue.name) for person, own in self._cast.items()}
             for (id, label), scores in self._collect_rows(issue).items():
                 cells = {person: _build_cell(score, places[person].get(id)) for person, score in scores.items()}
-                rows.append(_build_row(issue.name, id, label, cells, listed))
+                rows.append(_build_row(issue.name, id, label, cells))
         for option in self._record.options:
             scores = {who: own.scores[option.id].score for who, own in self._cast.items() if option.id in own.scores}
             if scores:
                 cells = {person: _build_cell(score) for person, score in scores.items()}
-                rows.append(_build_row("", option.id, format_option(option, self._proposal.issues), cells, listed))
-        return VoteGrid(voters=tuple(person for person in self._cast if person in listed), rows=tuple(rows))
+                rows.append(_build_row("", option.id, format_option(option, self._proposal.issues), cells))
+        return VoteGrid(voters=tuple(self._cast), rows=tuple(rows))
 
     @cached_property
     def _cast(self) -> dict[str, OwnInput]:
@@ -188,14 +188,13 @@ def _build_cell(score: float, place: int | None = None) -> GridCell:
     return GridCell(score=score, answer=None if place else find_answer(score), place=place)
 
 
-def _build_row(issue: str, id: str, label: str, cells: Mapping[str, GridCell], listed: Collection[str]) -> GridRow:
+def _build_row(issue: str, id: str, label: str, cells: Mapping[str, GridCell]) -> GridRow:
     counts = Counter(cell.answer for cell in cells.values())
-    votes = {who: cell for who, cell in cells.items() if who in listed}
     return GridRow(
         issue=issue,
         option=id,
         label=label,
-        votes=votes,
+        votes=dict(cells),
         yes=counts["yes"],
         if_need_be=counts["if_need_be"],
         no=counts["no"],

@@ -28,7 +28,7 @@ from parley.ballots import Absence, Move, SealedBallot
 from parley.options import NO_OPINION, Option
 from parley.outcomes import Outcome
 from parley.rooms.config import RoomConfig
-from parley.verdicts import Certificate, Flip, Prediction, Regret, VetoedPart, VetoRecord, VetoRule, Winners
+from parley.verdicts import Certificate, Flip, Prediction, Regret, VetoedPart, VetoRecord, Winners
 
 type WinnerFunction = Callable[[BallotMatrix], str]
 """Returns the ID of the winning option under the room's rule."""
@@ -143,9 +143,8 @@ def build_certificate(inputs: TallyInput, tally: Tally, *, has_winner: bool) -> 
     if result:
         as_cast = restore_scores(matrix, ballots)
         witness = find_dominator(matrix.options, as_cast.get_utilities(config.rule), result.winner)
-        if not config.is_large:
-            regrets = _compute_regrets(config, as_cast, result.winner)
-            flips = _find_flips(inputs, matrix, lambda other: _apply_rule(inputs, other, tie_breaker).winner)
+        regrets = _compute_regrets(config, as_cast, result.winner)
+        flips = _find_flips(inputs, matrix, lambda other: _apply_rule(inputs, other, tie_breaker).winner)
     winners = _compare_rules(matrix, result, tie_breaker)
     return Certificate(
         rule=inputs.config.rule,
@@ -164,19 +163,10 @@ def build_certificate(inputs: TallyInput, tally: Tally, *, has_winner: bool) -> 
         turn_taking=result is not None and result.turn_taking,
         config_hash=inputs.config.hash,
         predicted_share=sum(ballot.predicted for ballot in ballots) / len(ballots) if ballots else 0.0,
-        predictions=() if inputs.config.is_large else _list_predictions(inputs),
+        predictions=_list_predictions(inputs),
         flips=flips,
         struck=_list_struck(inputs),
-        veto_rule=_build_veto_rule(inputs, result),
     )
-
-
-def _build_veto_rule(inputs: TallyInput, result: RuleResult | None) -> VetoRule | None:
-    config = inputs.config
-    if config.veto_policy == "any" and not config.is_large:
-        return None
-    overruled = inputs.overruled.get(result.winner, ()) if result else ()
-    return VetoRule(policy=config.veto_policy, limit=config.veto_limit, overruled=len(overruled))
 
 
 def _compare_rules(matrix: BallotMatrix, result: RuleResult | None, tie_breaker: TieBreaker) -> Winners:

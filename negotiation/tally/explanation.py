@@ -6,7 +6,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.planning import sum_hours
 from negotiation.tally.inputs import TallyInput
-from negotiation.vetoes import describe_veto_rule
 from negotiation.voting.registry import describe_win
 from parley.ballots import OWN_VOTE_REASON, Move, SealedBallot
 from parley.context import describe_checks
@@ -16,7 +15,7 @@ from parley.outcomes import Outcome, PendingReason, Subgroup
 from parley.proposals import format_option
 from parley.public.moves import PublicMove
 from parley.public.verdicts import PublicResult, PublicSubgroup, PublicVetoRecord
-from parley.rooms.config import RoomConfig
+from parley.rooms.config import MAX_NAMES, RoomConfig
 from parley.text.quotation import quote_text
 from parley.verdicts import RoundResult, VetoRecord
 
@@ -107,8 +106,6 @@ def explain_published(inputs: TallyInput, verdict: PublicResult, headline: str, 
             *_describe_dissent(inputs, winner.id),
         ]
     sentences += _describe_vetoes(inputs, verdict)
-    if rule := verdict.certificate.veto_rule:
-        sentences.append(describe_veto_rule(rule))
     if ruled_out:
         sentences.append(ruled_out)
     sentences += [*_describe_over_budget(inputs), *_describe_unfilled(inputs), *_describe_absences(inputs)]
@@ -165,8 +162,6 @@ def explain_verdict(inputs: TallyInput, verdict: RoundResult, reason: str) -> st
     if contested:
         sentences.append(f"Contested: {', '.join(contested)}.")
     sentences += describe_checks(verdict.context)
-    if verdict.certificate.veto_rule:
-        sentences.append(describe_veto_rule(verdict.certificate.veto_rule))
     asked = [each.person for each in verdict.questions if each.kind in ("rating", "opinion", "unknown")]
     if asked:
         sentences.append(f"The room has asked {config.format_names(asked)}, and will recount when they answer.")
@@ -226,8 +221,6 @@ def _describe_method(inputs: TallyInput, verdict: RoundResult) -> str:
         return inputs.proposal.counting_note
     vetoed = {each.option for each in verdict.certificate.vetoes}
     if sum(option.id not in vetoed for option in inputs.options) == 1:
-        if vetoed and inputs.config.veto_limit:
-            return "It was the only option left."
         return "It was the only option without a veto." if vetoed else "It was the only option."
     if inputs.config.mode != "bargain" or len(inputs.ballots) != 2:
         return describe_win(inputs.config.rule)
@@ -285,8 +278,6 @@ def _describe_unknowns(inputs: TallyInput, winner: str) -> list[str]:
     for ballot in sorted(inputs.ballots, key=lambda each: each.person):
         if (stance := ballot.find_stance(winner)) is not None and stance.unknowns:
             people[stance.unknowns[0]].append(ballot.person)
-    if people and inputs.config.is_large:
-        return [f"Still to be asked: {inputs.config.format_names(x for asked in people.values() for x in asked)}."]
     parts = [f"{inputs.config.format_names(asked)} ({unknown})" for unknown, asked in people.items()]
     return [f"Still to be asked: {', '.join(parts)}."] if parts else []
 
@@ -333,9 +324,6 @@ def _explain_no_quorum(inputs: TallyInput, verdict: RoundResult) -> list[str]:
 
 def _describe_vetoes(inputs: TallyInput, verdict: RoundResult | PublicResult) -> list[str]:
     """Who rules out what, and why: a sentence a person and reason, about candidates rather than whole options."""
-    if inputs.config.is_large:
-        labels = {each.label for each in verdict.certificate.vetoes}
-        return [f"Ruled out by vetoes: {_join_labels({label: label for label in labels})}."] if labels else []
     grouped: defaultdict[str, defaultdict[str, dict[str, str]]] = defaultdict(lambda: defaultdict(dict))
     opinions = inputs.opinions
     for record in verdict.certificate.vetoes:
@@ -379,12 +367,12 @@ def _describe_dissent(inputs: TallyInput, winner: str) -> list[str]:
         for ballot in sorted(inputs.ballots, key=lambda each: each.person)
         if (stance := ballot.find_stance(winner)) is not None and stance.score < _DISSENT_BELOW
     ]
-    return [f"Dissent: {_join_people(inputs, against)}."] if against else []
+    return [f"Dissent: {_join_people(against)}."] if against else []
 
 
 def _describe_predictions(inputs: TallyInput) -> list[str]:
     predicted = [inputs.get_name(ballot.person) for ballot in inputs.ballots if ballot.predicted]
-    return [f"Votes that are partly predicted: {_join_people(inputs, sorted(predicted))}."] if predicted else []
+    return [f"Votes that are partly predicted: {_join_people(sorted(predicted))}."] if predicted else []
 
 
 def _describe_over_budget(inputs: TallyInput) -> list[str]:
@@ -403,7 +391,7 @@ def _describe_blank_ballots(inputs: TallyInput) -> list[str]:
     for person in sorted(ballot.person for ballot in inputs.ballots if is_blank_ballot(ballot)):
         why = "did not cast their own vote" if config.get_autonomy(person) == "advise" else "had no opinion"
         silent[why if config.is_elector(person) else "took part without a vote"].append(inputs.get_name(person))
-    return [f"{_join_people(inputs, sorted(names))} {why}." for why, names in silent.items()]
+    return [f"{_join_people(sorted(names))} {why}." for why, names in silent.items()]
 
 
 def is_blank_ballot(ballot: SealedBallot) -> bool:
@@ -417,15 +405,13 @@ def is_blank_ballot(ballot: SealedBallot) -> bool:
 def _describe_absences(inputs: TallyInput) -> list[str]:
     voted = {ballot.person for ballot in inputs.ballots}
     reasons = {each.person: each.reason for each in inputs.absences if each.person not in voted}
-    if reasons and inputs.config.is_large:
-        return [f"{inputs.config.format_names(reasons)} did not vote."]
     return [
         f"{inputs.get_name(person)} did not vote: {reason.rstrip('.')}." for person, reason in sorted(reasons.items())
     ]
 
 
-def _join_people(inputs: TallyInput, people: list[str]) -> str:
-    return f"{len(people)} people" if inputs.config.is_large and len(people) > _MAX_REASONS else ", ".join(people)
+def _join_people(people: list[str]) -> str:
+    return f"{len(people)} people" if len(people) > MAX_NAMES else ", ".join(people)
 
 
 def _pluralise(number: int, noun: str) -> str:

@@ -28,7 +28,6 @@ class TallyInput:
         exact: The search for options finished within its limit.
         excluded: Why the project's context removed candidates before the vote.
         concessions: In how many earlier rooms each person gave way.
-        overruled: By option ID, the people whose vetoes were removed from `ballots`.
         now: The moment of the count. By default, when the question was asked.
         tasks: What the search for a task plan assumed, or why there is none.
     """
@@ -43,7 +42,6 @@ class TallyInput:
     moves: Sequence[Move] = ()
     excluded: Sequence[ContextCheck] = ()
     concessions: Mapping[str, int] = field(default_factory=dict[str, int])
-    overruled: Mapping[str, set[str]] = field(default_factory=dict[str, set[str]])
     now: datetime | None = None
     tasks: TaskReport = field(default_factory=TaskReport)
     medians: Sequence[Median] = ()

@@ -297,15 +297,6 @@ class CallerOut(Model):
     invitations: list[Invitation]
 
 
-class CandidateSupport(Model):
-    """How the groups voted on one candidate. `support` is in the order of the map's `groups`."""
-
-    issue: str
-    candidate: str
-    label: str
-    support: list[GroupSupport]
-
-
 class Capacity(Model):
     """The most work that the person can take on."""
 
@@ -852,16 +843,6 @@ class GridRow(Model):
     no: int
 
 
-class GroupSupport(Model):
-    """The percentages of a group's votes for and against, in steps of 10.
-
-    10 stands for anything less too, and 90 for anything more, because unanimity would reveal every ballot.
-    """
-
-    agree: int
-    disagree: int
-
-
 class Health(Model):
     """The server's health. `stores` says which stores responded."""
 
@@ -1163,8 +1144,6 @@ class LoggedDisclosure(Model):
     """Not a room, but one day's briefs or, with a `question`, an inquiry."""
     audience: list[str]
     """Who could read it, beside a planner that opened the room."""
-    room_size: int | None = None
-    """For a large room, whose participants `audience` does not list."""
     open_ballot: bool
     named: list[str]
     """The entries that were given as a reason or proposed."""
@@ -1178,13 +1157,6 @@ class Manner(Model):
     length: float = 0.0
     formality: float = 0.0
     greeting: float = 0.0
-
-
-class MapPoint(Model):
-    """A point on the opinion map, in steps of 0.1. The centre of the outermost group is 1 from the origin."""
-
-    x: float
-    y: float
 
 
 class MemberBrief(Model):
@@ -1365,35 +1337,6 @@ class Opinion(Model):
     agreement: float = 1
 
 
-class OpinionGroup(Model):
-    """People who vote alike. Its members and representatives are never listed.
-
-    Attributes:     name: A letter, from the largest group on.     size: The number of members, rounded to a
-    multiple of 5.     centre: The mean of the members' points.     spread: Their standard deviation along each
-    axis.     you: The reader's own point, if they belong to this group.
-    """
-
-    name: str
-    size: int
-    centre: MapPoint
-    spread: MapPoint
-    you: MapPoint | None
-
-
-class OpinionMap(Model):
-    """The opinion groups of a large room.
-
-    Attributes:     groups: Those that are large enough to be shown. Empty if groups would be no clearer than
-    chance.     bridging: Up to five candidates that most of every group is for, by Polis's group-aware
-    consensus: the product         of the groups' agreement, in which a small group weighs as much as a large
-    one.     dividing: Up to five other candidates, by the widest gap between two groups.
-    """
-
-    groups: list[OpinionGroup]
-    bridging: list[CandidateSupport]
-    dividing: list[CandidateSupport]
-
-
 class OptionAnswerOut(Model):
     """A recorded answer."""
 
@@ -1424,7 +1367,7 @@ class OwnBallot(Model):
     """How often the options have been edited. Send it back with the vote."""
     secret: bool
     notice: str
-    """Who will see the vote, and if a veto can be outvoted. Always show it."""
+    """Who will see the vote. Always show it."""
     stances: list[OwnStance] | None = None
     """With `reasons`: the twin's score for each candidate."""
     vetoes: list[OwnVeto] | None = None
@@ -1889,8 +1832,6 @@ class PublicConfig(Model):
     expected: int | None
     electorate: list[str]
     optional: list[str]
-    vetoes: Literal["any", "share", "fewest"] | None
-    veto_share: float | None
     may_split: bool
     disclosure: Literal["reasons", "scores", "totals"]
     autonomy: Literal["advise", "ask_first", "decide"] | dict[str, Literal["advise", "ask_first", "decide"]]
@@ -2203,7 +2144,7 @@ class RoomState(Model):
     turnout: parley.outcomes.Turnout | None
     """Null if the room does not wait for people."""
     unsent_drafts: int | None = None
-    """How many people have a draft to send. Null during a count, with `as_of`, and in a large room."""
+    """How many people have a draft to send. Null during a count, and with `as_of`."""
     may_manage: bool = False
     """You may edit, close and cancel the room."""
     may_reopen: bool = False
@@ -2250,8 +2191,6 @@ class RoomState(Model):
     """The number of ballots so far, including secret ones."""
     totals: list[parley.public.ballots.OptionTotal] = Field(default_factory=list)
     """Totals over all ballots, including secret ones."""
-    opinion_map: OpinionMap | None = None
-    """The opinion groups of more than 24 voters."""
     absences: list[parley.public.ballots.PublicAbsence]
     versions: list[parley.public.moves.PublicVersion] = Field(default_factory=list)
     """How the debate changed the proposal, oldest first"""
@@ -2695,7 +2634,7 @@ class VersionOut(Model):
 
 
 class VoteGrid(Model):
-    """Who answered what. A large room may list only some of its `voters`; the counts cover all of them."""
+    """Who answered what."""
 
     voters: list[str]
     rows: list[GridRow]

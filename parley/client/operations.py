@@ -572,8 +572,6 @@ class Operations:
         wait_for_people: bool = NOT_GIVEN,
         closes_at: datetime | None = NOT_GIVEN,
         confirm: bool = NOT_GIVEN,
-        vetoes: Literal["any", "share", "fewest"] | None = NOT_GIVEN,
-        veto_share: float | None = NOT_GIVEN,
         may_split: bool = NOT_GIVEN,
         expected: int | None = NOT_GIVEN,
         issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
@@ -609,8 +607,6 @@ class Operations:
         wait_for_people: bool = NOT_GIVEN,
         closes_at: datetime | None = NOT_GIVEN,
         confirm: bool = NOT_GIVEN,
-        vetoes: Literal["any", "share", "fewest"] | None = NOT_GIVEN,
-        veto_share: float | None = NOT_GIVEN,
         may_split: bool = NOT_GIVEN,
         expected: int | None = NOT_GIVEN,
         issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
@@ -630,15 +626,9 @@ class Operations:
     ) -> models.PreviewOut:
         """Show how a question would be understood, without opening a room or asking any twin."""
 
-    @operation("GET", "/rooms/{id}", query=["as_of", "person", "all_ballots", "wait_s"])
+    @operation("GET", "/rooms/{id}", query=["as_of", "person", "wait_s"])
     def get_room(
-        self,
-        id: str,
-        *,
-        as_of: datetime | None = NOT_GIVEN,
-        person: str | None = NOT_GIVEN,
-        all_ballots: bool = NOT_GIVEN,
-        wait_s: float = NOT_GIVEN,
+        self, id: str, *, as_of: datetime | None = NOT_GIVEN, person: str | None = NOT_GIVEN, wait_s: float = NOT_GIVEN
     ) -> models.RoomState:
         """Get a room's status, options, totals, visible ballots, debate and verdict, and the `review` of a plan."""
 
@@ -695,14 +685,6 @@ class Operations:
         """Vote in person, while the room is open. The vote replaces your twin's and any earlier one of yours.
 
         Unless the poll is `secret`, everybody in the room sees it, with your name.
-        """
-
-    @operation("PUT", "/rooms/{id}/votes")
-    def import_votes(self, id: str, *, scores: Mapping[str, Mapping[str, float]]) -> list[models.SubmissionOut]:
-        """Enter votes that were collected elsewhere, all or none, and return those that are new.
-
-        They count like votes in person, but the twins do not learn from them. They reopen a closed room, and a
-        draft keeps them until it is confirmed.
         """
 
     @operation("GET", "/rooms/{id}/questions/{uid}")
@@ -863,8 +845,6 @@ class Operations:
         price: parley.attributes.Price | None = NOT_GIVEN,
         participants: Sequence[str] = NOT_GIVEN,
         topics: Sequence[Literal["food", "place"]] | None = NOT_GIVEN,
-        vetoes: Literal["any", "share"] | None = NOT_GIVEN,
-        veto_share: float | None = NOT_GIVEN,
         revises: str | None = NOT_GIVEN,
         deadline_s: float | None = NOT_GIVEN,
     ) -> models.PlanReview:

@@ -16,7 +16,6 @@ from parley.options import Candidate
 from parley.plan_findings import PlanAdvice
 from parley.questions import Issue
 from parley.rooms.config import RoomConfig
-from parley.rooms.groups import Grouping
 from parley.rooms.lifecycle import CloseReason
 from parley.rooms.pool import Pool
 from parley.rooms.submissions import Submission
@@ -104,17 +103,9 @@ class TwinAbsent(Event):
 
 
 class BallotsUnsealed(Event):
-    """Everybody has voted or is absent. `overruled` holds the IDs of the options whose vetoes do not block them."""
+    """Everybody has voted or is absent."""
 
     kind: Literal["unsealed"] = "unsealed"
-    overruled: tuple[str, ...] = ()
-
-
-class GroupsFormed(Event):
-    """A large room has found its opinion groups and their representatives."""
-
-    kind: Literal["groups"] = "groups"
-    grouping: Grouping
 
 
 class MoveMade(Event):
@@ -242,7 +233,7 @@ class RoundStarted(Event):
     Attributes:
         number: From 2.
         input_version: It includes the submissions up to this stream version.
-        incremental: It keeps the debate, and in a large room the answers that no new submission concerns.
+        incremental: It keeps the candidates and the debate of the round before.
         is_afresh: Something has been taken back, so it repeats nothing that was said in earlier rounds.
     """
 
@@ -266,7 +257,6 @@ RoomEvent = (
     | BallotCast
     | TwinAbsent
     | BallotsUnsealed
-    | GroupsFormed
     | MoveMade
     | TurnTaken
     | DebateEnded

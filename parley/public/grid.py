@@ -35,7 +35,7 @@ class GridRow(Public):
 
 
 class VoteGrid(Public):
-    """Who answered what. A large room may list only some of its `voters`; the counts cover all of them."""
+    """Who answered what."""
 
     voters: tuple[str, ...]
     rows: tuple[GridRow, ...]

@@ -9,7 +9,7 @@ from parley.proposals import DisclosureTier
 from parley.public.base import Public
 from parley.questions import Issue
 from parley.rooms.config import Autonomy, Mode, ReadBy
-from parley.verdicts import Rule, VetoPolicy
+from parley.verdicts import Rule
 
 
 class PublicProposal(Public):
@@ -49,8 +49,6 @@ class PublicConfig(Public):
     expected: int | None
     electorate: tuple[str, ...]
     optional: tuple[str, ...]
-    vetoes: VetoPolicy | None
-    veto_share: float | None
     may_split: bool
     disclosure: DisclosureTier
 

@@ -13,7 +13,7 @@ from parley.public.ballots import PublicAbsence, PublicVeto
 from parley.public.base import Public
 from parley.public.moves import PublicClaim, PublicCommitment
 from parley.public.pictures import Picture
-from parley.verdicts import Rule, VetoPolicy
+from parley.verdicts import Rule
 
 
 class PublicWinners(Public):
@@ -61,18 +61,6 @@ class PublicVetoRecord(Public):
     label: str
 
 
-class PublicVetoRule(Public):
-    """More than `limit` vetoes rule an option out, and `overruled` people vetoed the winner.
-
-    With secret ballots, that number `is_rounded` up to a multiple of ten or to `limit`.
-    """
-
-    policy: VetoPolicy
-    limit: int
-    overruled: int
-    is_rounded: bool
-
-
 class PublicCertificate(Public):
     """The figures with which a reader can verify a verdict. Those that follow from hidden ballots are empty.
 
@@ -105,7 +93,6 @@ class PublicCertificate(Public):
     turn_taking: bool = False
     flips: tuple[PublicFlip, ...] = ()
     struck: tuple[PublicVetoRecord, ...] = ()
-    veto_rule: PublicVetoRule | None = None
 
 
 class PublicPendingCheck(Public):

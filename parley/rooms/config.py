@@ -9,13 +9,13 @@ from typing import Literal, override
 from pydantic import AwareDatetime, Field
 
 from parley.fallback import Fallback
-from parley.identity import MAX_MEMBERS, PersonId
+from parley.identity import PersonId
 from parley.options import Goal
 from parley.proposals import DisclosureTier, Proposal
 from parley.questions import Issue
 from parley.questions.request import IssueRequest, PlanRequest
 from parley.records import Value
-from parley.verdicts import Rule, VetoPolicy
+from parley.verdicts import Rule
 
 ReadBy = Literal["planner", "rules", "model"]
 """Who turned the question into issues. `rules` is the offline parser."""
@@ -42,15 +42,17 @@ _NOT_HASHED = (
     "removed",
     "discarded",
 )
-MAX_PARTICIPANTS = MAX_MEMBERS
+MAX_PARTICIPANTS = 200
+MAX_ASSIGNEES = 24
+"""The most people among whom the solver shares out tasks."""
+MAX_NAMES = 12
+"""The most people whom one sentence names."""
 
 Mode = Literal["poll", "deliberate", "schedule", "assign", "bargain"]
 Autonomy = Literal["advise", "ask_first", "decide"]
 
 DEBATE_TOKENS = 400_000
-VETO_SHARE = 0.1
 CONCURRENT_TWINS = 32
-_MAX_NAMES = 3
 WEEK_S = 7 * 24 * 3600
 
 
@@ -83,17 +85,6 @@ class RoomTerms(Value):
         default=None, description="The deadline. Default: in three days, and before the earliest option"
     )
     confirm: bool = Field(default=False, description="Start as a draft, which asks nobody until it is confirmed")
-    vetoes: VetoPolicy | None = Field(
-        default=None,
-        description="any: one veto rules an option out. share: it takes more than `veto_share` of the participants. "
-        "fewest: only the options with the fewest vetoes can win. Default: `any`, whatever the size of the room",
-    )
-    veto_share: float | None = Field(
-        default=None,
-        ge=0,
-        le=0.5,
-        description=f"The share of participants that may be overruled. Implies `share`. Default: {VETO_SHARE}",
-    )
     may_split: bool = Field(default=False, description="Allow subgroups if no option suits everybody")
     expected: int | None = Field(
         default=None,
@@ -198,16 +189,7 @@ class RoomConfig(RoomTerms):
 
     @property
     def poll_notice(self) -> str:
-        """What a voter is told about who will see their vote, and whether a veto can be outvoted."""
-        if self.veto_policy == "any":
-            return self._secrecy_notice
-        return (
-            f"{self._secrecy_notice} Its organiser lets an option win even if it is impossible for up to "
-            f"{self._overruled_share:.0%} of the participants. If you are one of them, you will be told."
-        )
-
-    @property
-    def _secrecy_notice(self) -> str:
+        """What a voter is told about who will see their vote."""
         if self.is_secret:
             return "This poll is secret: your vote is not shown to anybody, and the result appears when it closes."
         return "This poll is public: everybody in it sees your name and the answers that you send."
@@ -222,26 +204,6 @@ class RoomConfig(RoomTerms):
         """Whether the mode includes a debate, and an issue can gain from one."""
         issues = self.proposal.shared_issues if self.proposal.is_left_to_solver else self.proposal.issues
         return self.mode not in ("poll", "schedule") and any(issue.is_debatable for issue in issues)
-
-    @property
-    def is_large(self) -> bool:
-        """Whether it has more than `MAX_SMALL_ROOM` participants."""
-        return self.proposal.is_large
-
-    @property
-    def veto_policy(self) -> VetoPolicy:
-        """What a veto means. Only the opener's choice lets one be outvoted."""
-        return self.vetoes or ("any" if self.veto_share is None else "share")
-
-    @property
-    def veto_limit(self) -> int:
-        """The most vetoes against one option that may be overruled."""
-        return int(round(self._overruled_share * len(self.proposal.participants), 9))
-
-    @property
-    def _overruled_share(self) -> float:
-        shares = {"any": 0, "share": VETO_SHARE if self.veto_share is None else self.veto_share, "fewest": 0.5}
-        return shares[self.veto_policy]
 
     @property
     def veto_holders(self) -> tuple[str, ...]:
@@ -265,10 +227,10 @@ class RoomConfig(RoomTerms):
     def format_names(self, people: Iterable[str]) -> str:
         """Join the display names of one or more person IDs, without duplicates: "Ana, Ben and Cleo".
 
-        In a large room, more than three people are only counted: "212 people".
+        More than `MAX_NAMES` are only counted: "57 people".
         """
         *others, last = (self.names.get(person, person) for person in sorted(set(people)))
-        if self.is_large and len(others) >= _MAX_NAMES:
+        if len(others) >= MAX_NAMES:
             return f"{len(others) + 1} people"
         return f"{', '.join(others)} and {last}" if others else last
 

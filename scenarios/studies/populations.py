@@ -1,5 +1,6 @@
 """The populations from which a study draws each room's participants."""
 
+import csv
 import sys
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
@@ -21,7 +22,6 @@ from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile, Statement
 from parley.profile.tastes import Preference
 from parley.questions.request import IssueRequest
-from scenarios.polis_data import read_conversations
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.games import Game, build_issues, generate_game
 from scenarios.simulation.profile_twin import ProfileTwin, read_files
@@ -210,13 +210,19 @@ class _PolisPeople:
     """A group adopts one of the eight statements that most of it voted on: agree is 5, disagree 0, else no opinion."""
 
     def __init__(self, folder: Path) -> None:
-        if len(found := sorted(folder.rglob("participants-votes.csv"))) > 1:
+        found = sorted(folder.rglob("participants-votes.csv"))
+        if not found:
+            raise ValueError(f"{folder} has no Polis export: participants-votes.csv is missing")
+        if len(found) > 1:
             raise ValueError(f"{folder} has {len(found)} Polis exports: choose one, such as {found[0].parent}")
-        [conversation] = read_conversations(folder, seed=0, limit=1)
-        self._person_ids, self._names = conversation.person_ids, [*map(str, conversation.statement_ids)]
-        self._votes = np.zeros((conversation.people, len(conversation.texts)))
-        for person, statement, value in (conversation.known, conversation.hidden):
-            self._votes[person, statement] = value
+        with found[0].open(encoding="utf-8", newline="") as lines:
+            table = csv.DictReader(lines)
+            self._names = sorted((column for column in table.fieldnames or () if column.isdigit()), key=int)
+            rows = list(table)
+        self._person_ids = [int(row.get("participant", line)) for line, row in enumerate(rows)]
+        self._votes = np.zeros((len(rows), len(self._names)))
+        for line, row in enumerate(rows):
+            self._votes[line] = [float(row[statement] or 0) for statement in self._names]
         self._voters: list[int] = np.flatnonzero(np.abs(self._votes).sum(axis=1) >= _POLIS_STATEMENTS).tolist()
 
     def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:

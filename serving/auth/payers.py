@@ -4,7 +4,7 @@ from parley.llm.cause import PROGRAM_PREFIX, Cause, Priority
 from parley.rooms.config import RoomConfig
 from serving.auth.tokens import OWNER, Caller, identify_caller
 
-_SMALL_ROOM_SHARE = 0.5
+_ROOM_SHARE = 0.5
 """Any participant can cause recounts, which must not use up the budget for the opener's other rooms."""
 
 
@@ -24,4 +24,4 @@ def build_room_cause(config: RoomConfig) -> Cause:
     payer = config.opened_by
     if config.opener and config.opener != identify_caller(OWNER):
         payer = PROGRAM_PREFIX + config.opener
-    return Cause(payer, Priority.ROOM, config.proposal.room, 1.0 if config.is_large else _SMALL_ROOM_SHARE)
+    return Cause(payer, Priority.ROOM, config.proposal.room, _ROOM_SHARE)

@@ -38,7 +38,7 @@ async def write_export(adapters: Adapters, get_twin: Callable[[str], TwinHandle]
     tables = await adapters.postgres.run(
         partial(export_rows, person.uid)
     )  # Before the journal, which then covers them.
-    elsewhere, tables["opinion_groups"], outdated = await _read_events_elsewhere(adapters, get_twin, uid)
+    elsewhere, outdated = await _read_events_elsewhere(adapters, get_twin, uid)
     with ZipFile(file, "w", ZIP_DEFLATED, compresslevel=3) as archive:
         rendered, after = list[Episode](), 0
         with archive.open(JOURNAL, "w", force_zip64=True) as journal:
@@ -63,14 +63,13 @@ async def write_export(adapters: Adapters, get_twin: Callable[[str], TwinHandle]
 
 async def _read_events_elsewhere(
     adapters: Adapters, get_twin: Callable[[str], TwinHandle], uid: str
-) -> tuple[list[Episode], list[dict[str, object]], set[str]]:
+) -> tuple[list[Episode], set[str]]:
     """Read a person's part in other streams, without what others no longer disclose.
 
     Returns:
-        Their events, their opinion groups, and the IDs of the verdicts of rooms in which something was taken back.
+        Their events, and the IDs of the verdicts of rooms in which something was taken back.
     """
     outdated = set[str]()
-    groups: list[dict[str, object]] = []
     memberships = await adapters.registry.get_memberships(uid)
     stored = await adapters.postgres.run(partial(export_shared_events, uid))
     visible: dict[UUID, Episode | None] = {each.id: each for each in stored}
@@ -80,10 +79,9 @@ async def _read_events_elsewhere(
             is_guest = episodes[0].narrow(RoomOpened).event.config.proposal.project not in memberships
             view = await RoomView.load(episodes, Reader(uid, insider=True, is_guest=is_guest), get_twin)
             visible |= {each.id: view.publish_own_event(each) for each in view.episodes if each.id in visible}
-            groups += view.list_own_groups()
             if not view.taken_back.is_empty:
                 outdated.update(str(each.id) for each in select(episodes, VerdictReached))
-    return [each for each in visible.values() if each], groups, outdated
+    return [each for each in visible.values() if each], outdated
 
 
 def _hide_report(episode: Episode, verdicts: Collection[str]) -> Episode:

@@ -231,7 +231,6 @@ ROUTES: dict[str, list[Route]] = {
         Route("DELETE /rooms/{id}", rooms.delete_room, errors=[404]),
         Route("PATCH /rooms/{id}", room_submissions.change_room, status=202, errors=[400, 404, 409]),
         Route("PUT /rooms/{id}/votes/{uid}", room_submissions.cast_vote, status=202, errors=[404, 409], core=True),
-        Route("PUT /rooms/{id}/votes", room_submissions.import_votes, status=202, errors=[404, 409]),
         Route("GET /rooms/{id}/questions/{uid}", room_submissions.list_room_questions, errors=[404], core=True),
         Route("POST /rooms/{id}/answers/{uid}", room_submissions.answer_room, status=202, errors=[404, 409], core=True),
         Route("GET /rooms/{id}/drafts/{uid}", drafts.get_draft, errors=[404]),

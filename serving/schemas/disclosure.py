@@ -83,7 +83,7 @@ class OwnBallot(Schema):
     sections: list[BallotSection]
     version: int = Field(description="How often the options have been edited. Send it back with the vote.")
     secret: bool
-    notice: str = Field(description="Who will see the vote, and if a veto can be outvoted. Always show it.")
+    notice: str = Field(description="Who will see the vote. Always show it.")
     stances: list[OwnStance] | None = Field(None, description="With `reasons`: the twin's score for each candidate.")
     vetoes: list[OwnVeto] | None = Field(None, description="With `reasons`: the person's vetoes in the latest verdict.")
 
@@ -97,7 +97,6 @@ class LoggedDisclosure(Schema):
     question: str | None = Field(description="Null if the room was deleted.")
     brief: bool = Field(False, description="Not a room, but one day's briefs or, with a `question`, an inquiry.")
     audience: list[PersonId] = Field(description="Who could read it, beside a planner that opened the room.")
-    room_size: int | None = Field(None, description="For a large room, whose participants `audience` does not list.")
     open_ballot: bool
     named: list[str] = Field(description="The entries that were given as a reason or proposed.")
     checked: list[str] = Field(description="The constraints that options were checked against, without being named.")

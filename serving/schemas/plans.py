@@ -1,13 +1,14 @@
 """Schemas for plans."""
 
-from typing import Literal, Self
+from typing import Self
 
 from pydantic import ConfigDict, Field, model_validator
 
 from parley.attributes import Price, Topic
-from parley.identity import MAX_MEMBERS, PersonId, ProjectId, RoomId, Title
+from parley.identity import PersonId, ProjectId, RoomId, Title
 from parley.questions.plan import MAX_PLAN_ITEMS
 from parley.questions.request import ItemRequest
+from parley.rooms.config import MAX_PARTICIPANTS
 from parley.schedule import Period, Timestamp
 from serving.schemas.base import FreeText, Schema
 
@@ -33,11 +34,9 @@ class PlanIn(Schema):
     )
     price: Price | None = Field(None, description="The total. By default, the items' prices are added up.")
     participants: list[PersonId] = Field(
-        [], max_length=MAX_MEMBERS, description="Defaults to those of the revised plan, or else to all members."
+        [], max_length=MAX_PARTICIPANTS, description="Defaults to those of the revised plan, or else to all members."
     )
     topics: list[Topic] | None = Field(None, max_length=2, description="As for a room.")
-    vetoes: Literal["any", "share"] | None = Field(None, description="As for a room.")
-    veto_share: float | None = Field(None, ge=0, le=0.5, description="As for a room.")
     revises: RoomId | None = Field(None, description="The `room_id` of the previous version.")
     deadline_s: float | None = Field(
         None, gt=0, le=86_400, description="Seconds for each count. Then twins do without their LLM, or are absent."

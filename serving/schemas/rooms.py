@@ -6,7 +6,6 @@ from typing import Annotated, Literal, Self
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
 from negotiation.cards import CardAnswer
-from negotiation.groups.opinion_map import OpinionMap
 from negotiation.parsing.given import MAX_ISSUES
 from negotiation.people.ballot_form import BallotAnswer
 from negotiation.understanding import Understanding
@@ -184,7 +183,7 @@ class RoomState(Schema):
     turnout: Turnout | None = Field(description="Null if the room does not wait for people.")
     unsent_drafts: int | None = Field(
         default=None,
-        description="How many people have a draft to send. Null during a count, with `as_of`, and in a large room.",
+        description="How many people have a draft to send. Null during a count, and with `as_of`.",
     )
     may_manage: bool = Field(default=False, description="You may edit, close and cancel the room.")
     may_reopen: bool = Field(
@@ -209,7 +208,6 @@ class RoomState(Schema):
     ballots: list[PublicBallot] = Field(description="Your own ballot and the open ones, once all are cast.")
     ballots_cast: int = Field(default=0, description="The number of ballots so far, including secret ones.")
     totals: list[OptionTotal] = Field([], description="Totals over all ballots, including secret ones.")
-    opinion_map: OpinionMap | None = Field(default=None, description="The opinion groups of more than 24 voters.")
     absences: list[PublicAbsence]
     versions: list[PublicVersion] = Field(default=[], description="How the debate changed the proposal, oldest first")
     debate: list[PublicMove]
@@ -334,15 +332,6 @@ class VoteIn(Schema):
         ):
             raise ValueError("give an option or scores, or else a ballot's answers or ideas")
         return self
-
-
-class VotesIn(Schema):
-    """The votes of many people. Omitted options keep the twins' scores."""
-
-    model_config = ConfigDict(json_schema_extra={"examples": [{"scores": {"ana": {"Pizza": 5}, "ben": {"Pizza": 0}}}]})
-    scores: dict[PersonId, dict[str, Annotated[float, Field(ge=0, le=5)]]] = Field(
-        max_length=MAX_PARTICIPANTS, description="By UID, then by option ID or label."
-    )
 
 
 class RoomChangeIn(Schema):

@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import get_args
 
-from actors.prediction.crowd import format_issue_question
 from actors.twin import Twin
 from actors.voting.recommendation import rate_option
 from ingestion.extraction.privacy import is_private
@@ -59,7 +58,7 @@ async def build_vote_drafts(
         )
         decision = Decision(
             subject=f"{room}#{issue.name}",
-            question=format_issue_question(proposal, issue),
+            question=proposal.format_question(issue),
             options=tuple(rated),
             at=await next_event_time(replica, uid),
             why="" if drafts else why,

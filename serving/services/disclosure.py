@@ -248,7 +248,6 @@ async def _summarise_room(
         question=opening.event.config.proposal.question if opening else records[0].question or None,
         brief=records[0].room.startswith(BRIEF_PREFIX),
         audience=sorted({person for record in records for person in record.audience}),
-        room_size=max((record.room_size for record in records if record.room_size), default=None),
         open_ballot=any(record.open_ballot for record in records),
         named=describe(id for record in records for id in record.named),
         checked=describe(id for record in records for id in record.checked),

@@ -36,7 +36,7 @@ async def _configure(body: PlanIn, replica: Replica, room: str) -> RoomConfig:
         project=body.project,
         question=body.title,
         participants=tuple(people),
-        **body.model_dump(include={"deadline_s", "topics", "vetoes", "veto_share"}),
+        **body.model_dump(include={"deadline_s", "topics"}),
     )
     plan = PlanRequest.model_validate(body.model_dump(include=set(PlanRequest.model_fields), exclude_none=True))
     return await configure_plan(room, request, plan, previous, replica)

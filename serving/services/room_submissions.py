@@ -1,6 +1,5 @@
 """Operations to submit votes, answers and corrections to a room. Each starts a new round."""
 
-import asyncio
 from textwrap import shorten
 
 from negotiation.cards import parse_ratings, read_ratings
@@ -8,7 +7,7 @@ from negotiation.comments import build_remark_drafts, write_comment
 from negotiation.config import parse_correction
 from negotiation.context.supersession import write_ballot_notice
 from negotiation.goals import apply_goal
-from negotiation.journal import build_submission_draft, build_submission_drafts
+from negotiation.journal import build_submission_drafts
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.approvals import derive_question_id
 from negotiation.people.ballot_form import BallotForm
@@ -21,13 +20,11 @@ from negotiation.withdrawal.tracing import TakenBack
 from parley.arguments import Comment
 from parley.context_checks import fill_shortlists
 from parley.errors import ClosingConflict, RequestError
-from parley.events.room import Submitted
 from parley.figures import FigureAnswer
 from parley.identity import derive_id, new_transaction, twin_address
-from parley.journal import Draft, select
+from parley.journal import Draft
 from parley.options import Goal
 from parley.outcomes import Question
-from parley.ports import Clock
 from parley.rooms.lifecycle import check_deadline
 from parley.rooms.submissions import (
     AttendanceChanged,
@@ -45,7 +42,7 @@ from parley.rooms.submissions import (
     Vote,
 )
 from serving.auth.access import Access
-from serving.auth.rules import LOCAL_OWNER, in_room, is_self, manages_room
+from serving.auth.rules import in_room, is_self, manages_room
 from serving.replica import Replica
 from serving.schemas.base import Uid
 from serving.schemas.rooms import (
@@ -55,7 +52,6 @@ from serving.schemas.rooms import (
     SubmissionOut,
     UnderstandingIn,
     VoteIn,
-    VotesIn,
 )
 from serving.services.choices import (
     build_answer_drafts,
@@ -163,26 +159,6 @@ def parse_posted_reason(history: RoomHistory, uid: str, body: VoteIn) -> Comment
     return write_comment(history, uid, reason) if body.post_why and reason else None
 
 
-@operation(LOCAL_OWNER)
-async def import_votes(replica: Replica, access: Access, id: Uid, body: VotesIn) -> list[SubmissionOut]:
-    """Enter votes that were collected elsewhere, all or none, and return those that are new.
-
-    They count like votes in person, but the twins do not learn from them. They reopen a closed room, and a draft
-    keeps them until it is confirmed.
-    """
-    history = await load_history(id, replica)
-    if others := body.scores.keys() - history.get_config().electors:
-        raise RequestError(f"{min(others)} is not a voter in this room.", 409, "Add them, or leave out their vote.")
-    if drafts := await asyncio.to_thread(_build_imported_votes, body, history, replica.adapters.clock):
-        try:
-            await replica.adapters.journal.append(drafts, new_transaction())
-        except ClosingConflict:
-            return await import_votes(replica, access, id, body)
-        await replica.hosts.start_room(id)
-    votes = [draft for draft in select(drafts, Submitted) if isinstance(draft.event.submission, Vote)]
-    return [SubmissionOut(id=str(draft.id)) for draft in votes]
-
-
 @operation(is_self("uid") & in_room("id"))
 async def list_room_questions(replica: Replica, access: Access, id: Uid, uid: Uid) -> list[OwnQuestion]:
     """List the room's open questions for this person. Only this route names their constraints."""
@@ -269,22 +245,6 @@ async def _reverse(history: RoomHistory, goal: Goal, replica: Replica) -> Unders
         config = config.replace(proposal=config.proposal.with_issues(issues))
         await submit(IssuesReviewed(issues=issues, is_reversal=True), history, replica)
     return describe_understanding(config)
-
-
-def _build_imported_votes(body: VotesIn, history: RoomHistory, clock: Clock) -> list[Draft]:
-    """Build an event for each vote that differs from its person's last one."""
-    paper, submissions = build_ballot_paper(history), history.get_submissions()
-    drafts = []
-    for person, scores in body.scores.items():
-        vote, earlier = paper.parse_vote(person, None, scores), submissions.list_votes(person)
-        if vote in earlier[-1:]:
-            continue
-        name = name_submission(vote, len(earlier))
-        if drafts or history.status == "draft":  # the first vote is admitted for all
-            drafts.append(build_submission_draft(vote, name, history, clock))
-        else:
-            drafts += build_submission_drafts(history, vote, name, clock, reopen=True)
-    return drafts
 
 
 def _is_renewal(submission: Submission, history: RoomHistory) -> bool:

@@ -3,7 +3,7 @@
 import asyncio
 import uuid
 from collections.abc import AsyncGenerator, Awaitable, Callable
-from contextlib import aclosing, suppress
+from contextlib import aclosing
 from dataclasses import replace
 from typing import Annotated
 
@@ -16,7 +16,7 @@ from negotiation.state import RoomHistory
 from negotiation.understanding import describe_understanding
 from negotiation.visibility import Reader
 from parley.errors import RequestError
-from parley.events.room import RoomOpened, VerdictReached, VotesTallied
+from parley.events.room import RoomOpened, VotesTallied
 from parley.identity import PersonId, derive_id, new_transaction, room_address
 from parley.journal import Episode
 from parley.llm.cause import bind_cause, current_cause
@@ -45,8 +45,6 @@ from serving.services.reopening import may_reopen
 from serving.services.room_setup import configure_room, require_group
 from serving.views.room_view import RoomView, identify_reader
 from serving.views.unsent_drafts import count_unsent_drafts
-
-_MAX_EVENT_DELAY_S = 10.0
 
 WaitSeconds = Annotated[float, Field(ge=0, le=50, description="Seconds to wait until everything is counted.")]
 ReadAs = Annotated[PersonId | None, Field(description="Without sign-in: also show this participant's secret ballot.")]
@@ -146,7 +144,6 @@ async def get_room(
     id: Uid,
     as_of: Annotated[Timestamp | None, Field(description="Return the state at this time.")] = None,
     person: ReadAs = None,
-    all_ballots: Annotated[bool, Field(description="In a large room, list every open ballot, not only 24.")] = False,
     wait_s: WaitSeconds = 0,
 ) -> RoomState:
     """Get a room's status, options, totals, visible ballots, debate and verdict, and the `review` of a plan."""
@@ -158,7 +155,7 @@ async def get_room(
         if not (versions := [episode.version for episode in view.episodes if episode.occurred_at <= as_of]):
             raise RequestError(f"The room {id!r} did not exist at that time.", 404, "Give a later as_of, or none.")
         view = view.rewind_to(versions[-1])
-    state = view.build_state(all_ballots=all_ballots)
+    state = view.build_state()
     state.may_manage = await access.manages_room(id)
     if state.may_manage:
         cost = await replica.adapters.ledger.get_room_cost(id)
@@ -215,21 +212,6 @@ async def _follow_events(room: str, after: int, reader: Reader, replica: Replica
         seen = view.history.version
         if view.history.is_settled:
             return
-        await _wait_for_result(view.history, _MAX_EVENT_DELAY_S, replica)
-
-
-async def _wait_for_result(history: RoomHistory, seconds: float, replica: Replica) -> None:
-    """Let a large room run until its next verdict, for up to `seconds`, because rereading it is expensive."""
-    if history.last is None or not history.get_config().is_large:
-        return
-    last = history.last
-    with suppress(TimeoutError):
-        async with asyncio.timeout(seconds), aclosing(replica.notifier.watch(last.stream)) as changes:
-            async for _ in changes:
-                while new := await replica.adapters.journal.read(last.stream, after=last.version):
-                    if any(isinstance(each.event, VerdictReached) for each in new):
-                        return
-                    last = new[-1]
 
 
 @operation(in_room("id"))
@@ -252,7 +234,6 @@ async def wait_for_room(replica: Replica, access: Access, id: str, seconds: floa
             history = await load_history(id, replica)
             if history.is_settled or now() >= deadline:
                 break
-            await _wait_for_result(history, deadline - now(), replica)
     await access.require(in_room("id"), id=id)
 
 

@@ -1,6 +1,6 @@
 """A room's state and events for one reader. Every route that shows anything of a room goes through `RoomView`."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import Self
 
@@ -27,14 +27,12 @@ from parley.events.room import (
     BallotsUnsealed,
     CandidatesParsed,
     CandidatesProposed,
-    GroupsFormed,
     MoveMade,
     PositionTaken,
     RecordWritten,
     SlateDrafted,
     TurnTaken,
 )
-from parley.identity import parse_owner
 from parley.journal import Episode, select
 from parley.ports import ChatModel
 from parley.proposals import format_option
@@ -47,8 +45,6 @@ from parley.rooms.submissions import Vote
 from serving.auth.access import Access
 from serving.auth.tokens import identify_caller
 from serving.schemas.rooms import ActionOut, RoomState, RoomStep, RoundSummary
-
-_MAX_LARGE_ROOM_ROUNDS = 10
 
 
 async def identify_reader(config: RoomConfig, access: Access, person: str | None = None) -> Reader:
@@ -132,16 +128,15 @@ class RoomView:
             record = self.history.rounds[record.number - 1]
         return self.get_round(record)
 
-    def build_state(self, *, all_ballots: bool = False) -> RoomState:
-        """Return the room as it stands, with its last verdict. A large room lists all open ballots only on request."""
+    def build_state(self) -> RoomState:
+        """Return the room as it stands, with its last verdict."""
         history = self.history
         shown = self.get_latest_round()
         record, config = shown.record, shown.visibility.config
         proposal, latest = config.proposal, history.get_config()
         counts = [each for each in history.completed_rounds if not history.is_withheld(each)]
         votes = filter(shown.visibility.shows_author, history.get_submissions().select(Vote))
-        listed = counts[-_MAX_LARGE_ROOM_ROUNDS if config.is_large else 0 :]
-        summaries = [self._summarise_round(each) for each in listed]
+        summaries = [self._summarise_round(each) for each in counts]
         verdict = shown.publish_verdict(record.verdict) if record.verdict else None
         return RoomState(
             room_id=proposal.room,
@@ -161,15 +156,14 @@ class RoomView:
             voted=sorted({vote.person for vote in votes}.intersection(latest.proposal.participants)),
             secret=config.is_secret,
             headline=write_headline(history, verdict),
-            grid=shown.publish_grid(sample=config.is_large and not all_ballots),
+            grid=shown.publish_grid(),
             issues=self._list_issues(record),
             config=shown.publish_config(),
             config_hash=config.hash,
             options=record.options,
-            ballots=shown.list_ballots(sample=config.is_large and not all_ballots),
+            ballots=shown.list_ballots(),
             ballots_cast=len(record.sealed_ballots.keys() - self.history.get_config(record).removed),
             totals=shown.list_totals(),
-            opinion_map=shown.publish_groups(),
             absences=shown.list_absences(),
             debate=shown.list_moves(),
             conversation=self.list_remarks(),
@@ -177,7 +171,7 @@ class RoomView:
             verdict=verdict,
             winner=summaries[-1].winner if verdict else None,
             labels=label_options(history, record),
-            timeline=self._build_timeline(is_large=config.is_large),
+            timeline=self._build_timeline(),
             understanding=describe_understanding(self._reader.restrict_config(latest)),
             is_guest=self._reader.is_guest,
             round=record.number,
@@ -219,8 +213,8 @@ class RoomView:
         filled = {issue.name: issue for issue in history.build_proposal(record).issues} if record.pool else {}
         return [filled.get(issue.name, issue) for issue in asked.issues]
 
-    def _build_timeline(self, *, is_large: bool) -> list[RoomStep]:
-        """List when things happened. A large room leaves out the answers of other people's twins."""
+    def _build_timeline(self) -> list[RoomStep]:
+        """List when things happened."""
         steps = []
         for episode in self.episodes:
             match episode.event:
@@ -230,8 +224,6 @@ class RoomView:
                     person = answer.person
                 case _:
                     person = None
-            if is_large and person not in (None, self._reader.person):
-                continue
             record = self.history.find_record(episode.version)
             if is_observable(episode, self.history):
                 step = RoomStep(kind=episode.event.kind, round=record.number, person=person, at=episode.occurred_at)
@@ -266,18 +258,6 @@ class RoomView:
             case _:
                 return episode
         return episode.with_event(event)
-
-    def list_own_groups(self) -> Iterator[dict[str, object]]:
-        """Yield the reader's own opinion group on each ballot, as the map shows it, for their export."""
-        for episode in select(self.episodes, GroupsFormed):
-            shown = self.get_round(self.history.find_record(episode.version)).publish_groups()
-            group = next((each.model_dump() for each in shown.groups if each.you), None) if shown else None
-            yield {
-                "room": parse_owner(episode.stream),
-                "at": episode.occurred_at.isoformat(),
-                "group": group,
-                "representative": self._reader.person in episode.event.grouping.representatives,
-            }
 
     def _summarise_round(self, record: RoundRecord) -> RoundSummary:
         episode = record.verdict_episode

@@ -20,9 +20,9 @@ _TIMEOUT_S = 5
 async def count_unsent_drafts(
     history: RoomHistory, people: Iterable[str], find_twin: Callable[[str], TwinHandle], now: datetime
 ) -> int | None:
-    """Return how many of the people have a draft to send. None in a large room, during a count, or without a twin."""
+    """Return how many of the people have a draft to send. None during a count, or without a twin."""
     proposal, submissions = history.get_config().proposal, history.get_submissions()
-    if proposal.is_large or history.phase != "done":
+    if history.phase != "done":
         return None
     calls = []
     for person in people:

@@ -8,7 +8,6 @@ from collections.abc import AsyncGenerator, Iterable
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
 from functools import partial
-from itertools import islice
 from zlib import crc32
 
 from actors.directory import Directory, TwinHandle
@@ -37,7 +36,6 @@ from parley.llm.cause import bind_cause
 from parley.log import bind_scope
 from parley.ports import ChatModel
 from parley.processes import ServerFailed
-from parley.proposals import MAX_SMALL_ROOM
 from parley.questions.request import PlanRequest
 from parley.rooms.config import RoomConfig
 from parley.settings import Settings
@@ -259,8 +257,7 @@ async def _load_twins(adapters: Adapters, twins: Directory, config: RoomConfig) 
     """The twin of somebody who has lost access is never called."""
     readers = await SeatStore(adapters.postgres).list_readers(config.proposal.project, config.proposal.room)
     participants = {person: twins.twin(person) for person in config.proposal.participants if person in readers}
-    # This also starts the hosts. The rest of a large room wakes when asked, as a recount needs only a few.
-    await _preload_twins(islice(participants.values(), MAX_SMALL_ROOM), config.deadline_s)
+    await _preload_twins(participants.values(), config.deadline_s)  # This also starts the hosts.
     return {person: AuditedParticipant(twin, adapters.journal) for person, twin in participants.items()}
 
 

@@ -76,7 +76,6 @@ async def list_room_events() -> list[JournalEvent]:
         room.MediansTaken(medians=[{"issue": "price", "amount": 12.5, "values": 3}]),
         room.CandidatesParsed(issues=played[0].event.config.proposal.issues),
         room.TwinAbsent(absence={"person": "ben", "phase": "ballots", "code": "VOTE_ERROR", "reason": "late"}),
-        room.GroupsFormed(grouping={"clusters": [], "representatives": ["ana"]}),
         room.ProposalAmended(version={"number": 2, "changes": moves}),
         room.RoundFailed(code="INTERNAL", error="KeyError"),
         room.PlanAdvised(),

@@ -2,18 +2,13 @@
 
 from functools import partial
 
-import pytest
-
 from memory.erasure.export import export_shared_events
-from memory.feedback import FeedbackStore
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
 from parley.events.room import Submitted, VerdictReached
-from parley.events.twin import ChoiceMade, Corrected
 from parley.outcomes import Question
-from parley.profile.decisions import Decision
 from parley.rooms.submissions import Left
-from tests.contracts.journal_events import OCCURRED_AT, draft_of, new_stream
+from tests.contracts.journal_events import draft_of, new_stream
 from tests.contracts.sample_events import list_room_events
 
 
@@ -31,15 +26,3 @@ async def test_an_export_has_own_room_events_but_no_questions_to_others(
 
     kinds = {each.event.kind for each in exported if each.stream == stream}
     assert kinds == {"candidates", "position", "ballot", "absence", "move", "turn", "submission", "action"}
-
-
-@pytest.mark.parametrize(("change", "is_shared"), [("confirm", True), ("private", False)])
-async def test_a_corrected_vote_stays_shared_unless_it_is_taken_back(
-    journal: PostgresJournal, postgres: Postgres, change: str, is_shared: bool
-) -> None:
-    options = [{"label": "Tea", "score": 5}]
-    decision = Decision(subject="room/r#drink", question="Drink?", options=options, at=OCCURRED_AT, shared_in=change)
-    vote = draft_of(new_stream(), "vote", ChoiceMade(decision=decision))
-    correction = Corrected(ids=[str(vote.id)], change=change, decision=decision)
-    await journal.append([vote, draft_of(vote.stream, "correction", correction)], "t")
-    assert bool(await FeedbackStore(postgres).list_shared_votes(change, "r")) == is_shared

@@ -199,10 +199,11 @@ def test_new_member_joins_by_voting_and_is_booked(team: Team) -> None:
     assert dev in team.vote(room, dev, EARLY)["participants"] and team.is_busy(dev)
 
 
-def test_overruled_person_is_informed_privately_and_is_not_booked(team: Team) -> None:
+def test_whoever_misses_the_best_attended_time_is_informed_privately_and_is_not_booked(team: Team) -> None:
     team.block(team.cleo, 16)
     team.block(team.ben, 17)
-    room = team.decide(EARLY, NEXT_DAY, participants=[team.ana, team.ben, team.cleo], vetoes="fewest")
+    room = team.decide(EARLY, NEXT_DAY, participants=[team.ana, team.ben, team.cleo], wait_for_people=True)
+    room = team.send(room, "POST", "close", accept=room["verdict"]["best_attended"][0]["option"])
     overruled = team.cleo if room["winner"] == EARLY else team.ben
     for person in (team.ana, team.ben, team.cleo):
         notices = team.client.http.get(f"/people/{person}/notices").json()

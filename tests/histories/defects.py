@@ -12,7 +12,6 @@ from negotiation.people.consent import ConsentLog
 from parley.ballots import SealedBallot, SealedPosition, SealedStance
 from parley.options import NO_OPINION
 from parley.proposals import Proposal
-from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import IssuesReviewed, Submission, Vote
 
 _MAX_PROBES = 10
@@ -51,11 +50,6 @@ def _make_unknown(stance: SealedStance) -> SealedStance:
     return stance.replace(veto=None, score=NO_OPINION, unknown_constraints=stance.obstacles)
 
 
-def _outvote_in_large_rooms() -> AbstractContextManager[Any]:
-    """From the 25th person, a veto could be outvoted although the opener had not chosen that."""
-    return patch.object(RoomConfig, "veto_policy", property(lambda config: "share" if config.is_large else "any"))
-
-
 def _let_votes_outlast_edits() -> AbstractContextManager[Any]:
     """A vote for an option lifted the voter's veto against whatever the option became."""
     record = ConsentLog._record_submission
@@ -74,6 +68,5 @@ def _let_votes_outlast_edits() -> AbstractContextManager[Any]:
 
 DEFECTS = {
     "joins-are-probes": _count_joins_as_probes,
-    "joins-change-policy": _outvote_in_large_rooms,
     "vote-outlasts-edit": _let_votes_outlast_edits,
 }

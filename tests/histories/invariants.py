@@ -3,6 +3,7 @@
 from datetime import timedelta
 from itertools import product
 
+from negotiation.deliberation import MAX_SPEAKERS
 from parley.events.room import RoundFailed
 from parley.journal import select
 from parley.rooms.submissions import RoomAnswer
@@ -203,7 +204,7 @@ class Referee:
             self.counted_vetoes = {uid: set(filter(group.people[uid].vetoes, group.items)) for uid in group.seated}
         reached = {
             "histories": True,
-            "more than 24 people": len(group.seated) > 24,
+            "more people than speakers": len(group.seated) > MAX_SPEAKERS,
             "40 people": len(group.seated) == 40,
             "closed more than once": self._closings > 1,
             "time booked": self._bookings,

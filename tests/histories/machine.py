@@ -105,7 +105,7 @@ class RoomMachine(RuleBasedStateMachine):
 
     @initialize(
         topic=st.sampled_from(list(TOPICS)),
-        size=st.sampled_from([2, 3, 4] * 12 + [5, 6, 7, 24, 25, MAX_PEOPLE]),
+        size=st.sampled_from([2, 3, 4] * 12 + [5, 6, 7, 12, 13, MAX_PEOPLE]),
         missing=st.sampled_from([None, None, 0, 0, 1, 12]),
         terms=_TERMS,
         limits=st.lists(st.tuples(_INDEX, _INDEX, st.booleans()), min_size=1, max_size=2),
@@ -195,7 +195,7 @@ class RoomMachine(RuleBasedStateMachine):
         self._settle(may_open=True)
 
     @_in_state("draft", "open", "closed")
-    @rule(waves=st.sampled_from([[1]] * 30 + [[2]] * 8 + [[1] * 11, [24]]), ballot=st.none() | _BALLOT)
+    @rule(waves=st.sampled_from([[1]] * 30 + [[2]] * 8 + [[1] * 11]), ballot=st.none() | _BALLOT)
     def join(self, waves: list[int], ballot: Sequence[str] | None) -> None:
         """Friends follow a link, and vote as they join. The room counts after each wave."""
         for size in waves:

@@ -30,10 +30,6 @@ def join_one_by_one(room: RoomMachine) -> None:
     room.join(waves=[1] * 11, ballot=FOR_CURRY)
 
 
-def grow_large(room: RoomMachine) -> None:
-    room.join(waves=[24], ballot=FOR_CURRY)
-
-
 def add_an_allergen(room: RoomMachine) -> None:
     room.vote_at_once(ballots=[("no", "yes", "if_need_be")], skipped=0)
     room.edit(which=1, change="peanut")
@@ -43,7 +39,6 @@ def add_an_allergen(room: RoomMachine) -> None:
     ("defect", "play"),
     [
         ("joins-are-probes", join_one_by_one),
-        ("joins-change-policy", grow_large),
         ("vote-outlasts-edit", add_an_allergen),
     ],
 )

@@ -6,7 +6,6 @@ from typing import Any
 
 import pytest
 
-from scenarios.polis_data import read_conversations
 from tests.cli import run_evals
 
 pytestmark = pytest.mark.slow
@@ -16,22 +15,6 @@ def bench(name: str, data: Path, *more: str) -> dict[str, Any]:
     assert run_evals([name, "--data", str(data), "--plots", str(data), "--out", str(data / "out"), *more]) == 0
     assert list(data.glob(f"{name}*.svg"))
     return json.loads((data / "out").read_text())
-
-
-def test_polis_predicts_two_camps_without_held_out_votes(tmp_path: Path) -> None:
-    (tmp_path / "comments.csv").write_text("comment-id,comment-body\n0,Trams\n")
-    rows = [["participant", *range(20)], *([who, *((-1) ** (who + at) for at in range(20))] for who in range(10))]
-    (tmp_path / "participants-votes.csv").write_text("\n".join(",".join(map(str, row)) for row in rows))
-    (conversation,) = read_conversations(tmp_path, 0, None)
-    known, hidden = (
-        set(zip(each.person, each.statement, strict=True)) for each in (conversation.known, conversation.hidden)
-    )
-    assert (len(known), len(hidden), known & hidden) == (160, 40, set())
-    report = bench("polis", tmp_path)
-    assert report["figures"]["hidden votes"]["accuracy"] == 1
-    assert report["baselines"]["per-statement majority"]["hidden votes"]["accuracy"] < 0.6
-    (wrong,) = bench("learning", tmp_path)["figures"].values()
-    assert wrong["0"] > 0.4 > 0.1 > wrong["2"]
 
 
 def test_prefeval_follows_preferences_where_cosine_fails(tmp_path: Path) -> None:
@@ -80,7 +63,7 @@ def test_locomo_uses_speaker_date_and_context(tmp_path: Path) -> None:
     assert 0 < report["baselines"]["cosine + sigmoid BM25"]["evidence R@k"]["1"] < 1
 
 
-@pytest.mark.parametrize("name", ["polis", "prefeval", "learning", "locomo"])
+@pytest.mark.parametrize("name", ["prefeval", "learning", "locomo"])
 def test_missing_data_error_names_the_folder(name: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert run_evals([name, "--data", str(tmp_path)]) == 2
     assert str(tmp_path) in capsys.readouterr().err

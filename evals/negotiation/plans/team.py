@@ -58,8 +58,9 @@ class Team:
         ).room_id
         self._api.wait_for_verdict(room)
         scores = dict.fromkeys(decision.options, 1) | {decision.choice: 5}
-        self._api.import_votes(room, scores=dict.fromkeys(self._members, scores))
-        self._api.wait_for_verdict(room)
+        for member in self._members:
+            self._api.cast_vote(room, member, scores=scores, reopen=True)
+            self._api.wait_for_verdict(room)
 
     def _join(self, person: str, notes: str) -> None:
         self._server.wait_for_upload(self._server.upload(person, {"notes.md": notes.encode()}))

@@ -8,10 +8,10 @@ const MAX_IN_FULL = 24;
 const PREVIEW_LENGTH = 6;
 
 /** @param {unknown[]} people */
-export const isLarge = (people) => people.length > MAX_IN_FULL;
+export const isLong = (people) => people.length > MAX_IN_FULL;
 
 /** @param {string[]} people */
-const preview = (people) => (isLarge(people) ? people.slice(0, PREVIEW_LENGTH) : people);
+const preview = (people) => (isLong(people) ? people.slice(0, PREVIEW_LENGTH) : people);
 /** @param {string[]} people */
 const describeRest = (people) => `${formatNumber(people.length - PREVIEW_LENGTH)} more`;
 
@@ -19,11 +19,11 @@ const describeRest = (people) => `${formatNumber(people.length - PREVIEW_LENGTH)
  * "Ana, Ben and Cleo", or the first few "and 994 more".
  * @param {string[]} names
  */
-export const formatNames = (names) => formatList(isLarge(names) ? [...preview(names), describeRest(names)] : names);
+export const formatNames = (names) => formatList(isLong(names) ? [...preview(names), describeRest(names)] : names);
 
 /** @param {string[]} names */
 export const renderBadges = (names) =>
-  actions(preview(names).map(personBadge), isLarge(names) && h("small", `and ${describeRest(names)}`));
+  actions(preview(names).map(personBadge), isLong(names) && h("small", `and ${describeRest(names)}`));
 
 /**
  * Add a search field to a long `list`, whose children stand for `names`, and show only the first matches.
@@ -31,7 +31,7 @@ export const renderBadges = (names) =>
  * @param {string[]} names @param {HTMLElement} list
  */
 export function withSearch(names, list) {
-  if (!isLarge(names)) return list;
+  if (!isLong(names)) return list;
   const [rows, status] = [[...list.children], h("small", { role: "status" })];
   /** @param {string} query */
   const show = (query) => {

@@ -138,7 +138,7 @@ function renderLog(log, names = {}) {
       ),
     );
   /** @param {Api.LoggedDisclosure} disclosure */
-  const row = ({ room_id, at, question, brief, audience, room_size, open_ballot, named, checked }) =>
+  const row = ({ room_id, at, question, brief, audience, open_ballot, named, checked }) =>
     h(
       "li.stack.entry",
       h(
@@ -150,10 +150,7 @@ function renderLog(log, names = {}) {
         "small",
         joinParts(
           formatDate(at),
-          room_size
-            ? `to a room of ${room_size} people`
-            : audience.length &&
-                `to ${formatNames(audience.map((uid) => (Object.hasOwn(names, uid) ? names[uid] : uid)))}`,
+          audience.length && `to ${formatNames(audience.map((uid) => (Object.hasOwn(names, uid) ? names[uid] : uid)))}`,
         ),
       ),
       !brief &&

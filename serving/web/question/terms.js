@@ -14,11 +14,6 @@ const MODES = [
   ["assign", "Assign tasks"],
   ["bargain", "Bargain, between two"],
 ];
-const VETO_POLICIES = [
-  ["", "Always blocks"],
-  ["share", "Blocks if over 10 % veto"],
-  ["fewest", "Exclude as few as possible"],
-];
 const AUTONOMY = [
   ["", "Answer for us"],
   ["ask_first", "Vote once we have agreed"],
@@ -81,11 +76,6 @@ export function renderTerms(members, votingRules, extra) {
         ".stack.inset",
         extra,
         size > 1 && renderParticipants(members, expected.querySelector("input")),
-        field(
-          "A veto",
-          select("vetoes", VETO_POLICIES),
-          "The other two choices let a large group outvote a veto, even for an allergy. The ballot says so, and whoever is outvoted is told.",
-        ),
         field("Twins may", select("autonomy", AUTONOMY)),
         field("Twins may share", select("disclosure", DISCLOSURE)),
         h(
@@ -164,7 +154,7 @@ function renderParticipants(members, expected) {
 export function readTerms(data, members) {
   const participants = members.length > 1 ? data.getAll("participant") : members;
   if (members.length > 1 && participants.length < 2) throw fieldProblem("participant", "Choose at least two people.");
-  const chosen = ["vetoes", "autonomy", "disclosure", "mode", "rule"].filter((name) => data.get(name));
+  const chosen = ["autonomy", "disclosure", "mode", "rule"].filter((name) => data.get(name));
   return {
     participants,
     optional: data.getAll("optional").filter((uid) => participants.includes(uid)),

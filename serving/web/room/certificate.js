@@ -5,7 +5,7 @@ import { fill, h } from "../lib/dom.js";
 import { renderFallbacks } from "../lib/fallbacks.js";
 import { quietButton } from "../lib/widgets.js";
 import { capitalise, formatList, formatPercent, formatTime, joinParts, pluralise } from "../lib/format.js";
-import { formatNames, isLarge } from "../lib/people.js";
+import { formatNames, isLong } from "../lib/people.js";
 import { renderQuotes } from "../twin/evidence.js";
 import { hasKind } from "./kinds.js";
 
@@ -41,7 +41,7 @@ const finding = (tone, title, ...lines) =>
 export function renderCertificate(state) {
   const { certificate, remedy, winner, explanation, changed } = state.verdict;
   const changes = [remedy, ...certificate.flips].filter(Boolean);
-  const record = { id: state.room_id, person: state.me.owner ? state.me.uid : null, all_ballots: true };
+  const record = { id: state.room_id, person: state.me.owner ? state.me.uid : null };
   const save = () => download("/rooms/{id}", record, `room-${state.room_id}.json`);
   return [
     h(
@@ -59,7 +59,6 @@ export function renderCertificate(state) {
         !hasKind(state, "ranking", "attendance", "number") &&
         certificate.margin !== null &&
         renderStrength(state, certificate),
-      certificate.veto_rule && renderVetoRule(certificate.veto_rule),
       renderVetoes(state, certificate),
       changes.length > 0 && finding("", "What would change it", ...changes.map(({ text }) => text)),
       state.history.length > 1 &&
@@ -139,23 +138,8 @@ function renderStrength(
           "Who compromised",
           `Below their own best option: ${formatNames(compromises.map(({ person, points }) => `${name(person)} by ${pluralise(points, "point")}`))}.`,
         )
-      : !isLarge(participants) && finding("good", "In the final vote, nobody preferred another option"),
+      : finding("good", "In the final vote, nobody preferred another option"),
   ];
-}
-
-/** @param {Api.PublicVetoRule} rule */
-function renderVetoRule({ policy, limit, overruled, is_rounded }) {
-  const title = {
-    any: "Any veto rules an option out",
-    share: `An option is ruled out by more than ${pluralise(limit, "veto", "vetoes")}`,
-    fewest: "Only the options with the fewest vetoes can win",
-  }[policy];
-  return finding(
-    overruled ? "fair" : "",
-    title,
-    overruled > 0 &&
-      `${is_rounded ? "Up to " : ""}${pluralise(overruled, "person was", "people were")} overruled. They are informed privately, and nothing is booked for them.`,
-  );
 }
 
 /** @param {Room} state @param {Api.PublicCertificate} certificate */
@@ -176,7 +160,7 @@ function renderVetoes({ me, room_id, name, labels, participants }, { vetoes, str
     [...Map.groupBy(records, ({ label, option }) => labels[option] ?? label)].map(
       ([label, group]) => `${label}: ${formatNames(group.map(({ person }) => name(person)))}`,
     );
-  const lines = isLarge(participants) ? byOption : byPerson;
+  const lines = isLong(participants) ? byOption : byPerson;
   const own = h(
     "li.stack.entry",
     h(

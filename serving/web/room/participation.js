@@ -18,7 +18,7 @@ import {
   tag,
   toast,
 } from "../lib/widgets.js";
-import { isLarge, withSearch } from "../lib/people.js";
+import { isLong, withSearch } from "../lib/people.js";
 import { renderAttendance } from "./attendance.js";
 import { announceChange, isActive } from "./status.js";
 
@@ -119,7 +119,7 @@ function renderPeople(state) {
       quietButton("Discard them", () => openDiscardDialog(state, uid)),
     );
   return [
-    isLarge(participants) && h("p", `${formatNumber(participants.length)} people take part.`),
+    isLong(participants) && h("p", `${formatNumber(participants.length)} people take part.`),
     withSearch(participants.map(name), h("ul.stack.seats", participants.map(renderSeat))),
     may_manage && h("ul.stack.seats", state.removed.map(renderRemoved)),
     renderAttendance(state),

@@ -2,7 +2,6 @@
 
 import { get, streamEvents } from "../lib/api.js";
 import { fill, h, navigate, sleep } from "../lib/dom.js";
-import { isLarge } from "../lib/people.js";
 import { labelOptions } from "./labels.js";
 import { renderDeletionReceipt } from "./manage.js";
 import { watchSeatRequests } from "./participation.js";
@@ -11,7 +10,6 @@ import { createScreen, renderBackLink } from "./screen.js";
 /** @import { Problem } from "../lib/api.js" */
 
 const MIN_REFRESH_MS = 250;
-const LARGE_ROOM_SLOWDOWN = 10; // Its state costs the server more, and more people ask for it.
 const POLL_MS = 3000; // The event stream ends whenever all input is counted.
 
 /** @param {ViewContext} context */
@@ -99,9 +97,8 @@ async function follow(state, refresh, signal) {
         .catch(ignoreRetryable)
         .then(() => (listening = false));
     }
-    const slowdown = isLarge(state.participants) ? LARGE_ROOM_SLOWDOWN : 1;
-    await sleep(slowdown * MIN_REFRESH_MS, signal);
-    if (document.hidden || !(changed || Date.now() - refreshedAt > slowdown * POLL_MS)) continue;
+    await sleep(MIN_REFRESH_MS, signal);
+    if (document.hidden || !(changed || Date.now() - refreshedAt > POLL_MS)) continue;
     [changed, refreshedAt] = [false, Date.now()];
     state = (await refresh().catch(handleError)) || state;
   }

@@ -14,7 +14,6 @@ import { renderGrid } from "./grid.js";
 import { hasKind } from "./kinds.js";
 import { renderControls, renderDraft, renderEndings } from "./manage.js";
 import { createNextSteps } from "./next-steps.js";
-import { renderOpinions } from "./opinions.js";
 import { createOwnBallot, showsCard } from "./own-ballot.js";
 import { createOwnReasons } from "./reasons.js";
 import { createParticipation } from "./participation.js";
@@ -72,7 +71,6 @@ export function createScreen(first, remove) {
         record.element,
         reasons.element,
         seatRequests,
-        shared.opinions,
         shared.grid,
         shared.controls,
         nextSteps.element,
@@ -103,12 +101,11 @@ function createSharedParts(remove) {
     grid: h("div"),
     controls: actions(),
     plan: h("div"),
-    opinions: h("div"),
     endings: h("div"),
   };
   /** @param {Room} state */
   const update = (state) => {
-    const { status, verdict, understanding, turnout, grid, review, opinion_map } = state;
+    const { status, verdict, understanding, turnout, grid, review } = state;
     const hasEnded = status === "closed" || status === "cancelled";
     redraw(parts.status, state.fingerprint, () => renderStatus(state));
     redraw(parts.draft, [status, understanding], () => status === "draft" && renderDraft(state));
@@ -126,7 +123,6 @@ function createSharedParts(remove) {
       () => renderControls(state),
     );
     redraw(parts.plan, review, () => review && renderPlan(state));
-    redraw(parts.opinions, [opinion_map, state.debate.length], () => opinion_map && renderOpinions(state));
     redraw(parts.endings, status === "cancelled", () => state.may_manage && renderEndings(state, remove));
   };
   return { ...parts, update };

@@ -2,7 +2,7 @@
 
 import { h } from "../lib/dom.js";
 import { bar, hue, personBadge, quietButton, tag } from "../lib/widgets.js";
-import { isLarge } from "../lib/people.js";
+import { isLong } from "../lib/people.js";
 import { formatList, formatNumber, formatPercent, joinParts } from "../lib/format.js";
 
 const INITIAL_ROWS = 5;
@@ -27,14 +27,14 @@ const hasVoted = ({ timeline, round }, uid) =>
   timeline.some((step) => step.kind === "ballot" && step.round === round && step.person === uid);
 /** @param {Room} state */
 const hasTotals = (state) =>
-  isLarge(state.participants) ? state.totals.length > 0 : state.participants.some((uid) => isSecret(state, uid));
+  isLong(state.participants) ? state.totals.length > 0 : state.participants.some((uid) => isSecret(state, uid));
 
 /**
- * The people who have a column. In a large room, that is only the reader.
+ * The people who have a column. If there are too many, only the reader has one.
  * @param {Room} state
  */
 const listColumns = ({ participants, me }) =>
-  isLarge(participants) ? participants.filter((uid) => uid === me.uid) : participants;
+  isLong(participants) ? participants.filter((uid) => uid === me.uid) : participants;
 
 /**
  * Ids of the options: the winner, then by total and by visible points, and those that are ruled out last.

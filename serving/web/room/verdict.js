@@ -4,7 +4,7 @@ import { download } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { renderFallbacks } from "../lib/fallbacks.js";
 import { actions, bar, button, openFormDialog, personBadge, submitButton, tag } from "../lib/widgets.js";
-import { formatNames, isLarge } from "../lib/people.js";
+import { formatNames, isLong } from "../lib/people.js";
 import { capitalise, formatList, formatNumber, joinParts } from "../lib/format.js";
 import { renderCommitments } from "./debate.js";
 import { hasKind, renderPictures } from "./kinds.js";
@@ -201,7 +201,7 @@ function renderTasks({ participants }, shares) {
       "table",
       { "aria-label": "Who does what" },
       h("thead", h("tr", heads)),
-      h("tbody", shares.filter(({ tasks }) => tasks.length || !isLarge(shares)).map(row)),
+      h("tbody", shares.filter(({ tasks }) => tasks.length || !isLong(shares)).map(row)),
     ),
   );
 }

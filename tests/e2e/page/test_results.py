@@ -1,20 +1,15 @@
 """How results are shown, in a real browser."""
 
-import json
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import expect
 from rich.console import Console
 
 from parley.settings import REPOSITORY
-from scenarios.demo.polis import read_export
 from scenarios.demo.runner import run_story
 from scenarios.demo.story import load_story
-from tests.cli import run_cli
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer
-from tests.polis import write_polis_export
 
 
 def test_a_task_split_is_a_table_of_people(server: RunningServer, client: ApiClient, tab: Tab) -> None:
@@ -292,30 +287,6 @@ def test_times_are_on_the_viewers_clock_and_follow_their_hours(
     tab.press("Save")
     tab.expect_text("09:00-17:00 (working hours)")
     assert "11:00" in client.decide("page-zones", question.replace("Mondays", "Fridays"), people)["winner"]
-
-
-def test_polis_conversation_is_shown_as_an_opinion_map(
-    server: RunningServer, client: ApiClient, tab: Tab, tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
-    assert run_cli(["rooms", "import-polis", str(write_polis_export(tmp_path)), "--url", server.url, "--json"]) == 0
-    room = json.loads(capsys.readouterr().out)
-    larger, smaller = room["opinion_map"]["bridging"][0]["support"]
-    assert larger == {"agree": 90, "disagree": 10}
-    assert smaller == {"agree": 80, "disagree": 20}  # a unanimous group of eleven is shown with one dissent
-    votes, same = f"/rooms/{room['room_id']}/votes", {f"{room['project']}-0": read_export(tmp_path).votes[0]}
-    assert client.http.put(votes, json={"scores": same}).json() == []
-    assert client.http.put(votes, json={"scores": {"stranger": {"0": 5}}}).status_code == 409
-    tab.page.goto(f"{server.url}/#/rooms/{room['room_id']}")
-    tab.page.get_by_role("searchbox").fill("participant 25")
-    tab.press("Participant 25")
-    tab.expect_text("Group B about 10 people your group")
-    expect(tab.page.get_by_role("list", name="What bridges the groups")).to_contain_text("Plant trees")
-    expect(tab.page.get_by_role("list", name="What divides them")).to_contain_text("Widen the road")
-    tab.unfold("Scores")
-    expect(tab.page.get_by_role("columnheader")).to_have_count(3)
-    tab.unfold("People")
-    tab.expect_text("Showing 6 of 26")
-    tab.check_layout("opinion-map")
 
 
 def test_a_related_decision_is_replaced_in_one_step(server: RunningServer, client: ApiClient, tab: Tab) -> None:

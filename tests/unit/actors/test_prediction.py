@@ -6,7 +6,6 @@ import numpy as np
 import pytest
 
 from actors.chat.project_context import SharedContext
-from actors.prediction.factorisation import Votes, compute_log_odds, fit_people, initialise_people, sigmoid
 from actors.prediction.faithfulness import (
     describe_tendencies,
     measure_calibration_error,
@@ -14,7 +13,6 @@ from actors.prediction.faithfulness import (
     measure_kendall_tau,
     measure_top1,
 )
-from actors.prediction.neighbourhood import VoteModel
 from actors.profile.voice import apply_style, build_style_prompt, derive_tuning, extract_own_writing, measure_manner
 from evals.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
 from parley.profile.decisions import Decision, RatedOption
@@ -30,26 +28,6 @@ from tests.unit.actors.world import TwinWorld
 
 AT = datetime(2026, 1, 1, tzinfo=UTC)
 PROFILE = make_profile()
-
-
-def test_divisive_question_is_asked_first_and_predicts_the_rest() -> None:
-    sides = np.array([1, -1, 0] * 5)  # for one camp, for the other, for all; nobody votes on the last three
-    cast = [(person, at, side * (-1) ** person or 1) for person in range(20) for at, side in enumerate(sides[:12])]
-    model = VoteModel(Votes(*np.array(cast).T), [""] * 15, np.eye(3)[sides])
-    asked = model.estimate_information(initialise_people(1), np.ones(15))[0].argmax()
-    assert sides[asked] != 0
-    answer = Votes(*np.array([[0], [asked], [sides[asked]]]))
-    chances = model.predict_agreement(fit_people(1, model.statements, answer), answer)[0]
-    assert (chances > 0.5).tolist() == (sides >= 0).tolist()
-
-
-def test_neighbourhood_improves_prediction_of_opposite_statement() -> None:
-    sides = np.random.default_rng(0).choice([-1, 1], (30, 26))  # more topics than there are factors
-    cast = [(who, 2 * at + no, side * (-1) ** no) for (who, at), side in np.ndenumerate(sides) for no in (0, 1)]
-    texts = [f"{verb} {letter * 5}" for letter in "abcdefghijklmnopqrstuvwxyz" for verb in ("Fund", "Ban")]
-    model, own = VoteModel(Votes(*np.array(cast).T), texts, np.eye(52)), Votes(*np.array([[0], [0], [1]]))
-    placed = fit_people(1, model.statements, own)
-    assert model.predict_agreement(placed, own)[0, 1] < sigmoid(compute_log_odds(placed, model.statements))[0, 1] / 2
 
 
 def make_decision(own: list[float], expected: list[float]) -> Decision:

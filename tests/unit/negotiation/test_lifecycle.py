@@ -314,23 +314,3 @@ async def test_question_about_an_opinion_is_no_lasting_right_to_reopen() -> None
     assert get_decided(await room.count(room.paper.parse_answer(question, "late"))) == "late"
     with pytest.raises(RequestError, match="closed"):
         await room.count(room.paper.parse_answer(question, "early"))
-
-
-async def test_large_room_asks_everybody_once_although_its_closing_is_interrupted(
-    monkeypatch: pytest.MonkeyPatch,
-) -> None:
-    twins = [ScriptedTwin(f"p{number}", likes={"fugue": 5}) for number in range(25)]
-    terms = {"issues": [issue("piece", "fugue", "waltz")], "mode": "poll", "wait_for_people": True}
-    room = RoomHarness(make_config([each.person for each in twins], terms))
-    await room.room(*twins).run()
-    await room.submit(CloseRequested())
-    append, news = room.journal.append, [ProfileChanged(person="p0")]
-
-    async def interrupt(drafts: Any, *arguments: Any, **options: Any) -> Any:
-        if select(drafts, VerdictReached) and news:
-            await room.submit(news.pop())
-        return await append(drafts, *arguments, **options)
-
-    monkeypatch.setattr(room.journal, "append", interrupt)
-    await room.room(*twins).run()
-    assert [each.asked.count("position") for each in twins[:2]] == [3, 2]

@@ -333,7 +333,7 @@ async def test_sent_position_moves_only_its_own_twin_and_only_until_it_is_replac
     for text, against in (("Never mind reviews.", {"dev"}), ("Reviews are fine.", set())):
         await room.submit(Comment(id=str(uuid4()), person="dev", text=text, is_position=True))
         await room.run()
-        ballots = (await room.history()).current.ballots.values()
+        ballots = (await room.history()).current.sealed_ballots.values()
         assert {each.person for each in ballots if each.stances[0].score < 2.5} == against
 
 

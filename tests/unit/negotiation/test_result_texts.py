@@ -167,16 +167,6 @@ async def test_what_a_member_reads(name: str, secret: bool) -> None:
     assert " ".join(await poll.read_text("ben")) == (case.secret if secret else case.public)
 
 
-async def test_only_its_person_reads_whose_veto_was_outvoted() -> None:
-    poll = await Poll.open(FOOD, ana=ALLERGY, veto_share=0.4)
-    await poll.vote(ana="~~-", ben="nny", cem="nny")
-    *shared, own = await poll.read_text("ana")
-    assert own == "You are outvoted despite your veto, and nothing is booked for you."
-    assert await poll.read_text("ben") == [*shared, "You get what you wanted (satay)."]
-    assert shared[1] == "It has the support of at least 2 of 3. Not everybody can take part."
-    assert "Ana" not in " ".join(shared)
-
-
 async def test_losing_to_a_veto_is_not_being_outvoted() -> None:
     poll = await Poll.open(ask("food", "pizza", "satay"), ana=ALLERGY)
     await poll.vote(ben="ny", cem="yy")

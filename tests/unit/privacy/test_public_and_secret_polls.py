@@ -197,14 +197,3 @@ async def test_only_a_second_result_says_what_changed() -> None:
     assert verdict.changed == (
         "Recounted because the room was reopened and somebody's answer changed. The result was Up and is now Heat."
     )
-
-
-async def test_a_large_grid_lists_some_voters_and_counts_all() -> None:
-    group = await Group.create(**{f"p{number:02}": "" for number in range(27)})
-    room = await group.decide("Up", "Heat", expected=27)
-    paper = await group.get_paper(room)
-    await group.submit(room, *(paper.parse_vote(person, "Up", {}) for person in group.twins))
-    view = await group.view(room, "p26")
-    sample, whole = view.build_state().grid, view.build_state(all_ballots=True).grid
-    assert sample and whole and (len(sample.voters), sample.voters[-1], len(whole.voters)) == (25, "p26", 27)
-    assert sample.rows[0].yes == 27

@@ -44,9 +44,9 @@ def test_redaction_spares_codes_dates_and_namesakes() -> None:
     assert room.current.verdict.explanation == "Decided: 13 June. A former member (erased); June Lima likes Saturdays."
 
 
-@pytest.mark.parametrize("uid", ["any", "count", "chosen", "ballot", "room"])
+@pytest.mark.parametrize("uid", ["star", "count", "chosen", "ballot", "room"])
 async def test_room_stays_valid_whatever_the_erased_person_is_called(uid: str) -> None:
-    request = {"issues": [issue("At Al " * 33 + "or", "a", "b")], "vetoes": "any"}
+    request = {"issues": [issue("At Al " * 33 + "or", "a", "b")]}
     harness = RoomHarness(make_config([uid, "ben"], request, names={uid: "Al", "ben": "Ben"}))
     await harness.submit(harness.paper.parse_vote(uid, "a", {}))
     await harness.room(ScriptedTwin(uid, {"a": 5}), ScriptedTwin("ben", {"a": 4})).run()

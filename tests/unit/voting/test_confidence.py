@@ -5,7 +5,6 @@ from datetime import timedelta
 import pytest
 
 from actors.matching.offline.matcher import OfflineMatcher
-from actors.prediction.crowd import combine_with_votes
 from actors.prediction.precedents import apply_same_decisions
 from actors.profile.fold import ProfileFold
 from actors.voting.evaluation import Evaluator
@@ -89,19 +88,3 @@ def test_a_rating_for_another_question_moves_only_an_offline_estimate() -> None:
 def test_a_later_statement_replaces_a_rating() -> None:
     liking = cite("liking", 0.8, "likes rowing")
     assert apply_same_decisions(liking, make_rated_profile(days_ago=900), "Which sport?", "Rowing") == liking
-
-
-def test_others_neither_move_a_stated_view_nor_turn_a_confident_one() -> None:
-    stated, confident = Estimate(2, 0.6), Estimate(1.5, 0.8, basis="inferred")
-    assert combine_with_votes(stated, 1) == stated
-    weakened = combine_with_votes(confident, 1)
-    assert weakened.basis == "inferred" and 1.5 < weakened.score < 2.5
-
-
-def test_words_and_votes_are_pooled() -> None:
-    faint = Estimate(3, 0.6, reasons=("likes boats",), basis="inferred")
-    backed, outweighed = combine_with_votes(faint, 0.8), combine_with_votes(faint, 0.1)
-    assert combine_with_votes(faint, 0.5) == faint
-    assert backed.confidence == pytest.approx(6 / 7, abs=0.001) and backed.score > 3
-    assert (outweighed.basis, outweighed.predicted, outweighed.reasons) == ("unknown", True, ())
-    assert outweighed.confidence < combine_with_votes(NOTHING_KNOWN, 0.1).confidence == 0.9

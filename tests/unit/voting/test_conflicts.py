@@ -128,14 +128,6 @@ async def test_what_was_accepted_is_no_conflict_when_it_is_repeated(group: Group
     assert await check(group, room) is None
 
 
-async def test_an_outvoted_veto_is_no_conflict(group: Group) -> None:
-    await tell(group, "cy", ALLERGY)
-    room = await decide(group, DINNER, veto_share=0.5)
-    await tell(group, "cy", "I don't eat stew.")
-    assert (await group.get_history(room)).current.verdict.not_attending == ("cy",)
-    assert await check(group, room, "cy") is None
-
-
 @pytest.mark.parametrize("optional", [(), ("ana",)])
 async def test_an_appointment_conflicts_unless_it_is_the_decision_itself(group: Group, optional: Any) -> None:
     room = await decide(group, WHEN, optional=optional)
@@ -170,17 +162,6 @@ async def test_a_new_limit_on_work_conflicts_with_ones_own_tasks() -> None:
     for person in group.twins:
         await tell(group, person, "I can only work 2 hours a week.")
     assert "painting" in (await check(group, room)).label and await check(group, room, "ben") is None
-
-
-async def test_a_constraint_that_misses_a_large_rooms_last_count_is_reported() -> None:
-    group = await Group.create(ana="", ben="", **{f"p{number}": "" for number in range(24)})
-    room = await open_room(group, DINNER, expected=2)
-    await vote(group, room, "ana", "peanut stew")
-    await tell(group, "p1", ALLERGY)
-    await vote(group, room, "ben", "peanut stew")
-    history = await group.get_history(room)
-    assert history.status == "closed"
-    assert history.current.verdict.winner.label == "rice" or (await check(group, room, "p1")).is_hard
 
 
 DAY_AND_HOUR = (make_issue("day", "12 June"), make_issue("hour", "10:00", "19:00"))

@@ -10,7 +10,6 @@ from negotiation.parsing.offline.parser import OfflineQuestionParser
 from negotiation.people.participation import check_keeps_attendees
 from parley.attributes import OptionAttributes
 from parley.errors import RequestError
-from parley.proposals import MAX_SMALL_ROOM
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.rooms.submissions import (
     CandidateAnswer,
@@ -35,7 +34,7 @@ def summarise(verdict: Verdict) -> tuple[str | None, bool]:
 
 
 async def test_a_veto_holds_however_many_friends_join() -> None:
-    friends = [f"friend{number}" for number in range(MAX_SMALL_ROOM + 1)]
+    friends = [f"friend{number}" for number in range(12)]
     group = await Group.create(vera=ALLERGY, omar="I love rice.", **dict.fromkeys(friends, ""))
     room = await group.decide("Peanut stew", "Rice", participants=("vera", "omar"), mode="poll")
     for friend in friends:

@@ -1,1 +1,0 @@
-"""Opinion groups in large rooms: clustering, representatives, and the opinion map."""
