@@ -58,7 +58,7 @@ async def test_a_model_that_speaks_the_protocol_but_fails_the_cases_is_not_used(
         assert await uses_model("match", adapters.model)
 
         assert {finding.status for finding in await run_checks(settings)} == {"ok", "weak"}
-        assert capsys.readouterr().out.count("this job stays offline") == 7
+        assert capsys.readouterr().out.count("this job stays offline") == 6
         for job in ("extract", "match", "parse", "answer", "debate", "review"):
             assert not await uses_model(job, adapters.model)
 
