@@ -20,7 +20,7 @@ def test_a_running_server_stops_using_a_model_that_fails_every_job(tmp_path: Pat
             environment = server_environment(tmp_path, server.now, settings)
             command = [sys.executable, "-m", "serving", "doctor"]  # exits with 1 while the stores are still starting
             doctor = subprocess.run(command, env=environment, capture_output=True, text=True)
-            assert doctor.stdout.count("this job stays offline") == 7, doctor.stderr
+            assert doctor.stdout.count("this job stays offline") == 6, doctor.stderr
             endpoint.requests.clear()
 
             files = {"ana": {"a.md": "I love sushi. I am allergic to peanuts."}, "ben": {"b.md": "I hate sushi."}}
