@@ -35,7 +35,6 @@ nav:
       - how-to/project-context.md
       - how-to/project-conversation.md
       - how-to/plan-with-twins.md
-      - how-to/rank-and-invite.md
       - how-to/notifications.md
       - how-to/manage-data.md
       - how-to/deploy.md
@@ -56,7 +55,6 @@ nav:
       - reference/lifecycle.md
       - reference/judgement.md
       - reference/counting.md
-      - reference/numbers.md
       - reference/asking.md
       - reference/vetoes.md
       - reference/conflicts.md

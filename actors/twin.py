@@ -106,13 +106,7 @@ class Twin:
         self._reviewer = Reviewer(self._fold, dependencies, self._save_review)
         self._conversation = TwinChat(principal, dependencies, self._retrieval, self._reviewer.list_additions)
         self._predictor = Predictor(self._similarity)
-        evaluator = Evaluator(
-            dependencies.matcher,
-            self._fold,
-            self._retrieval.load_namespace,
-            self._predictor,
-            model=dependencies.model,
-        )
+        evaluator = Evaluator(dependencies.matcher, self._fold, self._retrieval.load_namespace, self._predictor)
         self._adviser = Adviser(evaluator, self._predictor)
         self._voter, self._private_adviser = (
             Voter(evaluator, dependencies.move_policy, self._similarity, self._read_views),

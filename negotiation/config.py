@@ -25,7 +25,6 @@ from parley.identity import UID_PATTERN, derive_id
 from parley.options import Goal
 from parley.proposals import Proposal
 from parley.questions import Issue
-from parley.questions.attendance import AttendanceIssue
 from parley.questions.request import IssueRequest
 from parley.questions.yes_no import type_standard_answers
 from parley.records import Value
@@ -111,15 +110,15 @@ def build_room_config(
     )
     _check_issues(parsed.issues, parse_request, request)
     parsed = parsed.replace(issues=link_tasks(parsed.issues, request.period, parsed.period, parse_request))
-    _check_minimum(parsed.issues, is_secret=request.secret)
-    request = request.replace(optional=tuple(sorted({*request.optional, *parsed.optional})))
+    request = request.replace(
+        optional=tuple(sorted({*request.optional, *parsed.optional})), wait_for_people=request.asks_to_wait
+    )
     check_deadline(request.closes_at, environment.asked_at)
-    request = _resolve_waiting(request, parsed.issues)
     fallbacks = (parsed.fallback,) if parsed.fallback else ()
     config = RoomConfig(
         proposal=_make_proposal(request, environment, parse_request, parsed),
         **request.model_dump(include=set(RoomTerms.model_fields)),
-        rule=_choose_rule(request, parsed.issues),
+        rule=_choose_rule(request),
         quorum=_resolve_quorum(request),
         answer_s=environment.answer_s * _compute_time_factor(parsed.issues),
         deadline_s=_resolve_deadline(request, environment),
@@ -147,15 +146,6 @@ def build_room_config(
 def _compute_time_factor(issues: Sequence[Issue]) -> int:
     """Only tasks can be more than `MAX_ISSUES`, and a twin has to judge each of them."""
     return max(ceil(len(issues) / (2 * MAX_ISSUES)), *(issue.time_factor for issue in issues))
-
-
-def _resolve_waiting(request: RoomRequest, issues: Sequence[Issue]) -> RoomRequest:
-    """By default, a question that twins cannot answer waits for all of its people."""
-    personal = next((issue for issue in issues if issue.needs_own_answer), None)
-    if personal is None or request.asks_to_wait:
-        return request.replace(wait_for_people=request.asks_to_wait)
-    invited = sum(map(personal.concerns, request.electorate or request.participants))
-    return request.replace(wait_for_people=True, expected=invited if invited > 1 else None)
 
 
 def _make_proposal(
@@ -237,7 +227,6 @@ async def parse_correction(
     parsed = apply_budget(await parser.parse(parse_request), group_size)
     _check_issues(parsed.issues, parse_request, config)
     parsed = parsed.replace(issues=link_tasks(parsed.issues, None, config.proposal.period, parse_request))
-    _check_minimum(parsed.issues, is_secret=config.is_secret)
     typed = [type_standard_answers(issue, config.proposal.question) for issue in parsed.issues]
     return parsed.replace(issues=apply_goal(typed, None if keep_goals else config.given_goal))
 
@@ -264,14 +253,6 @@ def _check_tasks(tasks: Sequence[Issue]) -> None:
         raise RequestError(
             f"tasks cannot be shared out among {len(assignees)} people",
             what_to_do=f"name at most {MAX_ASSIGNEES} people, as the participants or as the options of the tasks",
-        )
-
-
-def _check_minimum(issues: Sequence[Issue], *, is_secret: bool) -> None:
-    if is_secret and any(isinstance(issue, AttendanceIssue) and issue.min_attendees for issue in issues):
-        raise RequestError(
-            "whether a minimum is reached can reveal the answers of a secret poll",
-            what_to_do="leave out the minimum, or make the poll public",
         )
 
 
@@ -303,12 +284,8 @@ def sanitize_name(name: str) -> str:
     return f"“{re.sub(r'[“”„«»\"]', '', line)[:MAX_NAME_LENGTH].strip()}”"
 
 
-def _choose_rule(request: RoomRequest, issues: Sequence[Issue]) -> Rule:
+def _choose_rule(request: RoomRequest) -> Rule:
     """This is the only default: no entry point sends a rule that its user did not name."""
-    if any(issue.is_ordered for issue in issues):
-        if request.rule not in (None, "schulze"):
-            raise RequestError("a ranking is counted by the Schulze method", what_to_do="leave out the rule")
-        return "schulze"
     if request.rule:
         return request.rule
     return "least_cost" if request.mode == "schedule" else "star"

@@ -72,13 +72,12 @@ def _has_all_answers(history: RoomHistory, verdict: Verdict, members: Collection
 def list_lasting_questions(history: RoomHistory, verdict: Verdict, closed_by: CloseReason) -> list[Question]:
     """Return the questions that stay open when a verdict closes its room. An answer to one reopens the room.
 
-    Where people had their chance to answer, those are only the questions on which the outcome rests, or their own
-    attendance.
+    Where people had their chance to answer, those are only the questions on which the outcome rests.
     """
     if closed_by == "twins":
         return [each for each in verdict.questions if each.kind != "approval"]
     binding = [each for each in verdict.questions if each.is_binding]
-    if not verdict.has_result or history.get_config().proposal.needs_own_answer:
+    if not verdict.has_result:
         return binding
     return [each for each in binding if verdict.provisional and not each.disputed_evidence]
 
@@ -191,9 +190,9 @@ def _is_vote_wanted(history: RoomHistory, person: str) -> bool:
     """Return whether a person's vote reopens a closed room by itself.
 
     It does if the room has a question for them. If the twins were left to decide and could not, everybody's first vote
-    does, so that the quickest voter does not decide alone. Whether somebody comes is always theirs to change.
+    does, so that the quickest voter does not decide alone.
     """
-    if history.list_open_questions(person) or history.get_config().proposal.needs_own_answer:
+    if history.list_open_questions(person):
         return True
     if history.closed_by != "twins":
         return False

@@ -22,7 +22,6 @@ from negotiation.journal import RoomJournal, RoundSuperseded
 from negotiation.mediation.interface import Mediator
 from negotiation.mediation.slate import request_slate
 from negotiation.mediation.standing import Standing
-from negotiation.numbers.count import NumberCount
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import build_pool
 from negotiation.outcomes.changes import can_recount_incrementally
@@ -47,7 +46,6 @@ from parley.events.room import (
     BallotsUnsealed,
     CandidatesParsed,
     CandidatesProposed,
-    MediansTaken,
     PoolBuilt,
     PositionTaken,
     RoomEvent,
@@ -96,7 +94,6 @@ class VotingRound:
         self._participants = {who: participants[who] for who in config.proposal.participants if who in participants}
         self._submissions = journal.history.get_submissions(self._record)
         self._mandates = build_mandates(config.veto_holders, config, self._submissions)
-        self._numbers = NumberCount(journal.history, self._record)
         llm_time = get_llm_time()
         self._deadline = RoundDeadline(config.answer_s, config.deadline_s if llm_time is None else llm_time)
 
@@ -115,11 +112,10 @@ class VotingRound:
     async def _hold_ballot(self) -> TallyInput:
         """Collect positions and sealed ballots on the current version of the proposal."""
         await self._collect_candidates()
-        await self._take_medians()
         await self._collect_slate()
         await self._parse_added_candidates()
         await self._context.judge_new_options()
-        proposal = self._journal.history.build_proposal(self._record, is_counting=True)
+        proposal = self._journal.history.build_proposal(self._record)
         twins = await self._collect_positions(proposal)
         positions = self._apply_mandates(twins, proposal)
         pool = await self._build_pool(proposal, positions)
@@ -137,7 +133,6 @@ class VotingRound:
             _sort_by_person(self._record.sealed_ballots),
             exact=pool.exact,
             tasks=pool.tasks,
-            medians=[*self._record.medians.values()],
             now=self._journal.clock.now(),
         )
 
@@ -179,13 +174,13 @@ class VotingRound:
         ).run(self._debate)
 
     async def _collect_candidates(self) -> None:
-        """Journal the twins' candidates for the open issues, and their figures for numbers and dates.
+        """Journal the twins' candidates for the open issues.
 
         LLMs word one idea differently, and a set would take every wording. So for a set they propose in turn, each
         seeing the labels so far, for up to a quarter of the room's time.
         """
         proposal = fill_shortlists(self._config.proposal)
-        if not (proposal.open_issues or proposal.numbers) or self._record.is_incremental:
+        if not proposal.open_issues or self._record.is_incremental:
             return
         in_turn = self._config.model and any(each.picks_several for each in proposal.open_issues)
 
@@ -200,7 +195,6 @@ class VotingRound:
                 importing=position.importing,
                 fallback=position.fallback,
                 sources=position.sources,
-                figures=position.figures,
                 read=position.read,
                 echoed=position.echoed,
                 secret=position.secret,
@@ -211,11 +205,6 @@ class VotingRound:
             if self._deadline.left_s > 0.75 * self._deadline.total_s:
                 await self._collect("candidates", self._record.candidates, ask, [person])
         await self._collect("candidates", self._record.candidates, ask)
-
-    async def _take_medians(self) -> None:
-        issues, now = self._config.proposal.numbers, self._journal.clock.now()
-        if issues and not self._record.medians:
-            await self._journal.write(MediansTaken(medians=tuple(self._numbers.take_median(x, now) for x in issues)))
 
     async def _collect_slate(self) -> None:
         """Let a mediator with an LLM supply options where people have too few ideas."""
@@ -245,7 +234,7 @@ class VotingRound:
 
         async def ask(person: str) -> PositionTaken:
             position = await call_twin(person, self._get_participant(person).take_position(proposal), self._deadline)
-            admitted = self._numbers.complete(admit_position(position, person, proposal, names))
+            admitted = admit_position(position, person, proposal, names)
             return PositionTaken(position=uphold_vetoes(admitted, self._submissions, proposal))
 
         await self._collect("positions", self._record.positions, ask)
@@ -255,7 +244,7 @@ class VotingRound:
         for person in self._mandates.keys() - positions.keys():
             recalled = recall_position(person, self._submissions, proposal)
             if recalled or self._mandates[person].has_input:
-                positions[person] = self._numbers.complete(recalled or SealedPosition(person=person, secret=True))
+                positions[person] = recalled or SealedPosition(person=person, secret=True)
         return {person: positions[person] for person in sorted(positions) if person in self._mandates}
 
     async def _build_pool(self, proposal: Proposal, positions: Mapping[str, SealedPosition]) -> Pool:
@@ -331,11 +320,11 @@ class VotingRound:
 
     def _ask_for_approvals(self, inputs: TallyInput) -> list[Question]:
         """Ask the people whose twins may not decide alone."""
-        if not (inputs.options or inputs.medians):
+        if not inputs.options:
             return []
         twins = Opinions(inputs.proposal, self._record.positions)
         awaited = [person for person, each in self._mandates.items() if each.is_awaited and person in self._members]
-        options = None if self._config.is_secret or inputs.medians else inputs.eligibility.options
+        options = None if self._config.is_secret else inputs.eligibility.options
         return [build_approval_question(person, twins, options) for person in awaited]
 
     def _build_report(self) -> RoundReport:

@@ -113,8 +113,7 @@ class RoundContext:
                 await self.journal.write(Submitted(submission=ContextChanged()))
                 raise RoundSuperseded
             return
-        merged = history.merge_candidates(history.current)
-        found = await reader.read(merged.with_issues([*merged.issues, *config.proposal.numbers]), new)
+        found = await reader.read(history.merge_candidates(history.current), new)
         context, is_unread = _update_precedents(context, found.precedents, sources), is_degraded([found.fallback])
         await self._write(context.replace(fallback=found.fallback) if is_unread else context)
         if is_unread and not is_degraded(verdict.fallbacks):

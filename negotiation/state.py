@@ -11,7 +11,7 @@ from datetime import datetime
 from typing import Literal, assert_never
 
 from negotiation.options.amendments import add_candidates, add_terms, list_amendable
-from negotiation.options.candidates import add_medians, fill_open_issues
+from negotiation.options.candidates import fill_open_issues
 from negotiation.people.consent import ConsentLog
 from negotiation.people.participation import apply_submissions
 from negotiation.people.submissions import Submissions
@@ -37,7 +37,6 @@ from parley.events.room import (
     ConcessionsCounted,
     ContextRead,
     DebateEnded,
-    MediansTaken,
     MoveMade,
     PlanAdvised,
     PoolBuilt,
@@ -57,7 +56,6 @@ from parley.events.room import (
     VotesTallied,
 )
 from parley.fallback import is_degraded
-from parley.figures import Median
 from parley.journal import Episode
 from parley.options import Option
 from parley.outcomes import Attendance, Question
@@ -99,7 +97,6 @@ class RoundRecord:
         earlier: The round as it stood at the end of each earlier version.
         context: The project context, if this round read it.
         parsed: The issues in which the parser completed added candidates.
-        medians: The count of each number and date, by issue name.
         absences: By phase and person.
         moves: The debate on all versions, with the names of secret speakers.
         versions: How the debate changed the proposal, oldest first.
@@ -119,7 +116,6 @@ class RoundRecord:
     candidates: dict[str, SealedCandidates] = field(default_factory=dict)
     slate: SlateDrafted | None = None
     parsed: tuple[Issue, ...] = ()
-    medians: dict[str, Median] = field(default_factory=dict)
     positions: dict[str, SealedPosition] = field(default_factory=dict)
     pool: Pool | None = None
     sealed_ballots: dict[str, SealedBallot] = field(default_factory=dict)
@@ -383,18 +379,11 @@ class RoomHistory:
             context = context.confirm(answer.decision, answer.item, replaces=answer.replaces)
         return context
 
-    def build_proposal(self, record: RoundRecord, *, is_counting: bool = False) -> Proposal:
-        """Build what a round votes on: the latest version, without what the context or a claim rules out.
-
-        A median is a result, so a withheld round has it only for the room that `is_counting`.
-        """
+    def build_proposal(self, record: RoundRecord) -> Proposal:
+        """Build what a round votes on: the latest version, without what the context or a claim rules out."""
         if record.verdict and record.number in self._proposals:
             return self._proposals[record.number]
-        merged = self.merge_candidates(record)
-        allowed = add_terms(apply_context(merged), record.changes)
-        is_ruled_out = merged.issues and not allowed.issues
-        if record.medians and not is_ruled_out and (is_counting or not self.is_withheld(record)):
-            allowed = add_medians(allowed, self.get_config(record).proposal, record.medians)
+        allowed = add_terms(apply_context(self.merge_candidates(record)), record.changes)
         proposal = allowed.replace(version=record.version)
         if record.verdict:
             self._proposals[record.number] = proposal
@@ -526,8 +515,6 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
             record.slate = event
         case CandidatesParsed(issues=issues):
             record.parsed = issues
-        case MediansTaken(medians=medians):
-            record.medians = {each.issue: each for each in medians}
         case PositionTaken(position=position):
             record.positions[position.person] = position
         case PoolBuilt(pool=pool):

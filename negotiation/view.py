@@ -4,7 +4,6 @@ Each record is built field by field, so a new field stays private until it is ad
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
 from functools import cached_property
 from statistics import fmean
 
@@ -26,8 +25,7 @@ from negotiation.results.details import (
 )
 from negotiation.results.headline import describe_lead, describe_wait
 from negotiation.results.personal import PersonalResult
-from negotiation.results.presenter import Presenter
-from negotiation.results.presenters import get_presenter, present_summary
+from negotiation.results.plan import reword_for_plan
 from negotiation.results.ruled_out import RuledOut, find_ruled_out
 from negotiation.results.sides import SideFinder, Sides
 from negotiation.results.summary import (
@@ -74,7 +72,6 @@ from parley.public.verdicts import (
     PublicVerdict,
     VerdictSummary,
 )
-from parley.questions import Issue
 from parley.rooms.pool import Pool
 from parley.terms import Claim, Commitment
 from parley.verdicts import Verdict
@@ -153,8 +150,7 @@ class RoundView:
 
     def publish_grid(self) -> VoteGrid | None:
         """Return the votes cast by hand, if the reader sees them."""
-        asked = self._config.proposal
-        if not self.visibility.shows_votes or asked.numbers == asked.issues:
+        if not self.visibility.shows_votes:
             return None
         return self.votes.build_grid()
 
@@ -210,8 +206,6 @@ class RoundView:
     def list_totals(self) -> list[OptionTotal]:
         """Return one total per option, once all ballots are in. Those of task splits would show who cannot do what."""
         if not self.record.is_unsealed or (self._config.proposal.tasks and self.visibility.hidden):
-            return []
-        if self._config.proposal.stands_alone:  # a mean would give a secret head count away
             return []
         return list(map(self._sum_option, self.record.options))
 
@@ -317,8 +311,7 @@ class RoundView:
 
     @cached_property
     def _listed(self) -> Proposal:
-        merged = self._history.merge_candidates(self.record)
-        return merged.with_issues([*merged.issues, *self._proposal.numbers])
+        return self._history.merge_candidates(self.record)
 
     # The verdict
 
@@ -330,11 +323,11 @@ class RoundView:
         secret = (each for each in verdict.certificate.vetoes if each.person in self.visibility.hidden)
         ruled_out = find_ruled_out(secret, inputs.proposal, inputs.options)
         result = self._publish_result(verdict, ruled_out)
-        summary = present_summary(self._summarise(inputs, verdict, result), self.list_presenters(verdict))
+        summary = self._summarise(inputs, verdict, result)
+        if self._proposal.plan:
+            summary = reword_for_plan(summary, verdict, is_open=self._is_open)
         explanation = " ".join([verdict.explanation, *result.earlier_decisions, name_doubts(result)]).strip()
-        if self._config.proposal.stands_alone:
-            explanation = " ".join(summary.replace(for_you="").lines)
-        elif self._is_open or self._reader.is_guest or not self.visibility.shows_everything:
+        if self._is_open or self._reader.is_guest or not self.visibility.shows_everything:
             headline = summary.decision if self._is_open else state_outcome(self._config, result)
             opening = f"{headline} {summary.works_for}".strip()
             explanation = explain_published(inputs, result, opening, ruled_out.describe())
@@ -361,9 +354,7 @@ class RoundView:
 
     def _explain(self, verdict: Verdict, result: PublicResult, inputs: TallyInput) -> Explanation:
         ruled_out = find_ruled_out(verdict.certificate.vetoes, inputs.proposal, inputs.options)
-        explanation = explain_count(inputs, result, self.list_moves(), self.votes, ruled_out)
-        notes = filter(None, (each.write_note() for each in self.list_presenters(verdict)))
-        return replace(explanation, notes=(*notes, *explanation.notes))
+        return explain_count(inputs, result, self.list_moves(), self.votes, ruled_out)
 
     def list_sides(self, verdict: Verdict, people: Sequence[str]) -> list[Sides]:
         """Return which of these people are publicly for and against each candidate of this round, and why."""
@@ -371,8 +362,6 @@ class RoundView:
         return SideFinder(self.visibility, self.votes, self.list_remarks(), people).list_sides(proposal, verdict.winner)
 
     def _cite_views(self, verdict: Verdict) -> Iterator[str]:
-        if self._config.proposal.stands_alone:
-            return iter(())
         remarks, everybody = self.list_remarks(), self._config.proposal.participants
         return cite_views(self._config, self.list_sides(verdict, everybody), remarks)
 
@@ -416,9 +405,8 @@ class RoundView:
         config, person, is_open = self._config, self._reader.person, self._is_open
         decision, for_you = state_outcome(config, result, with_tasks=False), ""
         if is_open:
-            lead = "".join(each.describe_lead() for each in self.list_presenters(verdict))
             wait = describe_wait(result.turnout, awaits_llm=is_degraded(result.fallbacks))
-            decision = f"{lead or describe_lead(config, result)} {wait}"
+            decision = f"{describe_lead(config, result)} {wait}"
         if is_open and verdict.outcome == "tied":
             return VerdictSummary(decision=decision)
         if person is not None and person in config.proposal.participants:
@@ -438,12 +426,6 @@ class RoundView:
             tasks=tuple(list_task_shares(inputs.proposal, verdict.winner)) if verdict.winner else (),
             timeline=build_timeline(inputs.proposal, verdict.winner) if verdict.winner else (),
         )
-
-    def list_presenters(self, verdict: Verdict) -> Iterator[Presenter[Issue]]:
-        """Yield what shows the result of each issue of this round."""
-        issues = {issue.name: issue for issue in (*self._config.proposal.numbers, *self._proposal.issues)}
-        for issue in issues.values():
-            yield get_presenter(issue)(issue, verdict, self.visibility, self.votes, self._is_open, self._history)
 
     def _describe_assumption(self, result: PublicResult, ruled_out: RuledOut) -> str:
         """People read the question themselves. Only a public poll may show that all of them have voted."""
@@ -525,7 +507,7 @@ def is_observable(episode: Episode, history: RoomHistory) -> bool:
     match episode.event:
         case events.RoomOpened() | events.Submitted() | events.RoundStarted() | events.ActionRecorded():
             return True
-        case events.PlanAdvised() | events.MediansTaken():
+        case events.PlanAdvised():
             return False
         case events.RecordWritten() | events.SupersessionConfirmed():  # a stream has ended by then
             return False

@@ -11,7 +11,6 @@ from parley.attributes import ConstraintStatus
 from parley.errors import ErrorCode
 from parley.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, Basis, Ground
 from parley.fallback import Fallback
-from parley.figures import Figure
 from parley.identity import PersonId
 from parley.options import EVEN_ODDS, NO_OPINION, Candidate, Choice, Option, derive_option_id
 from parley.plan_findings import Quote
@@ -219,14 +218,9 @@ class Stance(BaseStance):
 
 
 class SealedStance(BaseStance):
-    """A stance as a room stores it, with only the words that its person allows. A `struck` veto failed the audit.
-
-    Attributes:
-        is_ranked: Set by the room: the score only stands for a place in the person's own order.
-    """
+    """A stance as a room stores it, with only the words that its person allows. A `struck` veto failed the audit."""
 
     struck: Veto | None = None
-    is_ranked: bool = Field(default=False, exclude=True)
 
 
 class IssueStance(Value):
@@ -274,7 +268,6 @@ class SealedCandidates(Value):
 
     Attributes:
         candidates: Best first, by name of the open issue.
-        figures: The person's values and limits for numbers and dates. Secret ones are already rounded.
         read: The IDs of the evidence that an LLM was given to write them.
         echoed: The sources among it that have a word of them. Never published.
         importing: The person's files are still being imported.
@@ -284,7 +277,6 @@ class SealedCandidates(Value):
     person: PersonId
     candidates: dict[str, tuple[Candidate, ...]] = Field(default_factory=dict)
     sources: tuple[CandidateSource, ...] = ()
-    figures: tuple[Figure, ...] = ()
     read: tuple[str, ...] = ()
     echoed: tuple[Source, ...] = ()
     importing: bool = False
@@ -314,7 +306,6 @@ class SealedPosition(Value):
         booking_version: The stream version of the last booking that the twin knew, or 0.
         vetoed_since: When the newest evidence of its vetoes was recorded. The audit sets it.
         scored_by: Set by the room: the `person` has given input, or the scores of `nobody` count.
-        valued: Set by the room: the names of the numbers and dates for which the person has a value.
         limits_digest: Tells the twin later whether it has learned of a limit that this position lacks.
         secret: The position is counted, but shown to nobody else.
     """
@@ -342,7 +333,6 @@ class SealedPosition(Value):
     booking_version: int | None = None
     vetoed_since: AwareDatetime | None = None
     scored_by: Literal["twin", "person", "nobody"] = "twin"
-    valued: tuple[str, ...] = ()
     limits_digest: str | None = None
     secret: bool = False
 

@@ -16,7 +16,6 @@ class ConflictQuery(Value):
         proposal: The room's whole question.
         against: The `choices` are a decision, which is also checked as a whole, or alternatives that got a vote.
         since: Dislikes from before this time are no news.
-        counted_limits: The evidence IDs of the person's figures that its numbers and dates have counted.
         counted_digest: The `limits_digest` of the position that the decision counted.
     """
 
@@ -24,7 +23,6 @@ class ConflictQuery(Value):
     choices: tuple[Choice, ...]
     against: Literal["decision", "vote"]
     since: AwareDatetime
-    counted_limits: frozenset[str] = frozenset()
     counted_digest: str | None = None
 
 

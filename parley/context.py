@@ -10,7 +10,6 @@ from pydantic import Field, model_validator
 from parley.attributes import ConstraintStatus, OptionAttributes, Phrase, Price
 from parley.decisions import LogEntry
 from parley.fallback import Fallback
-from parley.figures import Figure
 from parley.identity import derive_id
 from parley.records import Value
 
@@ -131,12 +130,10 @@ class ContextRule(ContextSource):
 
     Attributes:
         issues: The names of the issues that it binds. Empty if that could not be determined.
-        bounds: The limits that it sets on numbers and dates.
     """
 
     issues: tuple[str, ...]
     judgements: tuple[RuleJudgement, ...] = ()
-    bounds: tuple[Figure, ...] = Field(default=(), exclude_if=lambda bounds: not bounds)
 
 
 class Precedent(ContextRule):

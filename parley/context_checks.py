@@ -26,7 +26,6 @@ from parley.questions import Issue
 from parley.questions.base import ListIssue
 from parley.questions.plan import Plan, PlanIssue
 from parley.text.prices import parse_prices
-from parley.text.quantities import list_numbers
 from parley.text.quotation import split_quotable
 from parley.text.words import collect_name_stems, collect_stems
 
@@ -131,10 +130,8 @@ def _list_subjects(proposal: Proposal, parts: Sequence[_Part]) -> list[_Part]:
 
 
 def _check_rules(proposal: Proposal, parts: Sequence[_Part]) -> list[ContextCheck]:
-    if len(parts) > 1 and all(issue.is_ordered for issue, _ in parts):
-        return [check for part in parts for check in _check_rules(proposal, [part])]
-    subjects = _list_subjects(proposal, [part for part in parts if part[0] not in proposal.numbers])
-    checks = list(_check_numbers(proposal, parts))
+    subjects = _list_subjects(proposal, parts)
+    checks = list[ContextCheck]()
     day = next((each for issue, each in subjects if issue.subject_kind == "time"), None)
     for rule in proposal.project_context.rules:
         bound = [(issue, each) for issue, each in subjects if issue.name in rule.issues]
@@ -149,16 +146,6 @@ def _check_rules(proposal: Proposal, parts: Sequence[_Part]) -> list[ContextChec
             if status := _check_rule(proposal, rule, each, when):
                 checks.append(ContextCheck.cite(rule, status, " · ".join(dict.fromkeys((each.label, when.label)))))
     return checks
-
-
-def _check_numbers(proposal: Proposal, parts: Sequence[_Part]) -> Iterator[ContextCheck]:
-    results = {issue.name: candidate for issue, candidate in parts}
-    for issue, rule in product(proposal.numbers, proposal.project_context.rules):
-        if issue.name not in results:
-            continue
-        status = issue.check_rule(rule, results[issue.name], issue.count_people(proposal.participants))
-        if status:
-            yield ContextCheck.cite(rule, status, results[issue.name].label)
 
 
 def _check_plan(proposal: Proposal, plan: Plan, rule: ContextRule, whole: _Part) -> list[ContextCheck]:
@@ -335,12 +322,7 @@ def _check_unread(proposal: Proposal, chosen: Sequence[_Part]) -> list[ContextCh
 
 
 def _may_rule_out(sentence: str, amounts: Sequence[Price], issue: Issue, candidate: Candidate) -> bool:
-    """Whether a sentence has a lower price, or at least half of the words that set the candidate apart.
-
-    Any figure beside a word of its issue may bound a number.
-    """
-    if issue.kind == "number":
-        return bool(list_numbers(sentence) and collect_stems(f"{issue.name} {issue.unit}") & collect_stems(sentence))
+    """Whether a sentence has a lower price, or at least half of the words that set the candidate apart."""
     own = collect_stems(candidate.label)
     own = own.difference(*(collect_stems(each.label) for each in issue.candidates if each.id != candidate.id)) or own
     is_named = issue.subject_kind != "task" and 2 * len(own & collect_stems(sentence)) >= len(own) > 0

@@ -1,6 +1,5 @@
 """The answers to a question: an option has one choice per issue, and a choice holds candidates."""
 
-from collections import Counter
 from collections.abc import Iterable
 from datetime import datetime, timedelta
 from typing import Literal, Self
@@ -155,32 +154,16 @@ class Choice(Value):
 
     Attributes:
         dates: The days within which a task is done. They book no time, and are no part of an option's ID.
-        places: In a ranking, the place of each candidate from the first on: 1, 2, 2, 4. Further ones are unrated.
     """
 
     issue: str
     candidates: tuple[Candidate, ...]
     dates: Period | None = Field(default=None, exclude_if=lambda dates: dates is None)
-    places: tuple[int, ...] = Field(default=(), exclude_if=lambda places: not places)
 
     @property
     def label(self) -> str:
-        """The candidates' labels, separated by commas. A ranking has "1. search; 2. chat = photos (tied)"."""
-        if not self.places:
-            return ", ".join([candidate.label for candidate in self.candidates])
-        parts = []
-        for place, count in Counter(self.places).items():
-            labels = " = ".join(each.label for each in self.candidates[place - 1 :][:count])
-            parts.append(f"{place}. {labels} (tied)" if count > 1 else f"{place}. {labels}")
-        unrated = [each.label for each in self.candidates[len(self.places) :]]
-        if unrated:
-            parts.append(f"not rated: {', '.join(unrated)}")
-        return "; ".join(parts)
-
-    @property
-    def leaders(self) -> tuple[Candidate, ...]:
-        """What the group prefers to all else: every candidate or, in a ranking, those in first place."""
-        return self.candidates[: self.places.count(1)] if self.places else self.candidates
+        """The candidates' labels, separated by commas."""
+        return ", ".join([candidate.label for candidate in self.candidates])
 
 
 class Option(Value):
@@ -211,11 +194,10 @@ class Option(Value):
 
 
 def derive_option_id(choices: Iterable[Choice]) -> str:
-    """Hash choices into an option ID that is independent of the order of choices and candidates, but not of places."""
+    """Hash choices into an option ID that is independent of the order of choices and candidates."""
     settled = []
     for choice in choices:
         ids = [each.id for each in choice.candidates]
-        ids += [f"{place}:{id}" for place, id in zip(choice.places, ids, strict=False)]
         settled.append(f"{choice.issue}={','.join(sorted(ids))}")
     return derive_id("option", *sorted(settled)).hex
 

@@ -13,7 +13,6 @@ from parley.options import Candidate, Option
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
 from parley.questions.base import ListIssue
-from parley.questions.number import NumberIssue
 from parley.questions.plan import Plan, PlanIssue
 from parley.records import Value
 from parley.schedule import Period
@@ -176,11 +175,6 @@ class Proposal(Value):
         return tuple(issue for issue in self.issues if isinstance(issue, ListIssue))
 
     @property
-    def numbers(self) -> tuple[NumberIssue, ...]:
-        """The issues that ask for a number or a date. They are counted before the others."""
-        return tuple(issue for issue in self.issues if isinstance(issue, NumberIssue))
-
-    @property
     def plan(self) -> Plan | None:
         """The plan that the room reviews, if it is such a room."""
         return next((issue.plan for issue in self.issues if isinstance(issue, PlanIssue)), None)
@@ -189,16 +183,6 @@ class Proposal(Value):
     def open_issues(self) -> tuple[Issue, ...]:
         """The issues to which twins may add candidates."""
         return tuple(issue for issue in self.issues if issue.is_open(self.rules))
-
-    @property
-    def stands_alone(self) -> bool:
-        """Whether nobody votes for or against its result, which is an order, a head count or medians."""
-        return any(issue.stands_alone for issue in self.issues) or 0 < len(self.numbers) == len(self.issues)
-
-    @property
-    def needs_own_answer(self) -> bool:
-        """Whether it asks what only people themselves can say."""
-        return any(issue.needs_own_answer for issue in self.issues)
 
     @property
     def counting_note(self) -> str:

@@ -50,7 +50,7 @@ class OptionScorer:
         for choice in self._list_choices(option):
             issue = self._issues[choice.issue]
             for candidate in choice.candidates:
-                if issue.commits(self.person, candidate) and not issue.is_ordered:
+                if issue.commits(self.person, candidate):
                     yield issue, candidate
 
     def average(self, option: Option, score_choice: Callable[[Choice], float]) -> float:

@@ -8,7 +8,6 @@ from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from itertools import chain
 
-from actors.figures.job import seal_figures
 from actors.matching.similarity import SimilarityService
 from actors.moves.bargaining import choose_offer
 from actors.moves.grounding import ground_speech
@@ -79,20 +78,7 @@ class Voter:
         secret = not _narrow(policy.resolve_permissions(frozenset()), proposal).open_ballot
         proposed = await propose_candidates(evaluator, policy.profile, proposal, secret=secret)
         named = {id for source in proposed.sources for id in source.evidence}
-        if proposal.numbers:
-            proposed = await self._add_figures(proposed, policy, proposal)
-        named.update(each.evidence_id for each in proposed.figures if each.is_public)
-        checked = {each.evidence_id for each in proposed.figures if each.role != "value"} - named
-        return proposed, _build_record(proposed, proposal, named, checked)
-
-    async def _add_figures(
-        self, proposed: SealedCandidates, policy: DisclosurePolicy, proposal: Proposal
-    ) -> SealedCandidates:
-        profile = exclude_room_votes(policy.profile, proposal.room)
-        read = await self._evaluator.restrict(policy).read_figures(profile, proposal)
-        may_quote = proposal.disclosure == "reasons" and not proposed.secret
-        figures = seal_figures(read.value, policy.list_sources() if may_quote else ())
-        return proposed.replace(figures=figures, fallback=proposed.fallback or read.fallback)
+        return proposed, _build_record(proposed, proposal, named)
 
     async def take_position(
         self, policy: DisclosurePolicy, proposal: Proposal

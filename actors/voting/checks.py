@@ -84,9 +84,6 @@ def _settle(
     if isinstance(issue, AssignmentIssue):
         limits = _list_unplanned_limits(issue, profile)
         checks = [*checks, *(ConstraintCheck(evidence_id=id, status="unknown") for id in limits)]
-    if issue.is_ordered:  # A place in an order gives nobody work.
-        capacities = dict(list_capacities(profile))
-        checks = [each for each in checks if each.status != "unknown" or each.evidence_id not in capacities]
     return Assessment(
         checks=tuple(apply_answers(check, subject, profile, proposal.asked_at) for check in checks),
         estimate=missed or matched.estimate,

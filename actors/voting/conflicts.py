@@ -3,7 +3,6 @@
 import asyncio
 from collections.abc import Iterator
 from dataclasses import replace
-from itertools import product
 from typing import Literal
 from weakref import WeakValueDictionary
 
@@ -61,25 +60,6 @@ class ConflictChecker:
             for candidate in issue.candidates:
                 findings = joint | _check_candidate(evaluation, query, issue, candidate)
                 causes += _describe_findings(findings, profile, issue, candidate)
-        if evaluation.proposal.numbers:
-            causes += await self._check_numbers(evaluation, query)
-        return causes
-
-    async def _check_numbers(self, evaluation: Evaluation, query: ConflictQuery) -> list[ConflictCause]:
-        """Compare the results with the limits that the room did not have."""
-        profile, proposal, causes = evaluation.profile, evaluation.proposal, []
-        figures = (await self._evaluator.read_figures(profile, proposal)).value
-        new = {each.id for each in profile.constraints} - query.counted_limits
-        for issue, figure in product(proposal.numbers, figures):
-            (result,) = issue.candidates
-            exact = issue.convert(figure.replace(is_public=True), issue.count_people(proposal.participants))
-            if (
-                exact.issue == issue.name
-                and exact.evidence_id in new
-                and not exact.allows(issue.read_candidate(result))
-            ):
-                kind = "violated" if exact.is_certain and exact.amount is not None else "unknown"
-                causes += _describe_findings({exact.evidence_id: kind}, profile, issue, result)
         return causes
 
     async def _evaluate(self, profile: Profile, query: ConflictQuery) -> Evaluation:

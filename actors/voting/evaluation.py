@@ -8,7 +8,6 @@ from dataclasses import dataclass, replace
 from functools import cached_property, partial
 from itertools import chain
 
-from actors.figures.job import READ_FIGURES
 from actors.prediction.predictor import Predictor
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
@@ -29,8 +28,6 @@ from actors.voting.views import ViewKeeper, Views
 from parley.arguments import Source
 from parley.ballots import BASE_IMPORTANCE, Stance
 from parley.disclosure import collect_evidence
-from parley.figures import Figure
-from parley.llm.job import JobResult
 from parley.matching import (
     PLAN_EVIDENCE_SCALE,
     MatchOption,
@@ -43,7 +40,6 @@ from parley.matching import (
     Suggestions,
 )
 from parley.options import Candidate, Choice, Option
-from parley.ports import ChatModel
 from parley.profile.assessment import Assessment
 from parley.profile.entries import Profile, ProfileEntry
 from parley.proposals import Proposal
@@ -138,7 +134,6 @@ class Evaluator:
         unused: Entries whose sentences must not count through passages either.
         is_guest: The person may not read the project's context, which an explanation could repeat.
         conversation: What others have written to the project about the question.
-        model: Reads figures.
     """
 
     matcher: OptionMatcher
@@ -151,7 +146,6 @@ class Evaluator:
     unused: Sequence[ProfileEntry] = ()
     is_guest: bool = False
     conversation: Sequence[Evidence] = ()
-    model: ChatModel | None = None
 
     def restrict(self, policy: DisclosurePolicy) -> "Evaluator":
         """Return an evaluator that reads only the passages and notes which count under a project's policy."""
@@ -218,7 +212,7 @@ class Evaluator:
         checks = check_constraints(profile, proposal, evidence, for_owner=self.for_owner, disclosed=self.nameable)
         scores = dict[str, IssueScores]()
         for issue in proposal.issues:
-            if issue.concerns(profile.person) and issue not in proposal.numbers:
+            if issue.concerns(profile.person):
                 scores[issue.name] = await scorer.score_issue(issue, checks[issue.name])
         return Evaluation(profile, proposal, evidence, checks, scores, views)
 
@@ -229,17 +223,6 @@ class Evaluator:
         request = await self.build_request(profile, proposal, list_match_options(issue))
         request = request.replace(in_full=in_full, sources=self.sources, picks_several=issue.picks_several)
         return await self.matcher.suggest(request, issue.name, limit)
-
-    async def read_figures(self, profile: Profile, proposal: Proposal) -> JobResult[list[Figure]]:
-        """Find the person's exact values and limits for the numbers and dates that concern them."""
-        issues = [each for each in proposal.numbers if each.concerns(profile.person)]
-        decisions = dict(profile.decisions)
-        for id, decision in profile.decisions.items():
-            if decision.figures and decision.shared_in not in (None, proposal.project):
-                del decisions[id]  # another project's price is that of another product
-        request = await self.build_request(profile.replace(decisions=decisions), proposal, ())
-        request = request.replace(comments=_list_comments(profile, proposal))
-        return await READ_FIGURES.run(self.model if issues else None, request, issues)
 
     async def _match(
         self,

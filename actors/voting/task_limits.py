@@ -5,7 +5,7 @@ from itertools import product
 
 from actors.voting.checks import list_capacities
 from parley.ballots import SealedPosition
-from parley.bands import round_to_scale
+from parley.bands import round_down_to_scale
 from parley.options import Choice
 from parley.profile.entries import Profile
 from parley.profile.hours import compute_working_hours
@@ -71,7 +71,7 @@ def _round_limits_down(profile: Profile) -> Profile:
     entries = []
     for entry in profile.current:
         if isinstance(entry.value, Capacity):
-            entry = entry.replace(value=entry.value.replace(amount=round_to_scale(entry.value.amount, "down")))
+            entry = entry.replace(value=entry.value.replace(amount=round_down_to_scale(entry.value.amount)))
         entries.append(entry)
     return profile.replace(entries=entries)
 

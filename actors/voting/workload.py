@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator, Sequence
 from math import ceil
 
 from parley.attributes import ConstraintCheck
-from parley.bands import round_to_scale
+from parley.bands import round_down_to_scale
 from parley.options import Candidate
 from parley.profile.assessment import build_calendar_check, build_check, is_in_force
 from parley.profile.base import Finding
@@ -35,7 +35,7 @@ def check_workload(
             counted = [each for each in items if each.has_hours or limit.unit == "tasks" or not limit.amount]
             counted = [each for each in counted if is_in_force(entry, each, proposal.asked_at)]
             if entry.id not in disclosed:
-                limit = limit.replace(amount=round_to_scale(limit.amount, "down"))
+                limit = limit.replace(amount=round_down_to_scale(limit.amount))
             finding = _compare(counted, limit, period, entry, profile)
             if finding == "violated" and (entry.id not in disclosed or entry.is_suspected):
                 finding = "disputed"

@@ -69,7 +69,7 @@ def _find_effect(precedent: Precedent, verdict: Verdict) -> Effect:
     judged, statuses = {each.label: each.status for each in precedent.judgements}, set[str]()
     for choice in verdict.winner.choices:
         if choice.issue in precedent.issues:
-            statuses.update(judged.get(each.label, "unknown") for each in choice.leaders)
+            statuses.update(judged.get(each.label, "unknown") for each in choice.candidates)
     if statuses == {"met"}:
         return "kept"
     is_unjudged = bool(judged) and "violated" not in statuses and not precedent.is_confirmed

@@ -1,6 +1,5 @@
 """Turn the LLM's draft rules into typed ones, if their quotes, names and amounts are in the source."""
 
-from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
 from negotiation.parsing.context_draft import DraftRule
@@ -15,14 +14,11 @@ from parley.context import (
     ProjectShortlist,
     RuleJudgement,
 )
-from parley.figures import Figure, FigureAnswer, to_amount
 from parley.options import Candidate
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.text.numerals import digitise_numbers
 from parley.text.prices import parse_prices
-from parley.text.quantities import is_written
-from parley.text.units import normalise_unit, read_quantity
 from parley.text.words import COMPOUND, fold_text, split_words
 
 
@@ -48,7 +44,6 @@ def verify_rule(draft: DraftRule, source: ContextSource, proposal: Proposal) -> 
         value=source.value,
         issues=issues,
         judgements=list_judgements(draft, proposal),
-        bounds=tuple(_convert_bounds(draft, source.quote, issues)),
     )
 
 
@@ -70,18 +65,8 @@ def list_judgements(draft: DraftRule, proposal: Proposal) -> tuple[RuleJudgement
     )
 
 
-def _convert_bounds(draft: DraftRule, quote: str, issues: Sequence[str]) -> Iterator[Figure]:
-    low, high = (read_quantity(each) if each else None for each in (draft.at_least, draft.at_most))
-    unit = normalise_unit(draft.unit)
-    for role, bound in FigureAnswer(at_least=low, at_most=high).list_given():
-        if not is_written(bound, unit, quote):
-            raise ValueError("the bound is not in the quote")
-        for issue in issues:
-            yield Figure(issue=issue, role=role, amount=to_amount(bound), unit=unit, is_public=True)
-
-
 def _convert_value(draft: DraftRule, text: str) -> ContextValue | None:
-    if draft.type in ("range", "requirement", "revisited"):
+    if draft.type in ("requirement", "revisited"):
         return None
     if not all(word in fold_text(text) for name in draft.names for word in split_words(name)):
         raise ValueError("a name is not in its source")

@@ -4,7 +4,6 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from itertools import chain
 
-from parley.figures import Median
 from parley.options import Candidate
 from parley.proposals import Proposal
 from parley.questions import Issue
@@ -29,19 +28,6 @@ def fill_open_issues(proposal: Proposal, added: Iterable[Mapping[str, tuple[Cand
             issue = issue.with_candidates(filter(issue.is_affordable, issue.candidates))
         issues.append(issue)
     return proposal.close(issues)
-
-
-def add_medians(filled: Proposal, asked: Proposal, medians: Mapping[str, Median]) -> Proposal:
-    """Add the numbers and dates that were `asked` and have a result. If limits block one, drop every issue."""
-    if any(each.is_blocked for each in medians.values()):
-        return filled.with_issues(())
-    issues = {issue.name: issue for issue in filled.issues}
-    for issue in asked.numbers:
-        median = medians[issue.name]
-        if median.amount is not None:
-            result = issue.build_candidate(median.amount, is_rounded=median.is_rounded)
-            issues[issue.name] = issue.with_candidates([result])
-    return filled.with_issues(issues[each.name] for each in asked.issues if each.name in issues)
 
 
 def _merge_candidates(

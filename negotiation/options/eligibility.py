@@ -47,7 +47,7 @@ def judge_candidate(issue: Issue, candidate: Candidate, opinions: Opinions) -> I
     """Return why a candidate cannot win, or None. Others cannot refuse a task for somebody, nor refuse a "no"."""
     if _has_passed(issue, candidate, None, opinions):
         return "past"
-    if issue.subject_kind == "task" or issue.declines(candidate) or not issue.is_refusable:
+    if issue.subject_kind == "task" or issue.declines(candidate):
         return None
     voters = _list_voters(issue, opinions)
     refusals = sum(opinions.refuses(person, issue.name, candidate.id) for person in voters)

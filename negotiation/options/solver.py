@@ -6,7 +6,7 @@ from typing import ClassVar
 from negotiation.options.eligibility import list_acceptable
 from negotiation.options.opinions import Opinions
 from parley.options import Candidate, Choice
-from parley.outcomes import Member, Outcome
+from parley.outcomes import Member
 from parley.questions import Issue
 
 
@@ -14,7 +14,7 @@ from parley.questions import Issue
 class Solver[Kind: Issue]:
     """Offers each candidate as a choice, and leaves the decision to the vote.
 
-    A kind with its own method, such as equal shares or a median, sets `is_decisive` and overrides `solve`.
+    A kind with its own method, such as equal shares, sets `is_decisive` and overrides `solve`.
     """
 
     is_decisive: ClassVar[bool] = False
@@ -51,11 +51,3 @@ class Solver[Kind: Issue]:
     def list_members(self) -> tuple[Member, ...]:
         """Return the result for each candidate, if they are decided one by one."""
         return ()
-
-    def judge_outcome(self) -> Outcome | None:
-        """Return how a round with a winner ends, or None to leave that to the room's quorum and ties."""
-        return None
-
-    def list_absent(self) -> set[str]:
-        """Return who takes no part in the result, even without a veto or a refusal."""
-        return set()

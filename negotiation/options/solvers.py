@@ -2,18 +2,13 @@
 
 from typing import assert_never
 
-from negotiation.options.head_count import AttendanceSolver
 from negotiation.options.opinions import Opinions
-from negotiation.options.ranking import RankingSolver
 from negotiation.options.solver import Solver
 from negotiation.options.subsets import SubsetSolver
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
-from parley.questions.attendance import AttendanceIssue
 from parley.questions.choice import ChoiceIssue
-from parley.questions.number import NumberIssue
 from parley.questions.plan import PlanIssue
-from parley.questions.ranking import RankingIssue
 from parley.questions.subset import SubsetIssue
 from parley.questions.time import TimeIssue
 from parley.questions.yes_no import YesNoIssue
@@ -22,14 +17,10 @@ from parley.questions.yes_no import YesNoIssue
 def build_solver(issue: Issue, opinions: Opinions) -> Solver[Issue]:
     """Return the solver of one issue of `opinions.proposal`."""
     match issue:
-        case ChoiceIssue() | NumberIssue() | TimeIssue() | YesNoIssue() | PlanIssue():
+        case ChoiceIssue() | TimeIssue() | YesNoIssue() | PlanIssue():
             return Solver(issue, opinions)
         case SubsetIssue():
             return SubsetSolver(issue, opinions)
-        case RankingIssue():
-            return RankingSolver(issue, opinions)
-        case AttendanceIssue():
-            return AttendanceSolver(issue, opinions)
         case AssignmentIssue():  # only checks drafts: `plan_tasks` searches all tasks of a room together
             return Solver(issue, opinions)
         case _:

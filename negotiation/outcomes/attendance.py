@@ -3,7 +3,6 @@
 from collections.abc import Collection
 from dataclasses import replace
 
-from negotiation.options.solvers import build_solver
 from negotiation.tally.inputs import TallyInput
 from negotiation.voting.registry import select_winner
 from negotiation.voting.rules import TieBreaker, build_matrix
@@ -64,16 +63,11 @@ def list_missed_times(inputs: TallyInput, winner: Option) -> tuple[MissedTime, .
 
 
 def list_not_attending(inputs: TallyInput, winner: Option, accepted: Attendance | None) -> tuple[str, ...]:
-    """Return who takes no part in the winner: they miss all of its times, or have said that they stay away."""
-    absent = set[str]()
-    for issue in inputs.proposal.issues:
-        absent |= build_solver(issue, inputs.opinions).list_absent()
+    """Return who takes no part in the winner: they miss all of its times."""
     missed = [set(each.people) for each in list_missed_times(inputs, winner)]
     if missed:
-        absent |= set.intersection(*missed)
-    elif accepted:
-        absent.update(accepted.cannot_come)
-    return tuple(sorted(absent))
+        return tuple(sorted(set.intersection(*missed)))
+    return tuple(sorted(accepted.cannot_come)) if accepted else ()
 
 
 def _excuse(ballot: SealedBallot, options: Collection[str]) -> SealedBallot:

@@ -107,8 +107,6 @@ def can_recount_incrementally(history: RoomHistory) -> bool:
     new = [each for id, each in history.get_submissions().items() if id not in known]
     if history.is_degraded and any(isinstance(each, CloseRequested | DeadlinePassed) for each in new):
         return False  # the last chance to redo it
-    if config.proposal.numbers:  # any answer may move a median
-        return False
     if last.turns and not config.proposal.bargaining and _only_answers_cards(new):
         return not any(move.term for move in last.moves)  # a claim may have been withdrawn while it was closed
     has_debate_to_keep = config.may_wait and last.turns and not config.proposal.bargaining
@@ -185,8 +183,6 @@ def _describe_score_changes(
     history: RoomHistory, last: RoundRecord, current: RoundRecord, visible: Collection[str]
 ) -> list[str]:
     config = history.get_config(current)
-    if config.proposal.stands_alone:
-        return []
     labels = {option.id: format_option(option, config.proposal.issues) for option in current.options}
     before, now = last.sealed_ballots, current.sealed_ballots
     return [

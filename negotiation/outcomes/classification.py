@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from math import ceil
 
 from negotiation.options.opinions import Opinions
-from negotiation.options.solvers import build_solver
 from negotiation.outcomes.infeasible import find_subgroups
 from negotiation.tally.certificate import Tally
 from negotiation.tally.explanation import HEADLINES, format_subgroups
@@ -50,7 +49,7 @@ def classify_tally(inputs: TallyInput, tally: Tally) -> Ending:
     outcome, reason = _check_opinions(inputs, tally, answered, len(silent))
 
     subgroups = ()
-    if config.may_split and not inputs.medians and outcome in (*_WITH_WINNER, "all_vetoed", "none_acceptable"):
+    if config.may_split and outcome in (*_WITH_WINNER, "all_vetoed", "none_acceptable"):
         subgroups = find_subgroups(inputs, has_winner=outcome in _WITH_WINNER)
     if subgroups:
         outcome, reason = "split", f"{HEADLINES['split']}: {format_subgroups(config, subgroups)}."
@@ -58,11 +57,6 @@ def classify_tally(inputs: TallyInput, tally: Tally) -> Ending:
     if outcome == "no_candidates" and (inputs.excluded or any(list_joint_violations(inputs.proposal))):
         outcome = "no_candidates" if inputs.unfilled_issues else "all_vetoed"  # people can still propose something
         reason = "Nothing was decided: no option is possible."
-
-    if any(each.is_blocked for each in inputs.medians):
-        outcome, reason = "all_vetoed", "Nothing was decided: no value is within all limits."
-    elif outcome == "no_candidates" and len(inputs.medians) == len(config.proposal.issues):
-        outcome, reason = "no_opinion", "Nothing was decided: nobody has given a value."
 
     winner = None
     if tally.result and outcome in _WITH_WINNER:
@@ -74,8 +68,6 @@ def _has_opinion(ballot: SealedBallot, inputs: TallyInput) -> bool:
     """A limit on work counts as an opinion on a split. Where costs decide, so does a known cost of zero."""
     position = inputs.positions.get(ballot.person)
     if position is not None and (position.hours is not None or position.max_tasks is not None):
-        return True
-    if position is not None and position.valued:
         return True
     stances = [*ballot.stances, *(stance for each in ballot.members for stance in each.stances)]
     priced = any(each.cost is not None and not (each.unknowns or each.predicted) for each in stances)
@@ -92,13 +84,9 @@ def count_needed_opinions(config: RoomConfig, silent: int) -> int:
 def _check_opinions(inputs: TallyInput, tally: Tally, answered: int, silent: int) -> tuple[Outcome, str]:
     """Check the quorum and ties. Voters without an opinion lower the quorum; absent ones do not."""
     config = inputs.config
-    context_left_no_choice = inputs.excluded and len(inputs.options) == 1 and not inputs.proposal.stands_alone
+    context_left_no_choice = inputs.excluded and len(inputs.options) == 1
     if tally.result is None or context_left_no_choice:
         return tally.outcome, ""
-    for issue in inputs.proposal.issues:
-        outcome = build_solver(issue, inputs.opinions).judge_outcome()
-        if outcome:
-            return outcome, "" if outcome in _WITH_WINNER else f"{HEADLINES[outcome]}."
     if not answered and silent >= config.quorum:
         if inputs.proposal.period and not inputs.proposal.shared_issues:  # A timeline is of use even as a guess.
             return "decided_by_few", ""

@@ -117,13 +117,11 @@ def _build_query(history: RoomHistory, person: str, own: OwnInput, now: datetime
         choices = _drop_past(_list_favoured(own, proposal, record), proposal, now)
         return ConflictQuery(proposal=proposal, choices=choices, against="vote", since=_find_vote_time(history, person))
     position = record.positions.get(person)
-    figures = record.candidates[person].figures if person in record.candidates else ()
     return ConflictQuery(
         proposal=proposal,
         choices=_drop_past(_list_decided(history, person), proposal, now),
         against="decision",
         since=proposal.asked_at,
-        counted_limits=frozenset(each.evidence_id for each in figures),
         counted_digest=position.limits_digest if position else None,
     )
 

@@ -68,8 +68,6 @@ class Confirmations:
 
     def list_questions(self) -> list[Question]:
         """Return at most one question per person: about the result, an edit, or a disputed veto of theirs."""
-        if self._inputs.proposal.needs_own_answer:  # what the others say changes nothing for a person
-            return list(self.list_blind_questions())
         questions = {person: self._build_question(person, parts) for person, parts in self._parts.items() if parts}
         for question in (*self._ask_about_edits(), *self._ask_about_disputed_vetoes()):
             questions.setdefault(question.person, question)
@@ -82,7 +80,7 @@ class Confirmations:
             doubts = []
             for target, listing in self._listings.items():
                 stance = self._opinions.find_stance(person, *target)
-                if stance and _is_in_doubt(stance) and listing.issue not in self._inputs.proposal.numbers:
+                if stance and _is_in_doubt(stance):
                     doubts.append((stance, self._build_part(*listing, stance.unknown_constraints)))
             if doubts and person not in questions:
                 stance, part = max(doubts, key=lambda each: (each[0].is_disputed, each[0].score))

@@ -40,8 +40,6 @@ def select_questions(
     """
     config, answered = inputs.config, submissions.answered_questions
     excused = {each.person for each in (*required, *submissions.select(CardSkipped))}
-    values = keep_most_urgent([x for x in _ask_values(inputs) if x.person not in excused and x.id not in answered])
-    excused.update(each.person for each in values)
     cards = _deal_cards(inputs, [each for each in ratings if each.person not in excused], submissions)
     excused.update(card.person for card in cards)
 
@@ -55,7 +53,7 @@ def select_questions(
         if config.wait_for_people:  # everybody's answer is useful
             limit = len(silent)
     others = keep_most_urgent([each for each in found if each.person not in excused and each.id not in answered])
-    return [*required, *values, *cards, *others[:limit]]
+    return [*required, *cards, *others[:limit]]
 
 
 def keep_most_urgent(questions: Sequence[Question]) -> list[Question]:
@@ -113,7 +111,7 @@ def _label_row(issue: Issue, shown: Candidate, proposal: Proposal) -> str:
 def build_approval_question(person: str, opinions: Opinions, options: Sequence[Option] | None) -> Question:
     """Ask a person to approve their twin's favourite. `opinions` must hold the twins' original positions.
 
-    A secret poll or a median gives no `options`, because they follow from other people's votes.
+    A secret poll gives no `options`, because they follow from other people's votes.
     """
     text = "Your twin has no recommendation. You can vote yourself. Should it go ahead without you?"
     if options is None:
@@ -130,25 +128,12 @@ def _derive_question_id(*key: str) -> str:
     return derive_id("question", *key).hex[:16]
 
 
-def _ask_values(inputs: TallyInput) -> Iterator[Question]:
-    """Every missing value could move a median. The answer is a vote by hand, so the question says who sees it."""
-    config = inputs.config
-    if any(each.is_blocked for each in inputs.medians):
-        return
-    for issue in config.proposal.numbers:
-        for person in filter(issue.concerns, config.electors):
-            if person not in inputs.positions or issue.name not in inputs.positions[person].valued:
-                question = _build_opinion_question(person, issue, config.proposal)
-                text = f"{question.text} {config.poll_notice} Limits stay secret."
-                yield question.replace(id=_derive_question_id(person, issue.name, issue.unit), text=text)
-
-
 def _ask_opinions(inputs: TallyInput, issues: Sequence[Issue], people: Sequence[str]) -> Iterator[Question]:
     """Rotate through people and issues, so that few questions cover as many of both as possible."""
     for turn in range(len(issues)):
         for place, person in enumerate(people):
             issue = issues[(turn + place) % len(issues)]
-            if issue.concerns(person) and issue.kind != "number":
+            if issue.concerns(person):
                 yield _build_opinion_question(person, issue, inputs.config.proposal)
 
 

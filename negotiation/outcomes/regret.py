@@ -7,7 +7,6 @@ theory", 1966). It is estimated by drawing plausible scores, and putting what wa
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
-from itertools import pairwise
 from typing import NamedTuple
 
 import numpy as np
@@ -47,8 +46,6 @@ def list_useful_ratings(inputs: TallyInput, winner: Option | None) -> list[Usefu
     """
     ratings: list[UsefulRating] = []
     for issue in inputs.proposal.issues:
-        if issue in inputs.proposal.numbers:
-            continue
         chosen = set[str]()
         if winner:
             chosen = {id for name, id in winner.parts if name == issue.name}
@@ -144,8 +141,6 @@ class _Contest:
         """Return the pairs of columns whose order decides the issue. What was chosen comes first in each."""
         issue = self.issue
         ranked: list[int] = np.argsort(-means, kind="stable").tolist()
-        if issue.is_ordered:
-            return list(pairwise(ranked))
         inside = [column for column in ranked if candidates[column].id in self.chosen]
         is_open_set = isinstance(issue, SubsetIssue) and not issue.is_limited
         if inside and len(ranked) > 1 and any(map(issue.declines, issue.candidates)):  # a motion with compromises

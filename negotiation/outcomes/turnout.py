@@ -107,10 +107,6 @@ def _knows_enough(record: RoundRecord, person: str, options: Collection[str], as
     position, ballot = record.positions.get(person), record.sealed_ballots.get(person)
     if position is None or ballot is None or position.importing:
         return False
-    if any(issue.concerns(person) and issue.name not in position.valued for issue in asked.numbers):
-        return False
-    if asked.numbers == asked.issues:
-        return True
     stances = [stance for stance in ballot.stances if stance.option in options]
     if asked.is_secret and any(stance.basis != "stated" for stance in stances):
         return False

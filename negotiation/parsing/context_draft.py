@@ -21,11 +21,10 @@ more may be proposed:
 statement has exact dates. An option is `violated` if it is or needs one of the names; code compares the days.
 - "fact": information on the one option in `names` that people may care about, with its full price if that is stated. \
 List that option as `met`.
-- "range": a hard bound on an issue that asks for a number or a target date, in `at_least` or `at_most`, and `unit`.
 - "requirement": any other condition on the result, including that it fits an earlier verdict. Judge every option.
 - "revisited": the question asks again, in any words, what a verdict settled. `violated` has the answers that would \
 overturn the verdict: labels, or "yes" or "no" for a yes/no question. Leave it empty if any result takes its place, as \
-with an open question, a ranking or a number. Cite a verdict "as a whole" only if all its parts are asked again. A \
+with an open question. Cite a verdict "as a whole" only if all its parts are asked again. A \
 question that only builds on a verdict (a hotel, after the city) has a "requirement" instead.
 Leave out what concerns other matters, what a later statement replaces, suggestions, and one person's tastes or \
 limits. Return a rule for every item that \
@@ -43,7 +42,7 @@ class DraftRule(Value):
 
     source: int = Field(description="the item's number")
     quote: str = Field(description="the sentence that says it, copied word for word")
-    type: Literal["budget", "shortlist", "exclusion", "fact", "range", "requirement", "revisited"]
+    type: Literal["budget", "shortlist", "exclusion", "fact", "requirement", "revisited"]
     issues: tuple[int, ...] = Field(description="the positions of the issues that it binds, from 1")
     names: tuple[str, ...] = Field(default=(), description="in the item's own words")
     amount: float | None = None
@@ -51,9 +50,6 @@ class DraftRule(Value):
     per: PriceUnit | None = Field(default=None, description="periods are per person")
     first_day: date | None = None
     last_day: date | None = Field(default=None, description="inclusive")
-    at_least: str | None = Field(default=None, description='inclusive and unconverted: "12.5" or YYYY-MM-DD')
-    at_most: str | None = None
-    unit: str = Field(default="", description='in English: "date", "weeks", "EUR per month"')
     violated: tuple[str, ...] = Field(default=(), description="options that clearly break it")
     met: tuple[str, ...] = Field(default=(), description="options that clearly keep it")
 

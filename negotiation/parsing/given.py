@@ -11,7 +11,6 @@ from parley.errors import RequestError
 from parley.options import Candidate
 from parley.questions import Issue, IssueKind
 from parley.questions.assignment import MAX_TASKS
-from parley.questions.attendance import AttendanceIssue
 from parley.questions.base import ListIssue
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.questions.yes_no import MOTION_ANSWERS
@@ -30,8 +29,6 @@ def get_given_kind(given: IssueRequest, request: ParseRequest) -> IssueKind | No
 
     Seats imply a subset, a task's fields or options that are all participants a task, and options with a start a day.
     """
-    if given.unit and not given.kind:
-        return "number"
     if given.kind or given.seats:
         return given.kind or "subset"
     if given.after or given.not_same_person or given.due or given.period or (given.hours and not given.options):
@@ -59,8 +56,6 @@ def merge_issue(given: IssueRequest, parsed: Issue, request: ParseRequest) -> Is
     this kind does not have are dropped.
     """
     kind, candidates = parsed.kind, [_to_candidate(option, request) for option in given.options]
-    if isinstance(parsed, AttendanceIssue):
-        parsed, candidates = _merge_event(parsed, candidates), []
     if isinstance(parsed, ListIssue):
         kind = get_given_kind(given, request) or kind
         if candidates:
@@ -71,15 +66,6 @@ def merge_issue(given: IssueRequest, parsed: Issue, request: ParseRequest) -> Is
     if fields.get("occasion"):
         fields["occasion"] = _find_shared_time(given.options) or fields["occasion"]
     return _ISSUE.validate_python(fields, extra="ignore")
-
-
-def _merge_event(parsed: AttendanceIssue, options: Sequence[Candidate]) -> AttendanceIssue:
-    """The only option, if there is one, describes the event."""
-    if len(options) > 1:
-        raise RequestError("attendance is about one event", what_to_do="give the event as the only option, or none")
-    if not options:
-        return parsed
-    return parsed.replace(subject=merge_candidate(options[0], parsed.subject).replace(id=parsed.subject.id))
 
 
 def _find_shared_time(options: Sequence[OptionRequest]) -> Interval | None:
@@ -110,10 +96,8 @@ def merge_candidate(given: Candidate, parsed: Candidate) -> Candidate:
 
 
 def check_given(issues: Sequence[IssueRequest]) -> None:
-    """Raise RequestError (400) for an option whose time cannot be used, or that is given for a number."""
+    """Raise RequestError (400) for an option whose time cannot be used."""
     for issue in issues:
-        if issue.options and (issue.kind == "number" or (issue.unit and not issue.kind)):
-            raise RequestError(f"{issue.name!r} is a number and has options", what_to_do="give at_least and at_most")
         for option in issue.options:
             check_time(option.label, option.start, option.end)
 
@@ -153,8 +137,6 @@ def check_issues(issues: Sequence[Issue], participants: Collection[str]) -> None
         raise RequestError(f"two issues are called {duplicate!r}", what_to_do="give every issue its own name")
     for issue in issues:
         issue.check(participants)
-        if issue.stands_alone and len(issues) > 1:
-            raise RequestError(f"{issue.name!r} needs a room of its own", what_to_do="ask the other parts separately")
 
 
 def date_recurrence(recurrence: Recurrence, request: ParseRequest) -> Recurrence:

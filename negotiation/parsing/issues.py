@@ -15,10 +15,8 @@ from parley.identity import derive_id
 from parley.options import Candidate
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
-from parley.questions.attendance import AttendanceIssue
 from parley.questions.base import MAX_CANDIDATES
 from parley.questions.choice import ChoiceIssue
-from parley.questions.ranking import RankingIssue
 from parley.questions.subset import SubsetIssue
 from parley.questions.time import TimeIssue
 from parley.questions.yes_no import YesNoIssue
@@ -115,16 +113,6 @@ def make_task(task: Candidate, hours: float | None, people: Iterable[str], reque
 def make_yes_no(plan: Candidate) -> YesNoIssue:
     """Build the question of whether to carry out a plan."""
     return YesNoIssue(name=plan.label[:190], subject=_make_subject(plan))
-
-
-def make_ranking(name: str, candidates: Sequence[Candidate]) -> RankingIssue:
-    """Build the question of the candidates' order."""
-    return RankingIssue(name=name, candidates=_make_distinct(candidates))
-
-
-def make_attendance(event: Candidate, minimum: int | None = None) -> AttendanceIssue:
-    """Build the question of who comes to an event, which may need a `minimum` of people."""
-    return AttendanceIssue(name=event.label[:190], subject=_make_subject(event), min_attendees=minimum)
 
 
 def make_proposal_question(

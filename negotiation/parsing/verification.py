@@ -29,8 +29,7 @@ def restore_written_values(parsed: ParsedQuestion, request: ParseRequest) -> Par
     for index, issue in enumerate(parsed.issues):
         given = request.issues[index].options if request.issues else ()
         if isinstance(issue, SubjectIssue):
-            event = given[0] if given and issue.kind == "attendance" else None
-            issues.append(issue.replace(subject=verifier.restore(issue.subject, event)))
+            issues.append(issue.replace(subject=verifier.restore(issue.subject)))
         elif given:
             issues.append(issue.with_candidates(map(verifier.restore, issue.candidates, given)))
         else:

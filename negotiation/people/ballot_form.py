@@ -5,14 +5,11 @@ from typing import Literal
 
 from pydantic import Field
 
-from negotiation.people.figures import NumberField, fill_field, read_answers
-from negotiation.people.orders import list_order, mark_order, suggest_order
 from negotiation.people.own_input import OwnInput
 from negotiation.people.submissions import Submissions
 from parley.ballots import SealedStance
 from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
-from parley.figures import Figure, FigureAnswer
 from parley.options import NO_OPINION, REFUSED_BELOW, Candidate
 from parley.proposals import Proposal
 from parley.questions import Issue, IssueKind
@@ -45,9 +42,6 @@ class BallotSection(Value):
     kind: IssueKind | Literal["plan"]
     rows: tuple[BallotRow, ...]
     accepts_ideas: bool
-    number: NumberField | None = None
-    order: tuple[str, ...] = Field((), description="In a ranking: the person's own order of option IDs, best first.")
-    suggested_order: tuple[str, ...] = Field((), description="Their twin's order of the options that it can judge.")
 
 
 class BallotForm:
@@ -67,12 +61,9 @@ class BallotForm:
         self._open = {each.name for each in self._asked.open_issues}
         self.issues = [issue for issue in list_ballot_issues(asked, filled) if issue.concerns(person)]
 
-    def list_sections(
-        self, marks: Sequence[Mark], stances: Stances, figures: Sequence[Figure] = (), suggested: Sequence[Figure] = ()
-    ) -> list[BallotSection]:
+    def list_sections(self, marks: Sequence[Mark], stances: Stances) -> list[BallotSection]:
         """Return the form, filled in with the person's last vote and their twin's suggestions."""
-        own = self._index_answers(marks)
-        fields = {issue.name: fill_field(issue, figures, suggested) for issue in self._asked.numbers}
+        own = {mark.target: find_answer(mark.score) for mark in marks}
         return [
             BallotSection(
                 issue=issue.name,
@@ -81,14 +72,11 @@ class BallotForm:
                     BallotRow(
                         option=shown,
                         answer=own.get((issue.name, id)),
-                        suggested=None if issue.needs_own_answer else _suggest(stances.get((issue.name, id))),
+                        suggested=_suggest(stances.get((issue.name, id))),
                     )
                     for id, shown in self._list_rows(issue).items()
                 ),
                 accepts_ideas=self._accepts_ideas(issue),
-                number=fields.get(issue.name),
-                order=list_order(issue.name, marks),
-                suggested_order=suggest_order(issue, stances),
             )
             for issue in self.issues
         ]
@@ -122,38 +110,6 @@ class BallotForm:
             proposed[name] = (idea,)
             marks += mark_row(extendable[name], idea.id, MAX_SCORE)
         return Vote(person=self._person, marks=tuple(marks), proposed=proposed)
-
-    def parse_orders(self, orders: Mapping[str, Sequence[str]], ideas: Mapping[str, str]) -> Vote:
-        """Convert a person's own orders to a vote. They have no opinion on the items that they leave out.
-
-        Args:
-            orders: By issue name, the IDs or labels of options, best first.
-            ideas: A new option by issue name. It gets no place until they rank it.
-
-        Raises:
-            RequestError: An issue is no ranking, or an order is invalid (422).
-        """
-        rankings, marks = {each.name: each for each in self.issues if each.is_ordered}, list[Mark]()
-        for name, order in orders.items():
-            if name not in rankings:
-                raise RequestError(f"{name!r} is not a ranking on your ballot.", 422, "Use an issue's name from it.")
-            marks += mark_order(rankings[name], order)
-        proposed = self.parse({}, ideas).proposed if ideas else {}
-        return Vote(person=self._person, marks=tuple(marks), proposed=proposed)
-
-    def parse_figures(self, answers: Mapping[str, FigureAnswer | str]) -> tuple[Figure, ...]:
-        """Convert the answers to numbers and dates, by issue name. Raises RequestError (409, 422)."""
-        return tuple(read_answers([each for each in self._asked.numbers if each.concerns(self._person)], answers))
-
-    def _index_answers(self, marks: Sequence[Mark]) -> dict[tuple[str, str], BallotAnswer | None]:
-        """A reply that was given by its name, such as "maybe", belongs to the row of "yes"."""
-        answers: dict[tuple[str, str], BallotAnswer | None] = {}
-        for mark in marks:
-            if self._asked.needs_own_answer and mark.says == "chosen" and mark.candidate != "yes":
-                answers[mark.issue, "yes"] = "no" if mark.candidate == "no" else "if_need_be"
-            elif mark.says != "ranked":
-                answers[mark.target] = find_answer(mark.score)
-        return answers
 
     def _accepts_ideas(self, issue: Issue) -> bool:
         return issue.name in self._open and issue.takes_ideas

@@ -86,10 +86,6 @@ class ConsentLog:
         self._bases: dict[str, _Basis] = {}  # by the ID of a submission or a question
         self._revisions: dict[tuple[int, int], IssueDiff] = {}
 
-    def get_issues(self, version: int) -> tuple[Issue, ...]:
-        """Return the issues after this many edits."""
-        return self._issues[version]
-
     def record(self, episode: Episode) -> None:
         """Take in the next event of the room's stream."""
         match episode.event:

@@ -7,7 +7,6 @@ from negotiation.options.opinions import Opinions
 from negotiation.people.consent import Consent
 from negotiation.people.own_input import OwnInput, OwnMark
 from negotiation.people.refusals import Refusals
-from negotiation.people.replies import build_reply_stance, find_reply
 from negotiation.people.submissions import Submissions
 from parley.ballots import OWN_VOTE_REASON, IssueStance, SealedBallot, SealedPosition, SealedStance, Veto
 from parley.options import EVEN_ODDS, NO_OPINION, Candidate, Choice, Option
@@ -44,7 +43,7 @@ class Mandate:
         has_refused = own.approves is False and not own.has_voted
         self.has_input = own.is_given
         self.edited = own.edited
-        needs_approval = autonomy != "decide" and own.approves is None and not config.proposal.needs_own_answer
+        needs_approval = autonomy != "decide" and own.approves is None
         self.is_awaited = is_elector and needs_approval and person not in config.optional
         self.may_negotiate = is_elector and granted == "decide"
         self.ignores_scores = not is_elector or autonomy == "advise" or has_refused
@@ -77,7 +76,7 @@ class Mandate:
 
     def apply_to_position(self, original: SealedPosition, proposal: Proposal) -> SealedPosition:
         """Return the twin's position with the person's own input and the autonomy level applied."""
-        if self.is_unrestricted and not (self.has_input or proposal.needs_own_answer):
+        if self.is_unrestricted and not self.has_input:
             return original
         opinions = Opinions(proposal, {self._person: original})
         stances = []
@@ -99,8 +98,6 @@ class Mandate:
 
         `opinions` must be built from the results of `apply_to_position`.
         """
-        if opinions.proposal.needs_own_answer:
-            return infer_ballot(self._person, opinions, options).replace(own=self.has_input, secret=original.secret)
         refusals = Refusals(self._person, self._own, opinions.proposal)
         by_id = {option.id: option for option in options}
         stances = []
@@ -112,10 +109,6 @@ class Mandate:
 
     def _resolve_issue(self, issue: Issue, opinions: Opinions) -> Sequence[SealedStance]:
         resolved = [self._resolve_stance(issue, each, opinions) for each in issue.candidates]
-        if issue.needs_own_answer:
-            return [build_reply_stance(find_reply(self._own, issue.name), each) for each in resolved]
-        if self._own.find_places(issue.name):  # the twin adds nothing to an own order but constraints
-            resolved = [each if each.is_ranked else _drop_score(each) for each in resolved]
         return Refusals(self._person, self._own, opinions.proposal).apply_to_issue(issue, resolved)
 
     def _resolve_stance(self, issue: Issue, candidate: Candidate, opinions: Opinions) -> SealedStance:
@@ -219,7 +212,7 @@ def _apply_mark(stance: SealedStance, own: OwnMark) -> SealedStance:
         veto = Veto(kind="dealbreaker", evidence_id=evidence, reason=OWN_VOTE_REASON)
         return _make_own_stance(stance.option, 0, evidence, veto)
     score = mark.score if mark.is_rating else max(ACCEPTED_SCORE, stance.score)
-    return _apply_score(stance, score, evidence).replace(is_ranked=mark.says == "ranked")
+    return _apply_score(stance, score, evidence)
 
 
 def _apply_score(stance: SealedStance, score: float, evidence: str) -> SealedStance:

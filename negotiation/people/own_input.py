@@ -8,11 +8,9 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from negotiation.people.consent import Consent
-from negotiation.people.orders import list_order
 from negotiation.people.revisions import Change, IssueDiff, Listing, Target
 from negotiation.people.submissions import Submissions
 from parley.ballots import SealedStance
-from parley.figures import Figure, find_factor
 from parley.options import NO_OPINION, REFUSED_BELOW, Choice, Option, make_option
 from parley.rooms.submissions import ApprovalAnswer, CandidateAnswer, Left, Mark, Removed, Vote
 
@@ -50,7 +48,6 @@ class OwnInput:
         possibilities: The latest mark on whether a candidate is possible. A later low score does not take it back.
         cast: The scores of their vote, on the candidates that are unchanged. Answers to questions are not in it.
         scores: By option ID.
-        figures: Their values and limits, oldest first, each with the journal ID of its vote.
         edited: What needs a new answer: candidates edited or replaced since they answered, and added times.
         approves: Whether the twin may vote as it would. None if the person has not said.
         is_given: The person has voted or answered about a candidate or an option.
@@ -65,11 +62,10 @@ class OwnInput:
         self.possibilities: dict[Target, OwnMark] = {}
         self.cast: dict[Target, float] = {}
         self.scores: dict[str, OwnScore] = {}
-        self.figures: list[Figure] = []
         self.edited: set[Target] = set()
         self.approves: bool | None = None
         standing = self._read(submissions)
-        self.is_given = bool(standing or self.scores or self.figures)
+        self.is_given = bool(standing or self.scores)
         for own in standing:
             if own.change == "same":
                 self._add_current(own)
@@ -78,19 +74,13 @@ class OwnInput:
 
     @property
     def has_voted(self) -> bool:
-        """Whether the person has rated a candidate or an option, or given a figure."""
-        return bool(self.scores or self.figures) or any(each.mark.is_rating for each in self.marks.values())
+        """Whether the person has rated a candidate or an option."""
+        return bool(self.scores) or any(each.mark.is_rating for each in self.marks.values())
 
     @property
     def is_outdated(self) -> bool:
         """Whether an edit or a reversal needs the person's reply."""
-        return bool(self.edited) or self._missed_drops or any(map(self._has_lapsed, self.figures[-1:]))
-
-    def _has_lapsed(self, figure: Figure) -> bool:
-        units = {each.name: each.unit for each in self._log.get_issues(self._version) if each.kind == "number"}
-        if figure.issue in units:
-            return find_factor(figure.unit, units[figure.issue]) is None
-        return bool(units) or not (self.marks or self.scores)
+        return bool(self.edited) or self._missed_drops
 
     def favours(self, target: Target) -> bool:
         """Return whether the person chose a candidate, or scored it above neutral."""
@@ -108,11 +98,6 @@ class OwnInput:
         consent = self.get_consent(target, option)
         return (stance.violations - consent.violations) | (set(stance.unknown_constraints) - consent.doubts)
 
-    def find_places(self, issue: str) -> dict[str, int]:
-        """Return the person's own order in the issue with this name: a place from 1, by candidate ID."""
-        order = list_order(issue, (each.mark for each in self.marks.values()))
-        return {id: place for place, id in enumerate(order, 1)}
-
     def has_chosen_in(self, issue: str) -> bool:
         """Return whether the person chose a candidate of the issue with this name over the others."""
         return any(each.mark.issue == issue and each.mark.says == "chosen" for each in self.marks.values())
@@ -127,7 +112,6 @@ class OwnInput:
         for id, submission in submissions.get_own(self._person).items():
             match submission:
                 case Vote(card=str()):
-                    self._add_figures(id, submission)
                     standing += self._follow_marks(id, submission)
                 case Vote():
                     new = list(self._follow_marks(id, submission))
@@ -135,7 +119,6 @@ class OwnInput:
                     standing = [each for each in standing if self._outlasts_vote(each, marked)] + new
                     self.scores = {key: each for key, each in self.scores.items() if self._keeps_score(each, marked)}
                     self._add_scores(id, submission)
-                    self._add_figures(id, submission)
                 case CandidateAnswer(question=question):
                     standing = [each for each in standing if each.question != question]
                     standing += self._follow_marks(id, submission)
@@ -143,18 +126,10 @@ class OwnInput:
                     self.approves = approves
                 case Left() | Removed(discards_vetoes=True):
                     standing, self.scores, self.edited, self.approves = [], {}, set(), None
-                    self._missed_drops, self.figures = False, []
+                    self._missed_drops = False
                 case _:
                     pass
         return standing
-
-    def _add_figures(self, id: str, vote: Vote) -> None:
-        """A ballot replaces all figures of its issues. The answer to a question replaces only those that it has."""
-        for new in vote.figures:
-            self.figures = [
-                old for old in self.figures if old.issue != new.issue or (vote.card and old.role != new.role)
-            ]
-        self.figures += [each.replace(evidence_id=id) for each in vote.figures]
 
     def _outlasts_vote(self, own: OwnMark, marked: set[Target]) -> bool:
         """A vote replaces the last one. But leaving out a time or a task does not take back "I cannot"."""
@@ -229,15 +204,12 @@ class OwnInput:
         refuses_task = listing.issue.subject_kind == "task" and mark.score < REFUSED_BELOW
         if (mark.says == "impossible" or refuses_task) and own.change != "moved":
             self._count(own)
-        elif (mark.is_in_favour or mark.says == "ranked") and own.change == "edited":
+        elif mark.is_in_favour and own.change == "edited":
             self._lapsed[mark.target] = own
         elif mark.is_rating and own.change == "edited":
             self._count(own)
 
     def _count(self, own: OwnMark) -> None:
-        earlier = self.marks.get(own.mark.target)
-        if earlier and earlier.mark.says == "ranked" and own.mark.says != "impossible":
-            return  # a late answer to a card takes no item out of their order
         self.marks[own.mark.target] = own
         if not own.mark.is_rating:
             self.possibilities[own.mark.target] = own

@@ -49,8 +49,6 @@ def describe_vote(proceedings: Proceedings, unsent_drafts: int) -> RecordPoint:
 
 def _describe_count(proceedings: Proceedings) -> list[str]:
     verdict, chosen, how = proceedings.verdict, proceedings.chosen, proceedings.explanation.vote
-    if proceedings.config.proposal.stands_alone:
-        return [verdict.summary.works_for, how]
     is_ordinary = not (verdict.accepted or verdict.outcome == "tied" or verdict.certificate.turn_taking)
     if is_ordinary and len(chosen) == 1 and chosen[0].candidate.text:  # `how` ignores what a proposal replaced
         by_hand = set(proceedings.view.visibility.public_voters)
@@ -71,8 +69,6 @@ def _describe_count(proceedings: Proceedings) -> list[str]:
 
 def count_sides(proceedings: Proceedings, sides: Sides, *, with_names: bool = True) -> str:
     """Return the public votes on a candidate, or "": "2 for (Ana and Ben), 1 against (Cleo)."."""
-    if sides.issue.stands_alone:
-        return ""
     in_favour, against = "for", "against"
     if sides.is_chosen and sides.issue.declines(sides.candidate):
         in_favour, against = "for “no”", "for “yes”"
@@ -91,10 +87,7 @@ def count_sides(proceedings: Proceedings, sides: Sides, *, with_names: bool = Tr
 
 def _describe_voters(proceedings: Proceedings) -> Iterator[str]:
     visibility, config = proceedings.view.visibility, proceedings.config
-    if not visibility.record.sealed_ballots or config.proposal.needs_own_answer:
-        return
-    if config.proposal.numbers == config.proposal.issues:
-        yield "Each value was given in person, or taken by a twin from what its person had stated."
+    if not visibility.record.sealed_ballots:
         return
     if not visibility.shows_votes:
         if config.is_secret:
@@ -184,7 +177,7 @@ def name_option(proceedings: Proceedings, sides: Sides) -> str:
 def qualify_dissent(proceedings: Proceedings, *, is_listed: bool) -> Iterator[RecordPoint]:
     """Yield what the dissent on single candidates does not show. `is_listed`: there is some."""
     winner, view = proceedings.verdict.winner, proceedings.view
-    if winner is None or proceedings.config.proposal.stands_alone:
+    if winner is None:
         return
     refusing = {person for person, answer in view.votes.collect_answers(winner).items() if answer == "no"}
     refusing -= proceedings.dissent.keys()

@@ -118,14 +118,11 @@ class MinutesPrompt:
 
     def _present_result(self) -> dict[str, object]:
         proceedings = self._proceedings
-        presented: dict[str, object] = {
+        return {
             "question": proceedings.config.proposal.question,
             "options": [self._present_option(number, sides) for number, sides in self._options.items()],
             "dissenters": self._list_names(proceedings.dissent),
         }
-        if proceedings.config.proposal.stands_alone:  # "chosen" does not say which place an item got
-            presented["result"] = proceedings.verdict.summary.decision
-        return presented
 
     def _present_option(self, number: int, sides: Sides) -> dict[str, object]:
         result = "rejected" if sides in self._proceedings.rejected else "for those who want it"

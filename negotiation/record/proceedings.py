@@ -44,8 +44,7 @@ class Proceedings:
         kept = {(each.issue, each.id) for each in verdict.members if each.status == "optional"}
         kept.update(*(option.parts for option in view.record.options if option.id in taken))
         self.optional = [each for each in self.sides if not each.is_chosen and each.key in kept]
-        self.adopted = [each for each in self.chosen if not (each.issue.stands_alone or each.issue.kind == "number")]
-        self.adopted += [each for each in self.optional if each.issue.picks_several]
+        self.adopted = self.chosen + [each for each in self.optional if each.issue.picks_several]
         self.rejected = [each for each in self.sides if not each.is_chosen and each.key not in kept]
 
     def get_name(self, person: str) -> str:

@@ -47,8 +47,6 @@ class PublicVotes:
         """Return an elector's public score for one candidate. A twin's faint guess is neutral."""
         if not self._config.is_elector(person):
             return None
-        if issue.is_ordered and person in self._cast:  # a place is neither for nor against
-            return NO_OPINION
         by_hand = self._find_score(person, issue, candidate)
         if person in self._cast and self._cast[person].scores:
             as_option = self._find_whole_score(person, make_option([issue.choose(candidate)]))
@@ -102,9 +100,8 @@ class PublicVotes:
         """Return who answered what, with the counts."""
         rows = []
         for issue in list_ballot_issues(self._config.proposal, self._proposal.issues):
-            places = {person: own.find_places(issue.name) for person, own in self._cast.items()}
             for (id, label), scores in self._collect_rows(issue).items():
-                cells = {person: _build_cell(score, places[person].get(id)) for person, score in scores.items()}
+                cells = {person: _build_cell(score) for person, score in scores.items()}
                 rows.append(_build_row(issue.name, id, label, cells))
         for option in self._record.options:
             scores = {who: own.scores[option.id].score for who, own in self._cast.items() if option.id in own.scores}
@@ -184,8 +181,8 @@ class PublicVotes:
         return accepted == {"abstention"} and not issue.offers_times
 
 
-def _build_cell(score: float, place: int | None = None) -> GridCell:
-    return GridCell(score=score, answer=None if place else find_answer(score), place=place)
+def _build_cell(score: float) -> GridCell:
+    return GridCell(score=score, answer=find_answer(score))
 
 
 def _build_row(issue: str, id: str, label: str, cells: Mapping[str, GridCell]) -> GridRow:

@@ -10,7 +10,6 @@ from negotiation.options.eligibility import Eligibility, has_passed
 from negotiation.options.opinions import Opinions
 from parley.ballots import Absence, Move, SealedBallot, SealedPosition
 from parley.context import ContextCheck
-from parley.figures import Median
 from parley.options import Option
 from parley.proposals import Proposal, format_option
 from parley.questions import Issue
@@ -44,7 +43,6 @@ class TallyInput:
     concessions: Mapping[str, int] = field(default_factory=dict[str, int])
     now: datetime | None = None
     tasks: TaskReport = field(default_factory=TaskReport)
-    medians: Sequence[Median] = ()
 
     @cached_property
     def opinions(self) -> Opinions:

@@ -213,23 +213,6 @@ def tally_schulze(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
     return RuleResult(winner.winner, winner.tied, min(rivals, default=float(len(matrix.people))), winner.drawn)
 
 
-def rank_schulze(scores: FloatArray) -> list[int]:
-    """Return each item's place in the Schulze order (Schulze, 2011, section 2.2), by margins.
-
-    The items that no remaining item beats share the next place, as in 1, 2, 2, 4.
-
-    Args:
-        scores: With shape (voters, items); higher is better. NaN abstains from every comparison with that item.
-    """
-    votes = (scores[:, :, None] > scores[:, None, :]).sum(axis=0).astype(np.float64)
-    strength = _find_strongest_paths(votes - votes.T)
-    beats, places = strength > strength.T, np.zeros(len(votes), dtype=int)
-    while not places.all():
-        remaining = places == 0
-        places[remaining & ~beats[remaining].any(axis=0)] = np.count_nonzero(places) + 1
-    return places.tolist()
-
-
 def _find_strongest_paths(leads: FloatArray) -> FloatArray:
     strength = np.where(leads > 0, leads, 0.0)
     for via in range(len(leads)):

@@ -93,7 +93,6 @@ def list_cited_evidence(history: RoomHistory, record: RoundRecord, person: str) 
     for answer in record.list_answers(person):
         if isinstance(answer, SealedCandidates):
             cited.update(answer.read, *(source.evidence for source in answer.sources))
-            cited.update(each.evidence_id for each in answer.figures if each.is_public)
         else:
             cited |= collect_evidence(list_stances(answer))
     if person in record.positions:

@@ -16,7 +16,6 @@ import parley.cost
 import parley.decisions
 import parley.disclosure
 import parley.fallback
-import parley.figures
 import parley.options
 import parley.outcomes
 import parley.public.ballots
@@ -125,21 +124,6 @@ class AssignmentIssue(Model):
     not_same_person: list[str] = Field(default_factory=list)
 
 
-class AttendanceIssue(Model):
-    """Who comes to an event, which is its `subject`. If "yes" wins, it takes place with those who said so.
-
-    Attributes:     min_attendees: It takes place only if this many say yes.
-    """
-
-    name: str
-    candidates: list[parley.options.Candidate] = Field(default_factory=list)
-    attendees: list[str] = Field(default_factory=list)
-    goal: Literal["take", "give_up"] = "take"
-    subject: parley.options.Candidate
-    kind: Literal["attendance"] = "attendance"
-    min_attendees: int | None = None
-
-
 class AuthSettingsOut(Model):
     """How to sign in to this server."""
 
@@ -192,16 +176,9 @@ class BallotSection(Model):
     """The rows of one issue. A task and a yes/no question have a single row, plus one for each compromise."""
 
     issue: str
-    kind: (
-        Literal["choice", "subset", "day", "assignment", "yes_no", "ranking", "attendance", "number"] | Literal["plan"]
-    )
+    kind: Literal["choice", "subset", "day", "assignment", "yes_no"] | Literal["plan"]
     rows: list[BallotRow]
     accepts_ideas: bool
-    number: NumberField | None = None
-    order: list[str] = Field(default_factory=list)
-    """In a ranking: the person's own order of option IDs, best first."""
-    suggested_order: list[str] = Field(default_factory=list)
-    """Their twin's order of the options that it can judge."""
 
 
 class Brief(Model):
@@ -816,14 +793,10 @@ class GoogleConsentOut(Model):
 
 
 class GridCell(Model):
-    """One person's `score` (0 to 5), and the `answer` of the ballot that it stands for, if any.
-
-    An own order has a `place`, from 1, instead of an answer.
-    """
+    """One person's `score` (0 to 5), and the `answer` of the ballot that it stands for, if any."""
 
     score: float
     answer: Literal["yes", "if_need_be", "no"] | None
-    place: int | None
 
 
 class GridRow(Model):
@@ -955,7 +928,7 @@ class IssueRequest(Model):
     """One thing to decide, such as the day or the venue. Fields that its kind does not have are ignored."""
 
     name: str
-    kind: Literal["choice", "subset", "day", "assignment", "yes_no", "ranking", "attendance", "number"] | None = None
+    kind: Literal["choice", "subset", "day", "assignment", "yes_no"] | None = None
     """If omitted, inferred from the name and the options."""
     options: list[OptionRequest] = Field(default_factory=list)
     """If there are none, the twins propose some."""
@@ -974,16 +947,6 @@ class IssueRequest(Model):
     """For a task: the names of those that somebody else must do."""
     seats: int | None = None
     """For a subset: how many items to select."""
-    min_attendees: int | None = None
-    """For attendance: it takes place only if this many say yes."""
-    unit: str = ""
-    """For a number: "weeks", "EUR per month" or "date"."""
-    at_least: float | date | None = None
-    """For a number: the lowest or earliest result."""
-    at_most: float | date | None = None
-    """For a number: the highest or latest result."""
-    paid_by: Literal["each", "group", "others"] | None = None
-    """For money or hours. People's own spending limits do not bound what `others` pay."""
     personal: bool = False
     """For a subset: each person may skip an item, so contested items become optional."""
 
@@ -1258,35 +1221,6 @@ class NotificationOut(Model):
     """The URL fragment of the web page to open."""
     created_at: datetime
     read: bool
-
-
-class NumberField(Model):
-    """What a ballot shows for a number or a date."""
-
-    issue: NumberIssue
-    answer: parley.figures.FigureAnswer
-    """What the person answered."""
-    suggested: str
-    """What their twin answers for them, rounded where it is secret."""
-
-
-class NumberIssue(Model):
-    """A number or a date. It has no candidate until a round has counted, and then only the result.
-
-    Attributes:     unit: Such as "EUR per month", "weeks" or "date".     at_least: The lowest result that the
-    question allows.     paid_by: If None, a person whose spending limit is below the result is asked whether it
-    applies.
-    """
-
-    name: str
-    candidates: list[parley.options.Candidate] = Field(default_factory=list)
-    attendees: list[str] = Field(default_factory=list)
-    goal: Literal["take", "give_up"] = "take"
-    kind: Literal["number"] = "number"
-    unit: str = ""
-    at_least: float | date | None = None
-    at_most: float | date | None = None
-    paid_by: Literal["each", "group", "others"] | None = None
 
 
 class Offer(Model):
@@ -1871,17 +1805,7 @@ class PublicProposal(Model):
     room: str
     project: str
     question: str
-    issues: list[
-        ChoiceIssue
-        | SubsetIssue
-        | TimeIssue
-        | AssignmentIssue
-        | YesNoIssue
-        | RankingIssue
-        | AttendanceIssue
-        | NumberIssue
-        | PlanIssue
-    ]
+    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue]
     participants: list[str]
     optional: list[str]
     asked_at: datetime
@@ -1899,18 +1823,6 @@ class PublicQuote(Model):
 
     person: str
     text: str
-
-
-class RankingIssue(Model):
-    """An order of candidates, such as a backlog. Its choice has `places`."""
-
-    name: str
-    candidates: list[parley.options.Candidate] = Field(default_factory=list)
-    attendees: list[str] = Field(default_factory=list)
-    goal: Literal["take", "give_up"] = "take"
-    budget: float | None = None
-    occasion: parley.schedule.Interval | parley.schedule.Recurrence | None = None
-    kind: Literal["ranking"] = "ranking"
 
 
 class RatingOut(Model):
@@ -2171,17 +2083,7 @@ class RoomState(Model):
     """Says if later decisions have superseded the result. Not with `as_of`."""
     grid: VoteGrid | None
     """The votes cast by hand, for the participants of a public poll."""
-    issues: list[
-        ChoiceIssue
-        | SubsetIssue
-        | TimeIssue
-        | AssignmentIssue
-        | YesNoIssue
-        | RankingIssue
-        | AttendanceIssue
-        | NumberIssue
-        | PlanIssue
-    ]
+    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue]
     config: PublicConfig
     config_hash: str
     options: list[parley.options.Option]
@@ -2526,17 +2428,7 @@ class Understanding(Model):
     read_by: Literal["planner", "rules", "model"]
     text: str
     """One line per issue, then the rules that apply to all of them."""
-    issues: list[
-        ChoiceIssue
-        | SubsetIssue
-        | TimeIssue
-        | AssignmentIssue
-        | YesNoIssue
-        | RankingIssue
-        | AttendanceIssue
-        | NumberIssue
-        | PlanIssue
-    ]
+    issues: list[ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue]
     """With the options as they were listed, whatever the `goal`."""
     assumption: str = ""
     """What winning means, if in doubt. Set `goal` to reverse it."""
@@ -2651,10 +2543,6 @@ class VoteIn(Model):
     scores: dict[str, float] = Field(default_factory=dict)
     answers: dict[str, dict[str, Literal["yes", "if_need_be", "no"]]] = Field(default_factory=dict)
     """The ballot, by issue name and option ID. They score 5, 3 and 0."""
-    orders: dict[str, list[str]] = Field(default_factory=dict)
-    """For a ranking, by issue name: option IDs or labels, best first. Omit those without an opinion."""
-    figures: dict[str, parley.figures.FigureAnswer] = Field(default_factory=dict)
-    """For a number or a date, by issue name."""
     ideas: dict[str, str] = Field(default_factory=dict)
     """A new option by issue name."""
     version: int | None = None

@@ -10,7 +10,6 @@ from typing import Any, Literal
 import parley.attributes
 import parley.context
 import parley.decisions
-import parley.figures
 import parley.records
 import parley.schedule
 from parley.client import models
@@ -674,8 +673,6 @@ class Operations:
         option: str | None = NOT_GIVEN,
         scores: Mapping[str, float] = NOT_GIVEN,
         answers: Mapping[str, Mapping[str, Literal["yes", "if_need_be", "no"]]] = NOT_GIVEN,
-        orders: Mapping[str, Sequence[str]] = NOT_GIVEN,
-        figures: Mapping[str, parley.figures.FigureAnswer] = NOT_GIVEN,
         ideas: Mapping[str, str] = NOT_GIVEN,
         version: int | None = NOT_GIVEN,
         why: str | None = NOT_GIVEN,

@@ -10,7 +10,6 @@ from parley.cost import Cost
 from parley.debate import StopReason
 from parley.events.base import Event
 from parley.fallback import Fallback
-from parley.figures import Median
 from parley.minutes import Minutes
 from parley.options import Candidate
 from parley.plan_findings import PlanAdvice
@@ -65,13 +64,6 @@ class CandidatesParsed(Event):
 
     kind: Literal["parsed"] = "parsed"
     issues: tuple[Issue, ...]
-
-
-class MediansTaken(Event):
-    """The count of each number and date. It is stored so that a decision outlasts the erasure of its figures."""
-
-    kind: Literal["medians"] = "medians"
-    medians: tuple[Median, ...]
 
 
 class PositionTaken(Event):
@@ -251,7 +243,6 @@ RoomEvent = (
     | CandidatesProposed
     | SlateDrafted
     | CandidatesParsed
-    | MediansTaken
     | PositionTaken
     | PoolBuilt
     | BallotCast

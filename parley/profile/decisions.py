@@ -2,7 +2,6 @@
 
 from pydantic import AwareDatetime, Field
 
-from parley.figures import Figure
 from parley.options import Goal
 from parley.records import Value
 
@@ -53,7 +52,6 @@ class Decision(Value):
         strength: Its weight from 0 to 1, which corrections change.
         answer: Set if it says whether an option is possible, not whether it is liked.
         goal: With `give_up`, its options are things to drop, so a high score shows no liking.
-        figures: The value and limits that they gave for a number or a date. No label or description has the limits.
     """
 
     subject: str
@@ -68,7 +66,6 @@ class Decision(Value):
     valid_until: AwareDatetime | None = None
     answer: ConstraintAnswer | None = None
     goal: Goal = "take"
-    figures: tuple[Figure, ...] = Field(default=(), exclude_if=lambda figures: not figures)
 
     @property
     def best(self) -> RatedOption:

@@ -6,14 +6,10 @@ from parley.public.base import Public
 
 
 class GridCell(Public):
-    """One person's `score` (0 to 5), and the `answer` of the ballot that it stands for, if any.
-
-    An own order has a `place`, from 1, instead of an answer.
-    """
+    """One person's `score` (0 to 5), and the `answer` of the ballot that it stands for, if any."""
 
     score: float
     answer: Literal["yes", "if_need_be", "no"] | None
-    place: int | None = None
 
 
 class GridRow(Public):

@@ -12,7 +12,6 @@ from parley.outcomes import IneligibleReason, Outcome, PendingReason, QuestionKi
 from parley.public.ballots import PublicAbsence, PublicVeto
 from parley.public.base import Public
 from parley.public.moves import PublicClaim, PublicCommitment
-from parley.public.pictures import Picture
 from parley.verdicts import Rule
 
 
@@ -236,7 +235,6 @@ class VerdictSummary(Public):
         for_you: What the reader got and gave up. Nobody else sees it.
         tasks: Who does what, if tasks were assigned.
         timeline: The tasks by date, if they have a period.
-        pictures: The results of the issues whose kinds have a picture, such as a ranking.
     """
 
     decision: str
@@ -248,7 +246,6 @@ class VerdictSummary(Public):
     for_you: str = ""
     tasks: tuple[TaskShare, ...] = ()
     timeline: tuple[DatedTask, ...] = ()
-    pictures: tuple[Picture, ...] = ()
 
     @property
     def lines(self) -> list[str]:

@@ -5,28 +5,17 @@ from typing import Annotated, Literal
 from pydantic import Field
 
 from parley.questions.assignment import AssignmentIssue
-from parley.questions.attendance import AttendanceIssue
 from parley.questions.choice import ChoiceIssue
-from parley.questions.number import NumberIssue
 from parley.questions.plan import PlanIssue
-from parley.questions.ranking import RankingIssue
 from parley.questions.subset import SubsetIssue
 from parley.questions.time import TimeIssue
 from parley.questions.yes_no import YesNoIssue
 
 Issue = Annotated[
-    ChoiceIssue
-    | SubsetIssue
-    | TimeIssue
-    | AssignmentIssue
-    | YesNoIssue
-    | RankingIssue
-    | AttendanceIssue
-    | NumberIssue
-    | PlanIssue,
+    ChoiceIssue | SubsetIssue | TimeIssue | AssignmentIssue | YesNoIssue | PlanIssue,
     Field(discriminator="kind"),
 ]
 """One question within a proposal, such as the day or the place."""
 
-IssueKind = Literal["choice", "subset", "day", "assignment", "yes_no", "ranking", "attendance", "number"]
+IssueKind = Literal["choice", "subset", "day", "assignment", "yes_no"]
 """The kinds that a planner can ask for. A plan is submitted whole instead."""

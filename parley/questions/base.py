@@ -44,22 +44,12 @@ class BaseIssue(Value):
     """Each candidate is its own subject, so its label makes sense alone."""
     picks_several: ClassVar[bool] = False
     """A choice holds several candidates, so choosing one says nothing against the others."""
-    is_ordered: ClassVar[bool] = False
-    """A choice only gives its candidates places, so their prices and times do not add up."""
-    is_refusable: ClassVar[bool] = True
-    """A candidate that most people refuse cannot be chosen."""
-    stands_alone: ClassVar[bool] = False
-    """It needs a room of its own, because nobody votes for or against its result as a whole."""
-    needs_own_answer: ClassVar[bool] = False
-    """People reply for themselves and bind nobody else. The room waits for them, and twins' stances do not count."""
     is_swappable: ClassVar[bool] = True
     """Any candidate can take the winner's place without affecting anything else."""
     takes_ideas: ClassVar[bool] = False
     """A label is enough to propose a new candidate."""
     reports_ties: ClassVar[bool] = True
     """A draw is reported even among candidates that each voter scores equally."""
-    is_debatable: ClassVar[bool] = True
-    """Arguments could change its result. A room without such an issue holds no debate."""
     max_suggestions: ClassVar[int] = 0
     """How many candidates one twin may propose."""
     counting_note: ClassVar[str] = ""

@@ -7,13 +7,11 @@ from typing import Annotated, Self
 from pydantic import AwareDatetime, Field
 
 from parley.attributes import OptionAttributes, Price
-from parley.figures import Quantity
 from parley.identity import PersonId, Title, derive_id, fit_title
 from parley.options import Goal
 from parley.questions import IssueKind
 from parley.questions.assignment import MAX_TASKS
 from parley.questions.base import MAX_CANDIDATES
-from parley.questions.number import Payer
 from parley.records import Value
 from parley.schedule import Period, Timestamp
 
@@ -71,15 +69,6 @@ class IssueRequest(Value):
     )
     seats: int | None = Field(
         default=None, ge=1, le=MAX_CANDIDATES, description="For a subset: how many items to select."
-    )
-    min_attendees: int | None = Field(
-        default=None, ge=0, description="For attendance: it takes place only if this many say yes."
-    )
-    unit: str = Field(default="", max_length=40, description='For a number: "weeks", "EUR per month" or "date".')
-    at_least: Quantity | None = Field(default=None, description="For a number: the lowest or earliest result.")
-    at_most: Quantity | None = Field(default=None, description="For a number: the highest or latest result.")
-    paid_by: Payer | None = Field(
-        default=None, description="For money or hours. People's own spending limits do not bound what `others` pay."
     )
     personal: bool = Field(
         default=False, description="For a subset: each person may skip an item, so contested items become optional."

@@ -201,9 +201,9 @@ class RoomConfig(RoomTerms):
 
     @property
     def has_debate(self) -> bool:
-        """Whether the mode includes a debate, and an issue can gain from one."""
+        """Whether the mode includes a debate, and the solver leaves an issue to it."""
         issues = self.proposal.shared_issues if self.proposal.is_left_to_solver else self.proposal.issues
-        return self.mode not in ("poll", "schedule") and any(issue.is_debatable for issue in issues)
+        return self.mode not in ("poll", "schedule") and bool(issues)
 
     @property
     def veto_holders(self) -> tuple[str, ...]:

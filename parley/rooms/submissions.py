@@ -7,7 +7,6 @@ from pydantic import AwareDatetime, Field
 
 from parley.arguments import Comment, Withdrawal
 from parley.fallback import Fallback
-from parley.figures import Figure
 from parley.options import NO_OPINION, Candidate
 from parley.questions import Issue
 from parley.records import Value
@@ -16,9 +15,7 @@ MAX_SCORE = 5.0
 
 
 class Mark(Value):
-    """A person's input on one candidate: `chosen` over the others, `scored`, `ranked`, `fine` or `impossible`.
-
-    The score of a `ranked` one stands for its place. It is neither a yes nor a no, so it lifts no constraint.
+    """A person's input on one candidate: `chosen` over the others, `scored`, `fine` or `impossible`.
 
     Attributes:
         evidence: What the person was asked about: constraint IDs, or a `PendingReason`.
@@ -26,7 +23,7 @@ class Mark(Value):
 
     issue: str
     candidate: str
-    says: Literal["chosen", "scored", "ranked", "fine", "impossible"]
+    says: Literal["chosen", "scored", "fine", "impossible"]
     score: float = MAX_SCORE
     evidence: tuple[str, ...] = ()
 
@@ -38,7 +35,7 @@ class Mark(Value):
     @property
     def is_rating(self) -> bool:
         """Whether it says how much the person likes the candidate, rather than whether it is possible."""
-        return self.says in ("chosen", "scored", "ranked")
+        return self.says in ("chosen", "scored")
 
     @property
     def is_in_favour(self) -> bool:
@@ -52,7 +49,6 @@ class Vote(Value):
     Attributes:
         scores: From 0 to 5, for whole options, by ID.
         proposed: New candidates, by issue name.
-        figures: Values and limits for numbers and dates. Those of an issue that it leaves out stay.
         version: How often the issues had been edited when it was cast. None: it is about the latest ones.
         is_delayed: It waited for a seat. It ends no veto, because the twin may have learned of one meanwhile.
         card: The ID of the card that it answers. It then adds to their vote, and settles only the card's doubts.
@@ -64,7 +60,6 @@ class Vote(Value):
     is_delayed: bool = False
     card: str | None = None
     marks: tuple[Mark, ...] = ()
-    figures: tuple[Figure, ...] = Field(default=(), exclude_if=lambda figures: not figures)
     scores: Mapping[str, float] = Field(default_factory=dict)
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
 

@@ -4,8 +4,8 @@ import re
 from decimal import Decimal
 
 from parley.attributes import Price, PriceUnit
+from parley.text.currencies import CURRENCIES, CURRENCY_PREFIXES
 from parley.text.numerals import digitise_numbers
-from parley.text.units import CURRENCIES, CURRENCY_PREFIXES
 from parley.text.words import fold_text
 
 _SCALES = {"k": 1000, "m": 1_000_000, "lakh": 100_000, "crore": 10_000_000}

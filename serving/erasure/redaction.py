@@ -99,8 +99,6 @@ class RoomRedaction:
     @property
     def is_empty(self) -> bool:
         """Whether there is nothing to change."""
-        if any("is_certain" in part for part in self._find_affected_parts(self._payloads)):
-            return False
         return not (self._pseudonym or self._own_texts or self._ids or self._has_lost_words or self._paragraphs)
 
     def redact(self, event: JournalEvent) -> JournalEvent:
@@ -115,8 +113,6 @@ class RoomRedaction:
                 part["fact"] = None
             if self._pseudonym and part.get("working_hours"):
                 part["working_hours"] = part["coarse_hours"] = None
-            if "is_certain" in part:  # a figure that is gone moves no later count
-                part |= {"role": "value", "amount": None}
         for candidate in list(_find_candidates(payload)):
             if candidate["id"] in self._ids:
                 candidate["text"] = candidate.get("text", "") and LOST_WORDING

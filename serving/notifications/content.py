@@ -185,9 +185,7 @@ def _describe_result(notification: Notification, room: NotifiedRoom, timezone: s
 
     events = room.calendar.list_events(person)
     text += _describe_times(events, timezone, stated=text if timezone == config.proposal.timezone else "")
-    if person in verdict.not_attending and config.proposal.needs_own_answer:
-        text += " Nothing is booked for you. You can still answer, or change your answer."
-    elif person in verdict.not_attending:
+    if person in verdict.not_attending:
         text += " It goes ahead without you, as you or your twin said no to it. Nothing is booked for you."
     elif person not in (*config.proposal.participants, config.opened_by):
         text += " You got your seat after it closed, so no vote of yours was counted and nothing is booked for you."

@@ -189,8 +189,6 @@ def _identify_results(history: RoomHistory, record: RoundRecord) -> Iterator[tup
     assert verdict is not None
     chosen, absences = set[object](), [set(verdict.not_attending)]
     for choice in verdict.winner.choices if verdict.winner else ():
-        if choice.places:
-            chosen.add(choice.label)
         for each in choice.candidates:
             chosen.add((choice.issue, each.label, each.start, each.end))
             absences.append(verdict.list_absent(choice.issue, each.id))

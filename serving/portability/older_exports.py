@@ -24,4 +24,6 @@ def convert_event(event: Payload) -> Payload:
         event["statement"] = event["statement"] | {"source_file": CONVERSATION}
     if event["kind"] == "message_answered":
         event["answer"] = {name: x for name, x in event["answer"].items() if name not in ("pending", "proposed")}
+    if event["kind"] == "choice_made":  # A number that the person voted for is also its option's label.
+        event["decision"] = {name: value for name, value in event["decision"].items() if name != "figures"}
     return event

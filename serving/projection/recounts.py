@@ -195,8 +195,7 @@ class RecountScheduler:
         if person not in record.candidates:
             return False
         proposed = await twin.call(Twin.preview_candidates, history.get_config(record).proposal)
-        before = record.candidates[person]
-        return (proposed.candidates, proposed.figures) != (before.candidates, before.figures)
+        return proposed.candidates != record.candidates[person].candidates
 
 
 def _may_affect_rooms(event: Event) -> bool:

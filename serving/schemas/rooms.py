@@ -12,7 +12,6 @@ from negotiation.understanding import Understanding
 from parley.attributes import RoomRules, Topic
 from parley.cost import PricedCost
 from parley.fallback import Fallback
-from parley.figures import FigureAnswer
 from parley.identity import PersonId, ProjectId, RoomId, Title
 from parley.options import Goal, Option
 from parley.outcomes import Outcome, Question, Turnout
@@ -25,7 +24,6 @@ from parley.public.rooms import PublicConfig
 from parley.public.verdicts import PublicVerdict
 from parley.questions import Issue
 from parley.questions.assignment import MAX_TASKS
-from parley.questions.base import MAX_CANDIDATES
 from parley.questions.request import IssueRequest
 from parley.rooms.config import MAX_PARTICIPANTS, RoomTerms
 from parley.rooms.lifecycle import CloseReason, RoomStatus
@@ -313,10 +311,6 @@ class VoteIn(Schema):
     answers: dict[str, dict[str, BallotAnswer]] = Field(
         {}, description="The ballot, by issue name and option ID. They score 5, 3 and 0."
     )
-    orders: dict[str, Annotated[list[FreeText], Field(max_length=MAX_CANDIDATES)]] = Field(
-        {}, description="For a ranking, by issue name: option IDs or labels, best first. Omit those without an opinion."
-    )
-    figures: dict[str, FigureAnswer] = Field({}, description="For a number or a date, by issue name.")
     ideas: dict[str, Annotated[Title, Field(max_length=100)]] = Field({}, description="A new option by issue name.")
     version: int | None = Field(None, description="That of the ballot. If the options have been edited since: 409.")
     why: FreeText | None = Field(None, max_length=2_000, description="For your twin only, unless you set `post_why`.")
@@ -325,11 +319,7 @@ class VoteIn(Schema):
 
     @model_validator(mode="after")
     def _require_one_form(self) -> Self:
-        if self.orders and self.answers:
-            raise ValueError("give orders or answers, not both")
-        if bool(self.answers or self.orders or self.figures or self.ideas) == bool(
-            self.option is not None or self.scores
-        ):
+        if bool(self.answers or self.ideas) == bool(self.option is not None or self.scores):
             raise ValueError("give an option or scores, or else a ballot's answers or ideas")
         return self
 

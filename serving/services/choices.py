@@ -14,13 +14,12 @@ from parley.clock import next_timestamp
 from parley.errors import VoteError
 from parley.events.chat import ChatTurn
 from parley.events.twin import ChoiceMade, Corrected, Retracted, WordsPosted
-from parley.figures import describe_figures
 from parley.identity import derive_id, room_address, twin_address
 from parley.journal import Draft
-from parley.options import NO_OPINION, Candidate, Option
+from parley.options import Candidate, Option
 from parley.outcomes import PendingReason
 from parley.profile.answers import record_answer
-from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, Decision, RatedOption
+from parley.profile.decisions import NOT_CHOSEN_SCORE, Decision
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.rooms.submissions import CandidateAnswer, Vote
@@ -67,26 +66,6 @@ async def build_vote_drafts(
             is_secret=proposal.is_secret,
         )
         drafts += await build_decision_drafts(replica, uid, decision)
-    return drafts
-
-
-async def build_figure_drafts(replica: Replica, vote: Vote, proposal: Proposal, why: str = "") -> list[Draft]:
-    """Build the events by which a twin remembers its person's values and limits, one for each issue."""
-    drafts: list[Draft] = []
-    for name in dict.fromkeys(each.issue for each in vote.figures):
-        figures = tuple(each for each in vote.figures if each.issue == name)
-        value = describe_figures(each for each in figures if each.role == "value")
-        decision = Decision(
-            subject=f"{room_address(proposal.room)}#{name}",
-            question=proposal.question,
-            options=(RatedOption(label=value or name, score=CHOSEN_SCORE if value else NO_OPINION),),
-            at=await next_event_time(replica, vote.person),
-            why="" if drafts else why,
-            shared_in=None if proposal.is_secret else proposal.project,
-            is_secret=proposal.is_secret,
-            figures=figures,
-        )
-        drafts += await build_decision_drafts(replica, vote.person, decision)
     return drafts
 
 
@@ -233,7 +212,7 @@ async def build_decision_drafts(replica: Replica, uid: str, decision: Decision, 
         last = earlier[-1].event.decision
         before = {option.label: option for option in last.options}
         rated = tuple(before.get(option.label, option).replace(score=option.score) for option in decision.options)
-        is_same = (rated, decision.why, decision.figures) == (last.options, last.why, last.figures)
+        is_same = (rated, decision.why) == (last.options, last.why)
         if is_same and await _is_still_valid(replica, uid, earlier[-1]):
             return [earlier[-1]]
         decision = decision.replace(options=rated)

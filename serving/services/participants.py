@@ -2,7 +2,6 @@
 
 from negotiation.context.supersession import write_ballot_notice
 from negotiation.people.ballot_form import BallotForm, BallotSection, Stances, list_standing_marks
-from negotiation.people.own_input import OwnInput
 from negotiation.people.participation import check_can_remove
 from negotiation.state import RoomHistory
 from parley.ballots import SealedPosition
@@ -93,9 +92,8 @@ async def fill_ballot(history: RoomHistory, person: str | None, replica: Replica
         return form.list_sections((), {})
     stances = await _load_stances(history, form, person, replica)
     submissions = history.get_submissions()
-    sent = (record.candidates[person].figures for record in reversed(history.rounds) if person in record.candidates)
     marks = list_standing_marks(person, submissions, stances)
-    return form.list_sections(marks, stances, OwnInput(person, submissions).figures, next(sent, ()))
+    return form.list_sections(marks, stances)
 
 
 async def _load_stances(history: RoomHistory, form: BallotForm, person: str, replica: Replica) -> Stances:

@@ -20,7 +20,6 @@ from negotiation.withdrawal.tracing import TakenBack
 from parley.arguments import Comment
 from parley.context_checks import fill_shortlists
 from parley.errors import ClosingConflict, RequestError
-from parley.figures import FigureAnswer
 from parley.identity import derive_id, new_transaction, twin_address
 from parley.journal import Draft
 from parley.options import Goal
@@ -55,7 +54,6 @@ from serving.schemas.rooms import (
 )
 from serving.services.choices import (
     build_answer_drafts,
-    build_figure_drafts,
     build_plan_answer_drafts,
     build_reversal_drafts,
     build_vote_drafts,
@@ -132,21 +130,6 @@ def parse_vote(history: RoomHistory, uid: str, body: VoteIn) -> tuple[Vote, Ball
     paper, version = build_ballot_paper(history), history.get_submissions().version
     if body.version not in (None, version):
         raise RequestError("The options have changed since you opened the ballot.", 409, "Reload it, and vote again.")
-    asked, figures = history.get_config().proposal, dict[str, FigureAnswer | str](body.figures)
-    if asked.numbers == asked.issues and not figures:
-        if len(asked.issues) > 1 or not body.option:
-            raise RequestError("This room asks for your own values.", 422, "Give them as `figures`, by issue name.")
-        figures[asked.issues[0].name] = body.option
-    if figures:
-        form = build_ballot_form(history, uid)
-        vote = form.parse(body.answers, body.ideas) if body.answers or body.ideas else Vote(person=uid)
-        return vote.replace(figures=form.parse_figures(figures), version=version), BallotPaper(
-            form.issues, paper.options
-        )
-    if body.orders:
-        form = build_ballot_form(history, uid)
-        vote = form.parse_orders(body.orders, body.ideas)
-        return vote.replace(version=version), BallotPaper(form.issues, paper.options)
     if body.answers or body.ideas:
         form = build_ballot_form(history, uid)
         return form.parse(body.answers, body.ideas).replace(version=version), BallotPaper(form.issues, paper.options)
@@ -190,13 +173,6 @@ def _parse_answer(history: RoomHistory, question: Question, body: RoomAnswerIn) 
     """Return the submission for an answer: a vote, if it rates the parts of a card. Raises RequestError (409, 422)."""
     if body.ratings or (question.kind == "rating" and body.answer.strip().casefold() != SKIP_CARD):
         return parse_ratings(history, question, body.ratings or read_ratings(question, body.answer))
-    if question.kind == "opinion" and any(x.name == question.issue for x in history.get_config().proposal.numbers):
-        if question.id not in history.last_count.questions and history.get_submissions().version:
-            raise RequestError("The question may have changed since you were asked.", 409, "Use your ballot.")
-        figures = build_ballot_form(history, question.person).parse_figures({question.issue: body.answer})
-        return Vote(
-            person=question.person, card=question.id, figures=figures, version=history.get_submissions().version
-        )
     return build_ballot_paper(history).parse_answer(question, body.answer)
 
 
@@ -367,14 +343,12 @@ async def build_twin_drafts(
             return []
         rated = {mark.issue for mark in given.marks}
         marks = [mark for mark in (*standing, *given.marks) if mark.issue in rated]
-        drafts = await build_vote_drafts(replica, given.replace(marks=marks), proposal, paper.options)
-        return drafts + await build_figure_drafts(replica, given, proposal)
+        return await build_vote_drafts(replica, given.replace(marks=marks), proposal, paper.options)
     drafts = await build_vote_drafts(replica, given, proposal, paper.options, why)
     if isinstance(given, CandidateAnswer):
         drafts += await build_answer_drafts(replica, given, proposal)
         drafts += await build_plan_answer_drafts(replica, given, history)
     else:
-        drafts += await build_figure_drafts(replica, given, proposal, "" if drafts else why)
         for last in submissions.list_votes(given.person)[-1:]:
             replaced = last.replace(marks=standing) if last.card else last
             drafts += await build_withdrawal_drafts(replica, replaced, given, proposal, paper.options)

@@ -15,7 +15,6 @@ from parley.options import Candidate, Choice, Option
 from parley.profile.bookings import build_slot, derive_event_uid
 from parley.proposals import format_option
 from parley.questions import Issue
-from parley.questions.attendance import AttendanceIssue
 from parley.questions.yes_no import YesNoIssue
 from parley.rooms.submissions import Left, Removed
 from parley.schedule import Interval, write_rule
@@ -133,9 +132,9 @@ def _build_verdict_events(history: RoomHistory, record: RoundRecord) -> Iterator
 
 def _list_attended(choice: Choice, issue: Issue) -> Sequence[Candidate]:
     """The "yes" to "Shall we meet every Monday?" stands for that meeting."""
-    if isinstance(issue, YesNoIssue | AttendanceIssue) and choice.label.casefold() == "yes":
+    if isinstance(issue, YesNoIssue) and choice.label.casefold() == "yes":
         return [issue.subject]
-    return () if issue.is_ordered else choice.candidates
+    return choice.candidates
 
 
 def _find_first_time(candidate: Candidate, option: Option, zone: ZoneInfo) -> tuple[date, date | None] | None:

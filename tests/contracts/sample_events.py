@@ -73,7 +73,6 @@ async def list_room_events() -> list[JournalEvent]:
         room.ConcessionsCounted(rooms={"ana": 2}),
         room.CandidatesProposed(proposed={"person": "ana", "candidates": {"film": [{"id": "c", "label": "c"}]}}),
         room.SlateDrafted(candidates={"dinner": played[0].event.config.proposal.issues[0].candidates}),
-        room.MediansTaken(medians=[{"issue": "price", "amount": 12.5, "values": 3}]),
         room.CandidatesParsed(issues=played[0].event.config.proposal.issues),
         room.TwinAbsent(absence={"person": "ben", "phase": "ballots", "code": "VOTE_ERROR", "reason": "late"}),
         room.ProposalAmended(version={"number": 2, "changes": moves}),

@@ -2,7 +2,7 @@
 
 from parley.events.chat import MessageSent
 from parley.events.project import CONVERSATION
-from parley.events.twin import WordsPosted
+from parley.events.twin import ChoiceMade, WordsPosted
 from serving.portability.older_exports import convert_event
 
 
@@ -17,3 +17,15 @@ def test_a_line_of_a_shared_chat_and_its_entry_count_as_posted() -> None:
     assert WordsPosted.model_validate(convert_event(line)).text == "I love tea."
     entry = {"kind": "preference_stated", "statement": {"source_file": "a shared chat"}}
     assert convert_event(entry)["statement"] == {"source_file": CONVERSATION}
+
+
+def test_a_vote_for_a_number_keeps_its_label() -> None:
+    decision = {
+        "subject": "room/r1#fund",
+        "question": "What do we put in?",
+        "options": [{"label": "20 EUR", "score": 5}],
+        "at": "2026-12-01T12:00:00Z",
+        "figures": [{"issue": "fund", "role": "value", "amount": 20, "unit": "EUR"}],
+    }
+    event = ChoiceMade.model_validate(convert_event({"kind": "choice_made", "decision": decision}))
+    assert event.decision.best.label == "20 EUR"

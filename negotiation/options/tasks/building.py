@@ -9,7 +9,7 @@ from math import inf
 from negotiation.options.eligibility import list_acceptable
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.problem import Days, Problem, Task, Worker
-from parley.bands import round_to_scale
+from parley.bands import round_down_to_scale
 from parley.options import NO_OPINION
 from parley.profile.entries import Profile
 from parley.profile.hours import WorkingHours, compute_working_hours
@@ -81,7 +81,7 @@ def _build_worker(person: str, opinions: Opinions, proposal: Proposal, *, is_coa
         hours = find_working_hours(person, opinions, period, is_coarse=is_coarse)
         daily, limit = hours.daily, hours.replace(period=period.replace(end=proposal.period.end)).total
     elif is_coarse and position.hours:
-        limit = round_to_scale(position.hours, "down")
+        limit = round_down_to_scale(position.hours)
     return Worker(
         daily,
         _find_lowest(proposal.hours.get(person), limit),

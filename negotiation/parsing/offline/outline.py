@@ -14,14 +14,15 @@ from parley.text.prices import parse_prices
 from parley.text.temporal.zones import remove_zones
 from parley.text.words import STOP_WORDS
 
-type TopicKind = Literal["one", "some", "time", "task", "tasks", "budget", "yes_no", "attendance", "number"]
+type TopicKind = Literal["one", "some", "time", "task", "tasks", "budget", "yes_no"]
 
 UNNAMED = "choice"
 _WH = r"(?:(?:on|at|in) )?(?:what|which|when|where|who|how)\b"
 _MODAL = r"(?:should|shall|could|can|would|will|do|does|is|are|may)\b"
 _FILLER = r"^(?:(?:and|so|then|also|ok|okay|please|let's|help us)\b,? )+"
 _REQUEST = (
-    r"(?:find(?: us)?|pick|choose(?! between| from)|suggest|decide on|agree on|(?:any )?(?:ideas|suggestions) for)\b"
+    r"(?:find(?: us)?|pick|rank|choose(?! between| from)|suggest|decide on|agree on"
+    r"|(?:any )?(?:ideas|suggestions) for)\b"
 )
 _SEGMENT_END = rf":| [-\u2013\u2014] |(?:;|,? and|,(?! which (?:is|has|costs)))(?= {_WH})|, and(?= {_MODAL} we)"
 _SPLITS_WORK = (
@@ -119,7 +120,7 @@ def _split_lists(text: str) -> list[str]:
 
 def name_topic(phrase: str) -> IssueOutline:
     """Classify a noun phrase: "evening" is a time, and "two games" is a set with two seats."""
-    phrase = remove(r"^(?:(?:is|are|the|an?|our|best|good|kind|of|these|them|following|one)\b ?)+", phrase.lower())
+    phrase = remove(r"^(?:(?:is|are|the|an?|our|best|top|good|kind|of|these|them|following|one)\b ?)+", phrase.lower())
     seats = parse_count(phrase.partition(" ")[0])
     name = remove(_NOUN_END, phrase.partition(" ")[2] if seats else phrase)[:80] or UNNAMED
     if search(_TIME_NOUN, name):
@@ -286,6 +287,10 @@ def _classify_question(text: str) -> IssueOutline:
     if match is None or search(_SPLITS_WORK, text):
         return IssueOutline("tasks", "tasks")
     word, rest = match[0].lower().removesuffix("'s"), text[match.end() :].strip()
+    if word == "rank":
+        return IssueOutline("ranking", "one")
+    if word == "who" and rest.removeprefix("is ").startswith("coming "):
+        return IssueOutline(rest.removeprefix("is "), "yes_no")
     if word == "who":
         is_idle = search(r"^(?:is )?(?:in|up for.*|keen|coming)?$", rest)
         return (

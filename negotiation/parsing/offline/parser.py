@@ -8,7 +8,6 @@ from negotiation.parsing.budget import mark_as_budget
 from negotiation.parsing.given import check_given, get_given_kind, is_yes_no, may_be_proposal, merge_issue
 from negotiation.parsing.interface import Intent, ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.parsing.issues import (
-    make_attendance,
     make_candidate,
     make_choice,
     make_open_time,
@@ -18,7 +17,6 @@ from negotiation.parsing.issues import (
     make_yes_no,
     number_duplicates,
 )
-from negotiation.parsing.offline.headings import read_heading
 from negotiation.parsing.offline.lists import (
     OR,
     ListItem,
@@ -57,7 +55,6 @@ from parley.errors import RequestError
 from parley.options import Candidate
 from parley.questions import Issue, IssueKind
 from parley.questions.assignment import AssignmentIssue
-from parley.questions.number import NumberIssue
 from parley.questions.request import IssueRequest
 from parley.schedule import Period
 from parley.text.detect import detect_language
@@ -81,7 +78,6 @@ _COURTESY = (
 _KINDS: dict[IssueKind | None, TopicKind] = {
     "choice": "one",
     "subset": "some",
-    "ranking": "one",
     "day": "time",
     "assignment": "task",
 }
@@ -103,7 +99,6 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
     Raises:
         RequestError: The given issues are invalid, or the question asks who does what and lists no tasks.
     """
-    request = read_heading(request)
     check_given(request.issues)
     given_issues, (request, unread) = request.issues, normalise_notation(request)
     unread += find_unread_zones(request)
@@ -194,15 +189,7 @@ def _make_given_topic(given: IssueRequest, listed: Sequence[ListItem], request: 
     if given.kind == "yes_no" or is_yes_no(option.label for option in given.options):
         return IssueOutline(name, "yes_no")
     items = [add_facts(ListItem(option.label, option.facts)) for option in given.options]
-    if get_given_kind(given, request) == "number":
-        return IssueOutline(name, "number")
-    if given.kind == "attendance":
-        return IssueOutline(name, "attendance", items=items or [ListItem(name)])
-    kind = (
-        implied
-        if implied == "budget" and given.kind != "ranking"
-        else kind or ("one" if items and implied == "some" else implied)
-    )
+    kind = implied if implied == "budget" else kind or ("one" if items and implied == "some" else implied)
     return IssueOutline(name, kind, items=items)
 
 
@@ -250,10 +237,6 @@ class _IssueBuilder:
             return self._build_tasks(topic)
         if topic.kind == "yes_no":
             return [make_yes_no(self._make_candidates([ListItem(topic.name)])[0])]
-        if topic.kind == "number":
-            return [NumberIssue(name=topic.name)]
-        if topic.kind == "attendance":
-            return [make_attendance(self._make_candidates(topic.items)[0])]
         if topic.kind == "time" and not topic.items:
             return [
                 make_open_time(topic.name, find_window(topic.name, self._context, self._request.today), self._request)
@@ -326,9 +309,8 @@ class _IssueBuilder:
             return True
         if topic.name == UNNAMED and self._occasion and all(item.label.isdigit() for item in topic.items):
             return True  # "Sunday: 10 or 11?" may or may not list hours
-        is_unasked = (
-            topic.name == UNNAMED and not has_alternatives(topic.source) and not search(r"\?", self._request.question)
-        )
+        is_asked = topic.question or has_alternatives(topic.source) or "?" in self._request.question
+        is_unasked = topic.name == UNNAMED and not is_asked
         return is_unasked or (topic.name == UNNAMED and any(each.kind == "task" and not each.items for each in topics))
 
     def _names_something(self, text: str, options: Sequence[Candidate]) -> bool:

@@ -6,20 +6,16 @@ import { capitalise, formatInterval, getViewerZone, joinParts } from "../lib/for
 import { actions, field, iconButton, input, quietButton, select } from "../lib/widgets.js";
 import { createDatePicker } from "./dates.js";
 import { createGoalSwitch } from "./goal.js";
-import { createNumberEditor } from "./number.js";
-import { createEventEditor, createOptionList } from "./options.js";
+import { createOptionList } from "./options.js";
 import { createPeriodFields, createTaskFields } from "./tasks.js";
 
 /** @typedef {{ question: string, zone: string, now: string }} Setting `zone` is the room's time zone. */
 /** @typedef {Omit<Api.SubsetIssue, "kind"> & Omit<Api.TimeIssue, "kind"> & Omit<Api.AssignmentIssue, "kind">} Fields */
-/** @typedef {Partial<Fields> & Pick<Api.IssueRequest, "kind" | "min_attendees" | "unit">} AnyIssue */
+/** @typedef {Partial<Fields> & Pick<Api.IssueRequest, "kind">} AnyIssue */
 
 const KINDS = [
   ["choice", "One option"],
   ["subset", "Several"],
-  ["number", "A number"],
-  ["ranking", "An order"],
-  ["attendance", "Attendance"],
   ["day", "A date"],
   ["yes_no", "Yes or no"],
   ["assignment", "Who does it"],
@@ -90,22 +86,13 @@ function createBlock(issue, setting, isAssumed, remove) {
   const body = h(".stack");
   /** @param {string[]} kinds */
   const listOptions = (...kinds) => (kinds.includes(issue.kind) ? (issue.candidates ?? []).map(toOptionRequest) : []);
-  const list = createOptionList(listOptions("choice", "subset", "ranking"), setting.zone);
-  const event = createEventEditor(issue.subject && toOptionRequest(issue.subject), setting.zone);
-  const number = createNumberEditor(issue);
-  const minimum = input("", { type: "number", min: 0, value: issue.min_attendees || "" });
+  const list = createOptionList(listOptions("choice", "subset"), setting.zone);
   const task = createTaskFields(issue);
   const about = describeSubject(issue, setting.zone);
   /** @type {Record<AnyIssue["kind"], { element: Child, read: (isTimeOpen: boolean) => Api.OptionRequest[] }>} */
   const editors = {
     choice: { element: [h("small", about), list.element], read: list.read },
     subset: { element: [h("small", joinParts(seats && `${seats} are chosen`, about)), list.element], read: list.read },
-    ranking: list,
-    number: { element: number.element, read: () => [] },
-    attendance: {
-      element: [event.element, field("Minimum (optional)", minimum, "It takes place only if this many say yes.")],
-      read: () => event.read(name.value.trim()),
-    },
     day: createDatePicker(listOptions("day"), issue, setting),
     yes_no: { element: h("small", joinParts("Everybody answers yes or no", about)), read: () => listOptions("yes_no") },
     assignment: {
@@ -127,7 +114,6 @@ function createBlock(issue, setting, isAssumed, remove) {
   /** @param {boolean} isTimeOpen @returns {Api.IssueRequest} */
   const read = (isTimeOpen) => {
     const options = editors[getKind()].read(isTimeOpen);
-    const min_attendees = getKind() === "attendance" ? Number(minimum.value) : undefined;
     const rules = getKind() === "assignment" ? task.read() : {};
     return {
       name: name.value.trim(),
@@ -137,9 +123,7 @@ function createBlock(issue, setting, isAssumed, remove) {
       attendees,
       seats,
       personal,
-      min_attendees,
       ...rules,
-      ...(getKind() === "number" && number.read()),
     };
   };
   const element = h(

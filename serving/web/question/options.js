@@ -58,21 +58,6 @@ export function createOptionList(options, zone) {
   };
 }
 
-/**
- * The time of one event. `read(label)` gives it as the only option; without one, the server reads the issue's name.
- * @param {Api.OptionRequest | undefined} event @param {string} zone
- */
-export function createEventEditor(event, zone) {
-  const slot = event?.start && toSlot(event, zone);
-  /** @param {string} label @returns {Api.OptionRequest[]} */
-  const read = (label) => {
-    if (!event) return [];
-    const isMoved = slot && describeSlot(slot) !== describeSlot(toSlot(event, zone));
-    return [{ ...event, label, ...(isMoved && toInterval(slot, zone)) }];
-  };
-  return { element: slot ? renderOccasion(slot) : h("small", "Name its time too: “launch on Friday 6 pm”."), read };
-}
-
 /** @param {Api.OptionRequest[]} options */
 const shareOneTime = ([first, ...others]) =>
   Boolean(first?.start) && others.every(({ start, end }) => start === first.start && end === first.end);

@@ -5,12 +5,10 @@ import { h } from "../lib/dom.js";
 import { openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
 import { formatNames, withSearch } from "../lib/people.js";
 import { optionalCheckbox } from "../question/terms.js";
-import { hasKind } from "./kinds.js";
 import { announceChange } from "./status.js";
 
 /** @param {Room} state */
 export function renderAttendance(state) {
-  if (hasKind(state, "attendance")) return null;
   const { participants, optional, name, me } = state;
   // Being optional gives up a veto, so it is each person's own choice.
   const editable = participants.filter((uid) => (optional.includes(uid) ? state.may_manage : uid === me.uid));

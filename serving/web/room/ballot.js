@@ -4,7 +4,6 @@ import { Problem } from "../lib/api.js";
 import { h, randomId, redraw } from "../lib/dom.js";
 import { field, input } from "../lib/widgets.js";
 import { capitalise } from "../lib/format.js";
-import { INPUTS } from "./kinds.js";
 import { describeOption, isLong, renderMarks } from "./marks.js";
 
 /** @typedef {Pick<Api.OwnBallot, "sections" | "version" | "secret" | "notice">} Paper */
@@ -16,14 +15,6 @@ export function createBallot() {
   const marked = new Map();
   /** @type {Map<string, HTMLInputElement>} */
   const ideas = new Map();
-  /** @type {Map<string, import("./kinds.js").BallotInput | undefined>} */
-  const inputs = new Map();
-  /** @param {Api.BallotSection} section */
-  const findInput = ({ kind, issue }) => {
-    const key = `${kind} ${issue}`;
-    if (!inputs.has(key)) inputs.set(key, INPUTS[kind]?.());
-    return inputs.get(key);
-  };
   /** @type {number} */
   let version;
   let isSecret = false;
@@ -69,15 +60,15 @@ export function createBallot() {
 
   /** @param {Api.BallotSection[]} sections @param {string} timezone */
   const render = (sections, timezone) => {
-    shown = sections.filter((each) => each.rows.length || each.accepts_ideas || findInput(each));
+    shown = sections.filter((each) => each.rows.length || each.accepts_ideas);
     /** @param {Api.BallotSection} section */
     const titleOf = (section) => {
       if (section.kind === "assignment") return "Would you take this on?";
-      return shown.length > 1 ? capitalise(section.issue) : (findInput(section)?.title ?? "What works for you?");
+      return shown.length > 1 ? capitalise(section.issue) : "What works for you?";
     };
     /** @param {Api.BallotSection} each */
     const renderSection = (each) => [
-      findInput(each)?.render(each, timezone) ?? each.rows.map((row) => renderRow(each.issue, row, timezone)),
+      each.rows.map((row) => renderRow(each.issue, row, timezone)),
       each.accepts_ideas && renderIdea(each),
     ];
     return [...new Set(shown.map(titleOf))].map((title) =>
@@ -89,23 +80,19 @@ export function createBallot() {
     );
   };
 
-  /** @param {Api.BallotSection} section @returns {Record<string, unknown>} */
-  const readRows = ({ issue, rows }) => {
-    const answers = rows.map((row) => [row.option.id, findAnswer(issue, row)]).filter(([, answer]) => answer);
-    return answers.length ? { answers: Object.fromEntries(answers) } : {};
-  };
   /** @returns {Api.VoteIn} */
   const read = () => {
-    /** @type {Record<string, Record<string, unknown>>} */
-    const vote = {};
-    for (const section of shown) {
-      const given = { ...(findInput(section)?.read() ?? readRows(section)) };
-      const idea = ideas.get(section.issue)?.value.trim();
-      if (idea) given.ideas = idea;
-      for (const [name, value] of Object.entries(given)) vote[name] = { ...vote[name], [section.issue]: value };
+    /** @type {Api.VoteIn} */
+    const vote = { answers: {}, ideas: {}, version };
+    for (const { issue, rows } of shown) {
+      const answers = rows.map((row) => [row.option.id, findAnswer(issue, row)]).filter(([, answer]) => answer);
+      if (answers.length) vote.answers[issue] = Object.fromEntries(answers);
+      const idea = ideas.get(issue)?.value.trim();
+      if (idea) vote.ideas[issue] = idea;
     }
-    if (!Object.keys(vote).length) throw new Problem({ detail: "Give at least one answer." });
-    return { ...vote, version };
+    if (!Object.keys({ ...vote.answers, ...vote.ideas }).length)
+      throw new Problem({ detail: "Give at least one answer." });
+    return vote;
   };
   /** @param {Paper} paper @param {string} timezone */
   const show = (paper, timezone) => {
@@ -122,9 +109,7 @@ export function createBallot() {
 
 /** @param {Paper} paper */
 function renderTerms({ sections, secret, notice }) {
-  const hasSuggestions = sections
-    .flatMap(({ kind, rows }) => (INPUTS[kind] ? [] : rows))
-    .some(({ answer, suggested }) => suggested && !answer);
+  const hasSuggestions = sections.flatMap(({ rows }) => rows).some(({ answer, suggested }) => suggested && !answer);
   const terms = [
     notice,
     hasSuggestions &&

@@ -7,7 +7,6 @@ import { quietButton } from "../lib/widgets.js";
 import { capitalise, formatList, formatPercent, formatTime, joinParts, pluralise } from "../lib/format.js";
 import { formatNames, isLong } from "../lib/people.js";
 import { renderQuotes } from "../twin/evidence.js";
-import { hasKind } from "./kinds.js";
 
 /** @type {Record<string, string>} */
 const RULES = {
@@ -56,7 +55,6 @@ export function renderCertificate(state) {
       renderTurnout(state, certificate),
       renderSecrecy(state.verdict),
       winner &&
-        !hasKind(state, "ranking", "attendance", "number") &&
         certificate.margin !== null &&
         renderStrength(state, certificate),
       renderVetoes(state, certificate),

@@ -2,7 +2,6 @@
 
 import { h } from "../lib/dom.js";
 import { capitalise, formatNumber } from "../lib/format.js";
-import { hasKind } from "./kinds.js";
 import { ANSWERS, describeOption } from "./marks.js";
 
 /** @param {Room} state */
@@ -24,11 +23,7 @@ export function renderGrid(state) {
       { role: "region", "aria-label": "Votes", tabindex: 0 },
       h("table", h("thead", h("tr", heads)), h("tbody", rows.map(renderRow))),
     ),
-    h(
-      "small",
-      "Only votes cast by hand are shown. ",
-      hasKind(state, "ranking") ? "1 is first place." : "(✓) means “if need be”.",
-    ),
+    h("small", "Only votes cast by hand are shown. (✓) means “if need be”."),
   );
 }
 
@@ -47,7 +42,6 @@ function describeCounts(row) {
 
 /** @param {Api.GridCell} cell */
 function renderCell(cell) {
-  if (cell?.place) return h("td", { "aria-label": `Place ${cell.place}` }, cell.place);
   if (cell && !cell.answer) return h("td", h("small", `${formatNumber(cell.score)} of 5`));
   const { label = "No answer", symbol = "–", tone } = ANSWERS.find(({ value }) => value === cell?.answer) ?? {};
   return h("td", h("span", { class: tone, role: "img", "aria-label": label, title: label }, symbol));

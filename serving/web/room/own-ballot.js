@@ -5,7 +5,6 @@ import { fill, h } from "../lib/dom.js";
 import { actions, createFoldedCard, form, quietButton, tag, toast } from "../lib/widgets.js";
 import { createBallot } from "./ballot.js";
 import { createDraft } from "./draft.js";
-import { hasKind } from "./kinds.js";
 import { announceChange, isVoter } from "./status.js";
 import { openVoteDialog } from "./vote.js";
 
@@ -13,9 +12,8 @@ import { openVoteDialog } from "./vote.js";
  * Whether the room takes the reader's vote without their reopening it.
  * @param {Room} state
  */
-function wantsVote({ status, closed_by, verdict, me, issues }) {
+function wantsVote({ status, closed_by, verdict, me }) {
   if (status !== "closed") return status === "open";
-  if (hasKind({ issues }, "attendance")) return true;
   const isAsked = verdict.questions.some(
     ({ person, kind }) => person === me.uid && ["opinion", "rating"].includes(kind),
   );
@@ -26,8 +24,7 @@ function wantsVote({ status, closed_by, verdict, me, issues }) {
  * Whether a card asks the reader in the ballot's place. In an open room, their first answer is the whole ballot.
  * @param {Room} state
  */
-export function showsCard({ history, verdict, voted, me, issues }) {
-  if (hasKind({ issues }, "ranking")) return false;
+export function showsCard({ history, verdict, voted, me }) {
   const hasCard = verdict?.questions.some(({ person, kind }) => person === me.uid && kind === "rating");
   return Boolean(hasCard) && (history.some(({ closed_by }) => closed_by === "twins") || voted.includes(me.uid));
 }
@@ -78,7 +75,6 @@ export function createOwnBallot() {
     const hasVoted = voted.includes(me.uid);
     fill(progress, hasVoted && renderProgress(paper.sections));
     voting.hidden = ballot.isEmpty();
-    scores.hidden = hasKind(state, "ranking", "attendance", "number");
     present();
   };
   return { element: card.element, update, unfold: card.unfold };
@@ -87,7 +83,7 @@ export function createOwnBallot() {
 /** @param {Api.BallotSection[]} sections */
 function renderProgress(sections) {
   const open = sections
-    .flatMap(({ rows, order }) => (order.length ? [] : rows))
+    .flatMap(({ rows }) => rows)
     .filter(({ answer, suggested, option }) => !answer && suggested !== "no" && !option.attributes.stands_for);
   return open.length ? tag(`${open.length} not answered`, "fair") : tag("Sent", "good");
 }

@@ -4,7 +4,7 @@ import { get, path } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { createFoldedCard, tag } from "../lib/widgets.js";
 import { formatList, formatNumber } from "../lib/format.js";
-import { renderQuotes, renderReasoning } from "../twin/evidence.js";
+import { renderReasoning } from "../twin/evidence.js";
 import { isActive } from "./status.js";
 
 /** Return the `element` and `update(state)`. The reasons are loaded only while it is open. */
@@ -39,9 +39,8 @@ export function createOwnReasons() {
 }
 
 /** @param {Room} state @param {Api.OwnStance} stance */
-function renderStance({ me, issues }, stance) {
+function renderStance({ me }, stance) {
   const { label, score, status, reasons, disclosed } = stance;
-  const isScored = !issues.some(({ name, kind }) => name === stance.issue && kind === "number");
   const evidence = reasons.map((reason) => reason.evidence);
   return h(
     "li.stack.entry",
@@ -50,10 +49,9 @@ function renderStance({ me, issues }, stance) {
       ".spread",
       h("h3", label),
       status === "unknown" && tag("may not work", "fair"),
-      status === "violated" ? tag("ruled out", "bad") : isScored && h("small", `${formatNumber(score)} of 5`),
+      status === "violated" ? tag("ruled out", "bad") : h("small", `${formatNumber(score)} of 5`),
     ),
-    isScored ? renderReasoning(me, stance, evidence) : renderQuotes(me, evidence, evidence.length),
-    !isScored && evidence.length === 0 && h("p.hint", "No value or limit from your twin was counted."),
+    renderReasoning(me, stance, evidence),
     disclosed.length > 0 && h("small", `Shared with others: ${formatList(disclosed)}`),
   );
 }

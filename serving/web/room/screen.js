@@ -11,7 +11,6 @@ import { renderConflict } from "./conflicts.js";
 import { createDebate } from "./debate.js";
 import { createDetails } from "./details.js";
 import { renderGrid } from "./grid.js";
-import { hasKind } from "./kinds.js";
 import { renderControls, renderDraft, renderEndings } from "./manage.js";
 import { createNextSteps } from "./next-steps.js";
 import { createOwnBallot, showsCard } from "./own-ballot.js";
@@ -116,7 +115,7 @@ function createSharedParts(remove) {
       [status, state.headline, state.progress, turnout, verdict],
       () => status === "open" && renderStanding(state),
     );
-    redraw(parts.grid, grid, () => grid?.voters.length > 0 && !hasKind(state, "attendance") && renderGrid(state));
+    redraw(parts.grid, grid, () => grid?.voters.length > 0 && renderGrid(state));
     redraw(
       parts.controls,
       [status, state.closed_by, state.may_reopen, state.closes_at, state.config, understanding, review],

@@ -7,7 +7,6 @@ import { actions, bar, button, openFormDialog, personBadge, submitButton, tag } 
 import { formatNames, isLong } from "../lib/people.js";
 import { capitalise, formatList, formatNumber, joinParts } from "../lib/format.js";
 import { renderCommitments } from "./debate.js";
-import { hasKind, renderPictures } from "./kinds.js";
 import { changeRoom, closeRoom, renderAssumption } from "./manage.js";
 import { describeStatus } from "./status.js";
 import { renderTaskPlan } from "./task_plan.js";
@@ -38,7 +37,7 @@ export function renderStanding(state) {
       verdict.summary.wording &&
       h("p.proposal-text", verdict.summary.wording),
     turnout?.expected > 0 && bar(Math.min(1, turnout.answered / turnout.expected)),
-    verdict && [renderPictures(state), renderTaskPlan(state)],
+    verdict && renderTaskPlan(state),
     hasSummary && [
       renderSummary(verdict),
       renderAssumption(state, verdict.summary.assumption),
@@ -56,12 +55,11 @@ export function renderDecision(state) {
   if (status === "cancelled") return h(".card.notice.bad", h("h2", "Cancelled"), h("p", "Any decision is withdrawn."));
   const [title, tone] = describeStatus(status, verdict);
   const summary = renderSummary(verdict);
-  const hasTime = !hasKind(state, "ranking") && listChoices(state).some(({ candidates }) => candidates.some(isDated));
+  const hasTime = listChoices(state).some(({ candidates }) => candidates.some(isDated));
   const saveEvent = () => download("/rooms/{id}.ics", { id: room_id }, "decision.ics");
   const earlier = state.history.findLast(({ closed_by, winner }) => closed_by && winner && winner !== state.winner);
   return [
     renderWinner(state),
-    renderPictures(state),
     earlier && h("p", `The vote was reopened. This replaces the earlier decision: ${earlier.winner}.`),
     renderTaskPlan(state),
     verdict.summary.tasks.length > 0 && renderTasks(state, verdict.summary.tasks),
@@ -99,7 +97,7 @@ const renderSummary = ({ summary: { works_for, why, next_step, for_you }, open_q
  * @param {Room} state
  */
 function listChoices({ verdict, issues }) {
-  const motions = issues.filter((each) => each.kind === "yes_no" || each.kind === "attendance");
+  const motions = issues.filter((each) => each.kind === "yes_no");
   return (verdict.winner?.choices ?? []).map(({ issue, candidates }) => {
     const subject = motions.find(({ name }) => name === issue)?.subject;
     return {
@@ -112,7 +110,7 @@ function listChoices({ verdict, issues }) {
 /** @param {Room} state */
 function renderWinner(state) {
   const { summary, subgroups } = state.verdict;
-  const drawn = [...summary.tasks.flatMap((share) => share.tasks), ...summary.pictures.map(({ issue }) => issue)];
+  const drawn = summary.tasks.flatMap((share) => share.tasks);
   /** @param {Api.Candidate} candidate @param {number} index @param {Api.Candidate[]} all */
   const renderCandidate = (candidate, index, all) => {
     const [time, next] = [candidate, all[index + 1] ?? {}].map((each) => describeTime(each, state));

@@ -130,30 +130,3 @@ def test_tasks_get_a_period_and_rules_and_then_a_timeline(server: RunningServer,
     expect(rows).to_contain_text(["6 Jul to 13 Jul", "14 Jul to 22 Jul · 14 h · after sand the boat"])
     assert client.room(tab.last_segment)["understanding"]["issues"][1]["not_same_person"] == ["sand the boat"]
     tab.check_layout("task-timeline")
-
-
-def test_a_number_is_asked_answered_drawn_and_remembered(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    uma, vic, wes = (client.create_person(f"{name}-fund") for name in ("uma", "vic", "wes"))
-    project, question = client.create_project("page-fund", uma, vic, wes), "Number: What do we put in? (EUR, each)"
-    tab.open_as(uma, f"{server.url}/#/projects/{project}")
-    tab.type("What shall we decide?", question)
-    tab.press("Continue")
-    tab.type("To (optional)", "100")
-    tab.press("Ask the group")
-    tab.type("Your value", "12.5")
-    tab.type("At most", "37")
-    tab.press("Send my answer")
-    tab.expect_text("So far: 12.50 EUR")
-    tab.page.get_by_role("heading", name="Your twin\u2019s reasons").click()
-    tab.expect_text("No value or limit from your twin was counted.")
-    expect(tab.page.get_by_text("2.5 of 5")).to_have_count(0)
-
-    room = tab.last_segment
-    (asked,) = client.api.list_room_questions(room, vic)
-    client.api.answer_room(room, vic, question=asked.id, answer="45")
-    client.api.cast_vote(room, wes, figures={asked.issue: {"value": 60, "at_least": 20, "show_limits": True}})
-    expect(tab.page.get_by_role("list", name="Number line")).to_contain_text("30 EUR (rounded)")
-    tab.check_layout("number-line")
-    assert "rounded" in client.api.get_record_markdown(room)
-
-    assert client.decide(project, question, [uma, vic, wes])["winner"] == "30 EUR (rounded)"

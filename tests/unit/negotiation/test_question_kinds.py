@@ -1,15 +1,13 @@
 """What holds for every kind of question that a planner can ask for."""
 
-import json
-from typing import Any, get_args
-from unittest.mock import AsyncMock
+from typing import get_args
 
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from negotiation.parsing.interface import ParseRequest
-from negotiation.parsing.llm import LlmQuestionParser
+from negotiation.parsing.offline.parser import parse_question
 from parley.errors import RequestError
 from parley.proposals import Proposal
 from parley.questions import IssueKind
@@ -23,9 +21,6 @@ EXAMPLES = {  # the issue's name, its options, and the result
     "subset": ("menu", DISHES, "Pizza, Sushi"),
     "day": ("day", ("Monday 5 July 2027", "Tuesday 6 July 2027"), "Tuesday 6 July 2027"),
     "assignment": ("cooking", (), "Ben"),
-    "ranking": ("dishes", DISHES, "1. Pizza; 2. Sushi"),
-    "attendance": ("the launch", (), None),  # twins cannot answer it
-    "number": ("guests", (), None),  # twins guess none
     "yes_no": ("Shall we all have peanut satay?", (), "no"),
 }
 
@@ -74,26 +69,46 @@ def test_any_proposed_text_can_be_passed_to_a_parser(label: str, facts: list[str
 
 
 @pytest.mark.parametrize(
-    ("question", "scripted", "understood"),
+    ("question", "understood"),
     [
-        (
-            "Was zuerst, was danach: Dach, Heizung?",
-            {"type": "choice", "name": "Umbau", "pick": "order", "options": [{"label": "Dach"}, {"label": "Heizung"}]},
-            "an order of Dach; Heizung",
-        ),
-        (
-            "Anybody up for football on 3 July 2027? We need ten.",
-            {
-                "type": "attendance",
-                "event": {"label": "football", "time": {"first_day": "2027-07-03"}},
-                "min_attendees": 10,
-            },
-            "who is coming (2027-07-03, at least 10 needed)",
-        ),
+        ("Rank these: search, chat, billing", "one of search; chat; billing"),
+        ("Rank these features: search, chat, billing", "one of search; chat; billing"),
+        ("Pick the top three: search, chat, photos, billing", "3 of search; chat; photos; billing"),
+        ("What are the top 2 features: search, chat, billing?", "2 of search; chat; billing"),
+        ("Who is coming on 2 July 2027?", "one of yes; no (2027-07-02)"),
+        ("How much should we spend: €20, €50 or €100?", "one of €20; €50; €100"),
     ],
 )
-async def test_an_llm_can_ask_for_an_order_or_a_head_count(question: str, scripted: Any, understood: str) -> None:
-    model = AsyncMock(complete=AsyncMock(return_value=json.dumps({"issues": [scripted]})))
-    request = ParseRequest(question=question, asked_at=OPENED_AT)
-    (issue,) = (await LlmQuestionParser(model).parse(request)).issues
-    assert issue.describe(request.zone) == understood
+def test_an_order_the_best_few_an_invitation_and_an_amount_are_understood(question: str, understood: str) -> None:
+    request = ParseRequest(question=question, asked_at=OPENED_AT, participants={"ana": "Ana", "ben": "Ben"})
+    parsed = parse_question(request)
+    assert ([each.describe(request.zone) for each in parsed.issues], parsed.unused) == ([understood], ())
+
+
+async def test_a_choice_has_a_total_for_every_option() -> None:
+    group = await Group.create(ana="", ben="")
+    room = await group.decide(question="Rank these: search, chat, billing", issues=(), wait_for_people=True)
+    for person in ("ana", "ben"):
+        scores = {"chat": 5, "billing": 4, "search": 3}
+        await group.submit(room, (await group.get_paper(room)).parse_vote(person, None, scores))
+    state = await group.read(room, "ana")
+    labels = {each.id: each.label for each in state.options}
+    assert {labels[each.option]: each.mean_score for each in state.totals} == scores
+
+
+async def test_the_grid_shows_who_is_coming() -> None:
+    group = await Group.create(ana="", ben="", cem="")
+    room = await group.decide(question="Who is coming on Friday?", issues=(), wait_for_people=True)
+    for person, score in {"ana": 5, "ben": 0, "cem": 5}.items():
+        verdict = await group.submit(room, (await group.get_paper(room)).parse_vote(person, None, {"yes": score}))
+    row = (await group.read(room, "ana")).grid.rows[0]
+    assert {person: cell.answer for person, cell in row.votes.items()} == {"ana": "yes", "ben": "no", "cem": "yes"}
+    assert verdict.winner.label == "yes"
+
+
+async def test_people_are_asked_for_amounts_that_the_question_does_not_list() -> None:
+    group = await Group.create(ana="", ben="")
+    room = await group.decide(question="How much should we spend?", issues=(), wait_for_people=True)
+    [question] = (await group.get_history(room)).list_open_questions("ana")
+    verdict = await group.submit(room, (await group.get_paper(room)).parse_answer(question, "€40"))
+    assert verdict.winner.label == "€40"

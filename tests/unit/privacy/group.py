@@ -23,7 +23,6 @@ from parley.rooms.submissions import Submission
 from parley.verdicts import Verdict
 from serving.schemas.rooms import RoomState, VoteIn
 from serving.services.room_submissions import parse_vote
-from serving.views.calendar_events import build_calendar_events
 from serving.views.room_view import RoomView
 from tests.unit.actors.world import PROJECT, TwinWorld
 
@@ -96,16 +95,6 @@ class Group:
         """Cast a vote with the fields of `VoteIn`, if the room takes it without being reopened."""
         vote, _ = parse_vote(await self.get_history(room), person, VoteIn(**body))
         return await self.submit(room, vote, reopen=False)
-
-    async def list_booked(self, room: str) -> list[str]:
-        """Whose time is booked. Their calendars must agree."""
-        episodes, booked = await self.world.journal.read(room_address(room), limit=10_000), []
-        for person, twin in self.twins.items():
-            is_booked = any(each.is_booking for each in (await twin.profile()).busy)
-            assert is_booked == any(each.status != "CANCELLED" for each in build_calendar_events(episodes, person))
-            if is_booked:
-                booked.append(person)
-        return booked
 
     async def read_draft(self, room: str, person: str) -> PositionDraft:
         return await self.twins[person].read_draft(build_topic(await self.get_history(room), person))

@@ -1,1 +1,0 @@
-"""Questions about a number or a date: whose figures count, and their median."""
