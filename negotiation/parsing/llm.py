@@ -173,7 +173,8 @@ class DraftChoice(Value):
     options: tuple[DraftOption, ...] = ()
     pick: Literal["one", "some"] = Field(
         default="one",
-        description='"some" only for a list of separate, named things: the dishes of a menu, the fields of a form',
+        description='"some" only for a list of separate, named things: the dishes of a menu, the fields of a form. '
+        'Options joined by "or" are "one", unless the question says how many to pick',
     )
     goal: Goal = Field(default="take", description="give_up only if the chosen options are dropped or cancelled")
     seats: int | None = Field(default=None, ge=1, description='for "some": how many, if stated')

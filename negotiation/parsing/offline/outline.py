@@ -94,11 +94,19 @@ def build_outline(sentences: Sequence[str], today: date) -> QuestionOutline:
             for part in _split_lists(segment):
                 reader.read(remove(_FILLER, part), is_introduced=index > 0, is_heading=index + 1 < len(segments))
     topics = reader.outline.topics
+    for topic in topics:
+        if topic.kind == "some" and not topic.seats and _is_joined_by_or(topic):
+            topic.kind = "one"
     reader.outline.unclear += _list_lost_questions(topics)
     has_prices = any(parse_prices(item.text) for topic in topics for item in topic.items)
     asked = (each for each in topics if each.items or not (each.kind == "budget" and has_prices))
     topics[:] = [each for each in asked if each.items or each.name != UNNAMED] or topics[:1]
     return reader.outline
+
+
+def _is_joined_by_or(topic: IssueOutline) -> bool:
+    """Whether an "or" stands between the listed items, and not within one of them."""
+    return has_alternatives(topic.source) and not any(has_alternatives(item.text) for item in topic.items)
 
 
 def _list_lost_questions(topics: Sequence[IssueOutline]) -> list[str]:
@@ -193,8 +201,6 @@ class _Reader:
         topic.items, topic.source = items, text
         if topic.name == "day" and all(search(rf"^{MONTH}$", item.label) for item in items):
             topic.name = "month"
-        if topic.kind == "some" and not topic.seats and has_alternatives(text) and not topic.name.endswith("s"):
-            topic.kind = "one"
 
     def _take_qualifiers(self, items: list[ListItem], text: str) -> list[ListItem]:
         """What follows the last alternative in "Mondays or Fridays, until June" applies to all of them."""

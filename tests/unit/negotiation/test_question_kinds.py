@@ -85,6 +85,22 @@ def test_an_order_the_best_few_an_invitation_and_an_amount_are_understood(questi
     assert ([each.describe(request.zone) for each in parsed.issues], parsed.unused) == ([understood], ())
 
 
+@pytest.mark.parametrize(
+    ("question", "understood"),
+    [
+        ("What should we bring: salad, bread or cake?", "one of salad; bread; cake"),
+        ("Which drinks: beer, wine or juice?", "one of beer; wine; juice"),
+        ("Beer or wine. What do we order?", "one of Beer; wine"),
+        ("Which drinks: beer, wine and juice?", "some of beer; wine; juice"),
+        ("Which snacks: crisps; nuts or olives; cake?", "some of crisps; nuts or olives; cake"),
+        ("Which two games: chess, go or poker?", "2 of chess; go; poker"),
+    ],
+)
+def test_options_joined_by_or_are_a_single_choice(question: str, understood: str) -> None:
+    request = ParseRequest(question=question, asked_at=OPENED_AT)
+    assert [each.describe(request.zone) for each in parse_question(request).issues] == [understood]
+
+
 async def test_a_choice_has_a_total_for_every_option() -> None:
     group = await Group.create(ana="", ben="")
     room = await group.decide(question="Rank these: search, chat, billing", issues=(), wait_for_people=True)
