@@ -1,7 +1,7 @@
 """A room's state, as a pure function of its events. Nothing here reads a store or a clock, or calls a parser.
 
 A room consists of rounds: a submission leads to a new one. Within a round, each version of the proposal has its own
-positions, pool and ballots. Whether an edit was a typo also depends on the bundled model's vocabulary.
+positions, pool and ballots.
 """
 
 from bisect import bisect_right

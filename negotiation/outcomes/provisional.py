@@ -6,9 +6,9 @@ A room knows a constraint only by its evidence ID, so nothing here can name a ne
 from collections.abc import Collection, Iterator, Sequence
 
 from negotiation.outcomes.classification import Ending
+from negotiation.people.listings import index_listings
 from negotiation.people.mandate import build_mandates
 from negotiation.people.own_input import OwnInput
-from negotiation.people.revisions import index_listings
 from negotiation.people.submissions import NO, SKIP, YES, Submissions, format_refusal
 from negotiation.tally.explanation import PENDING_SENTENCES
 from negotiation.tally.inputs import TallyInput
@@ -67,15 +67,15 @@ class Confirmations:
             yield PendingCheck(kind="context")
 
     def list_questions(self) -> list[Question]:
-        """Return at most one question per person: about the result, an edit, or a disputed veto of theirs."""
+        """Return at most one question per person: about the result, an added time, or a disputed veto of theirs."""
         questions = {person: self._build_question(person, parts) for person, parts in self._parts.items() if parts}
-        for question in (*self._ask_about_edits(), *self._ask_about_disputed_vetoes()):
+        for question in (*self._ask_about_added_times(), *self._ask_about_disputed_vetoes()):
             questions.setdefault(question.person, question)
         return list(questions.values())
 
     def list_blind_questions(self) -> tuple[Question, ...]:
-        """Ask each person about an edit, or else about their best liked candidate in doubt, whatever leads."""
-        questions = {question.person: question for question in self._ask_about_edits()}
+        """Ask each person about an added time, or else about their best liked candidate in doubt, whatever leads."""
+        questions = {question.person: question for question in self._ask_about_added_times()}
         for person in self._mandates:
             doubts = []
             for target, listing in self._listings.items():
@@ -149,10 +149,10 @@ class Confirmations:
         elif person in self._inputs.positions and self._inputs.positions[person].importing:
             yield "import"
 
-    def _ask_about_edits(self) -> Iterator[Question]:
+    def _ask_about_added_times(self) -> Iterator[Question]:
         for person, mandate in self._mandates.items():
             parts = []
-            for target in sorted(mandate.edited & self._listings.keys()):
+            for target in sorted(mandate.unseen_times & self._listings.keys()):
                 stance = self._opinions.find_stance(person, *target)
                 parts.append(self._build_part(*self._listings[target], stance.unknown_constraints if stance else ()))
             if parts:
@@ -182,7 +182,7 @@ class Confirmations:
 
     def _explain_question(self, person: str, parts: Sequence[QuestionPart], disputed_evidence: str) -> str:
         targets, own = [(part.issue, part.candidate) for part in parts], OwnInput(person, self._submissions)
-        if not own.edited.isdisjoint(targets):
+        if not own.unseen_times.isdisjoint(targets):
             return "The options were changed after you answered."
         if all(part.evidence == (NIGHT_EVIDENCE,) for part in parts):
             return "It is at night in your time zone."

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import NamedTuple, get_args
 
-from negotiation.people.revisions import IssueDiff, Target
+from negotiation.people.listings import IssueDiff, Target
 from parley.ballots import SealedBallot, SealedPosition, SealedStance
 from parley.events.room import (
     BallotCast,

@@ -29,7 +29,7 @@ class Mandate:
 
     Attributes:
         has_input: The person has voted or answered about a candidate or an option.
-        edited: The candidates that have changed since, and need a new answer.
+        unseen_times: The times that were added after their vote, and need an answer.
         is_awaited: The room should wait for the person's vote or approval.
         ignores_scores: Only the person's constraints count.
         may_negotiate: The twin may propose, trade, accept and use a delegation without asking.
@@ -42,7 +42,7 @@ class Mandate:
         autonomy = "decide" if own.has_voted or own.approves else granted
         has_refused = own.approves is False and not own.has_voted
         self.has_input = own.is_given
-        self.edited = own.edited
+        self.unseen_times = own.unseen_times
         needs_approval = autonomy != "decide" and own.approves is None
         self.is_awaited = is_elector and needs_approval and person not in config.optional
         self.may_negotiate = is_elector and granted == "decide"
@@ -116,9 +116,9 @@ class Mandate:
         own, target = self._own, (issue.name, candidate.id)
         stance = opinions.find_stance(self._person, *target) or _make_neutral_stance(candidate.id)
         stance = own.get_consent(target).settle(stance)
-        if target not in own.marks and target not in own.edited:
+        if target not in own.marks:
             target = issue.name, candidate.label.lower()  # what a person proposed may stand under a twin's ID
-        if own.favours(target) or target in own.edited:
+        if own.favours(target):
             stance = stance.add_unknown_constraints(stance.violations)  # a veto stands, and they are asked
         if target in own.possibilities and not own.favours(target):
             stance = _apply_mark(stance, own.possibilities[target])

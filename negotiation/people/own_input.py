@@ -1,14 +1,13 @@
 """What one person has told a room themselves, as it applies to the room's current options.
 
-A yes holds for the version of the candidate that it was given for, typos aside. A no follows its candidate through
-edits. Either way, the person is asked again after an edit.
+An answer lapses when its option is removed. A veto stays with that time or label.
 """
 
-from collections.abc import Iterator
+from collections.abc import Hashable, Iterator
 from typing import NamedTuple
 
 from negotiation.people.consent import Consent
-from negotiation.people.revisions import Change, IssueDiff, Listing, Target
+from negotiation.people.listings import IssueDiff, Listing, Target
 from negotiation.people.submissions import Submissions
 from parley.ballots import SealedStance
 from parley.options import NO_OPINION, REFUSED_BELOW, Choice, Option, make_option
@@ -21,14 +20,14 @@ class OwnMark(NamedTuple):
     Attributes:
         evidence_id: The journal ID of its submission.
         question: The ID of the question that it answers. None in a vote.
-        change: What has happened to the candidate since.
+        origin: Set if it is a veto that the candidate inherits: `IssueDiff.identify` of the one that it was cast on.
     """
 
     mark: Mark
     evidence_id: str
     question: str | None
-    change: Change
     consent: Consent
+    origin: Hashable | None = None
 
 
 class OwnScore(NamedTuple):
@@ -46,9 +45,9 @@ class OwnInput:
     Attributes:
         marks: The latest mark that counts, on each candidate.
         possibilities: The latest mark on whether a candidate is possible. A later low score does not take it back.
-        cast: The scores of their vote, on the candidates that are unchanged. Answers to questions are not in it.
+        cast: The scores of their vote. Answers to questions and inherited vetoes are not in it.
         scores: By option ID.
-        edited: What needs a new answer: candidates edited or replaced since they answered, and added times.
+        unseen_times: The times that were added after their vote, and that they have yet to answer.
         approves: Whether the twin may vote as it would. None if the person has not said.
         is_given: The person has voted or answered about a candidate or an option.
     """
@@ -56,21 +55,20 @@ class OwnInput:
     def __init__(self, person: str, submissions: Submissions) -> None:
         self._person, self._log, self._version = person, submissions.log, submissions.version
         self._consents: dict[Target, Consent] = {}
-        self._lapsed: dict[Target, OwnMark] = {}
         self._missed_drops = False
         self.marks: dict[Target, OwnMark] = {}
         self.possibilities: dict[Target, OwnMark] = {}
         self.cast: dict[Target, float] = {}
         self.scores: dict[str, OwnScore] = {}
-        self.edited: set[Target] = set()
+        self.unseen_times: set[Target] = set()
         self.approves: bool | None = None
         standing = self._read(submissions)
         self.is_given = bool(standing or self.scores)
         for own in standing:
-            if own.change == "same":
+            if own.origin is None:
                 self._add_current(own)
             else:
-                self._add_outdated(own)
+                self._count(own)
 
     @property
     def has_voted(self) -> bool:
@@ -79,8 +77,8 @@ class OwnInput:
 
     @property
     def is_outdated(self) -> bool:
-        """Whether an edit or a reversal needs the person's reply."""
-        return bool(self.edited) or self._missed_drops
+        """Whether an added time or a reversal needs the person's reply."""
+        return bool(self.unseen_times) or self._missed_drops
 
     def favours(self, target: Target) -> bool:
         """Return whether the person chose a candidate, or scored it above neutral."""
@@ -104,12 +102,15 @@ class OwnInput:
 
     @property
     def _listings(self) -> dict[Target, Listing]:
-        return self._log.compare(self._version, self._version).listings
+        return self._log.compare(self._version, self._version).after
 
     def _read(self, submissions: Submissions) -> list[OwnMark]:
         """Return the marks that nothing has replaced, oldest first, and set `scores` and `approves`."""
         standing: list[OwnMark] = []
         for id, submission in submissions.get_own(self._person).items():
+            if isinstance(submission, Vote | CandidateAnswer):
+                accepted = self._identify_accepted(id, submission)
+                standing = [each for each in standing if each.origin not in accepted]
             match submission:
                 case Vote(card=str()):
                     standing += self._follow_marks(id, submission)
@@ -125,7 +126,7 @@ class OwnInput:
                 case ApprovalAnswer(approves=approves):
                     self.approves = approves
                 case Left() | Removed(discards_vetoes=True):
-                    standing, self.scores, self.edited, self.approves = [], {}, set(), None
+                    standing, self.scores, self.unseen_times, self.approves = [], {}, set(), None
                     self._missed_drops = False
                 case _:
                     pass
@@ -147,66 +148,66 @@ class OwnInput:
         listing = self._listings.get(target)
         return listing is None or listing.issue.decides_time or listing.issue.subject_kind != "option"
 
+    def _compare_since(self, id: str) -> IssueDiff:
+        return self._log.compare(self._log.get_version(id), self._version)
+
+    def _identify_accepted(self, id: str, submission: Vote | CandidateAnswer) -> set[Hashable]:
+        """A veto that its person has taken back is not inherited."""
+        diff = self._compare_since(id)
+        return {diff.identify(mark.target) for mark in submission.marks if mark.is_in_favour or mark.says == "fine"}
+
     def _follow_marks(self, id: str, submission: Vote | CandidateAnswer) -> Iterator[OwnMark]:
-        revision = self._log.compare(self._log.get_version(id), self._version)
+        """Yield the marks on candidates that are still there, and the vetoes that added candidates inherit."""
+        diff = self._compare_since(id)
         question = submission.question if isinstance(submission, CandidateAnswer) else None
         for mark in submission.marks:
-            consent = Consent()
-            if mark.is_in_favour and isinstance(submission, Vote) and submission.card:
-                consent = Consent(doubts=frozenset(mark.evidence))
-            elif mark.is_in_favour:
-                consent = self._log.find_vote_consent(id, mark.target)
-            elif mark.says == "fine":
-                consent = self._log.find_answer_consent(id, mark.target, mark.evidence)
-            for (issue, candidate), change in revision.follow(mark.target).items():
-                yield OwnMark(mark.replace(issue=issue, candidate=candidate), id, question, change, consent)
+            if mark.target not in diff.removed:
+                yield OwnMark(mark, id, question, self._find_consent(id, submission, mark))
+            if mark.target in diff.before and self._is_veto(mark, diff.before[mark.target]):
+                for issue, candidate in diff.list_heirs(mark.target):
+                    inherited = mark.replace(issue=issue, candidate=candidate)
+                    yield OwnMark(inherited, id, question, Consent(), diff.identify(mark.target))
+
+    def _find_consent(self, id: str, submission: Vote | CandidateAnswer, mark: Mark) -> Consent:
+        if mark.is_in_favour and isinstance(submission, Vote) and submission.card:
+            return Consent(doubts=frozenset(mark.evidence))
+        if mark.is_in_favour:
+            return self._log.find_vote_consent(id, mark.target)
+        if mark.says == "fine":
+            return self._log.find_answer_consent(id, mark.target, mark.evidence)
+        return Consent()
+
+    def _is_veto(self, mark: Mark, listing: Listing) -> bool:
+        """Whether it says "impossible", or no to a time or to a task of the person's own."""
+        is_own_task = listing.issue.subject_kind == "task" and listing.issue.commits(self._person, listing.candidate)
+        return mark.says == "impossible" or (mark.score < REFUSED_BELOW and (listing.is_time or is_own_task))
 
     def _add_scores(self, id: str, vote: Vote) -> None:
-        revision = self._log.compare(self._log.get_version(id), self._version)
-        added = revision.list_added_times()
-        self._missed_drops = any(issue.concerns(self._person) for issue in revision.list_changed_drops())
-        self.edited = {target for target in added if self._listings[target].issue.concerns(self._person)}
+        diff = self._compare_since(id)
+        added = [each for each in diff.added.values() if each.issue.concerns(self._person)]
+        removed = [each for each in diff.removed.values() if each.issue.concerns(self._person)]
+        self.unseen_times = {each.target for each in added if each.is_time}
+        self._missed_drops = any(each.candidate.given_up for each in (*added, *removed))
         for option_id, score in vote.scores.items():
             option, consent = self._log.options[option_id], Consent()
             if score > NO_OPINION:
                 consent = Consent.join(self._log.find_vote_consent(id, part) for part in option.parts)
-            current = _follow_option(option, revision)
-            if current:
-                self.scores[current.id] = OwnScore(score, id, current.parts, consent)
-            elif score <= NO_OPINION:
+            if option.parts.isdisjoint(diff.removed):
                 self.scores[option.id] = OwnScore(score, id, option.parts, consent)
-            for part in option.parts:
-                self.edited.update(target for target, change in revision.follow(part).items() if change != "same")
+            elif score < REFUSED_BELOW:
+                heir = _replace_removed(option, diff)
+                self.scores[heir.id] = OwnScore(score, id, heir.parts, consent)
 
     def _add_current(self, own: OwnMark) -> None:
         mark, target = own.mark, own.mark.target
         if own.question is None and mark.is_rating:
             self.cast[target] = mark.score
-        if target in self.edited:
-            self.edited.remove(target)
-            if mark.says == "fine":
-                self.marks.pop(target, None)
-                self.possibilities.pop(target, None)
+        self.unseen_times.discard(target)
+        if mark.says == "fine" and target in self.marks and self.marks[target].origin is not None:
+            del self.marks[target]
+            self.possibilities.pop(target, None)
         self._consents[target] = Consent.join([self.get_consent(target), own.consent])
-        lapsed = self._lapsed.pop(target, None)
-        if mark.says == "fine" and lapsed:
-            self.marks[target] = lapsed
-        elif not (mark.says == "fine" and mark.evidence):  # that an option is safe says nothing about liking it
-            self._count(own)
-
-    def _add_outdated(self, own: OwnMark) -> None:
-        mark, listing = own.mark, self._listings[own.mark.target]
-        if not listing.issue.commits(self._person, listing.candidate):
-            if mark.is_in_favour:  # it is a no to doing something
-                self._count(own)
-            return
-        self.edited.add(mark.target)
-        refuses_task = listing.issue.subject_kind == "task" and mark.score < REFUSED_BELOW
-        if (mark.says == "impossible" or refuses_task) and own.change != "moved":
-            self._count(own)
-        elif mark.is_in_favour and own.change == "edited":
-            self._lapsed[mark.target] = own
-        elif mark.is_rating and own.change == "edited":
+        if not (mark.says == "fine" and mark.evidence):  # that an option is safe says nothing about liking it
             self._count(own)
 
     def _count(self, own: OwnMark) -> None:
@@ -215,16 +216,15 @@ class OwnInput:
             self.possibilities[own.mark.target] = own
 
 
-def _follow_option(option: Option, revision: IssueDiff) -> Option | None:
-    """Return an option with its current IDs, or None unless all of its parts are the same."""
+def _replace_removed(option: Option, diff: IssueDiff) -> Option:
+    """Return an option with each removed part replaced by one that inherits its vetoes, if there is one."""
     choices = []
     for choice in option.choices:
         issue, candidates = choice.issue, []
         for candidate in choice.candidates:
-            successors = revision.follow((choice.issue, candidate.id))
-            if list(successors.values()) != ["same"]:
-                return None
-            [(issue, id)] = successors
+            target = choice.issue, candidate.id
+            heirs = diff.list_heirs(target) if target in diff.removed else []
+            issue, id = heirs[0] if heirs else target
             candidates.append(candidate.replace(id=id))
         choices.append(Choice(issue=issue, candidates=tuple(candidates)))
     return make_option(choices)

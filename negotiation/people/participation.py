@@ -2,13 +2,11 @@
 
 from collections.abc import Iterable, Sequence
 
-from negotiation.people.revisions import IssueDiff
 from parley.arguments import Comment, Withdrawal
 from parley.errors import RequestError
 from parley.events.room import RoomOpened, Submitted
 from parley.journal import Episode, select
 from parley.proposals import Proposal
-from parley.questions import Issue
 from parley.rooms.config import MAX_ASSIGNEES, MAX_PARTICIPANTS, RoomConfig
 from parley.rooms.submissions import (
     AttendanceChanged,
@@ -138,23 +136,6 @@ def check_can_remove(config: RoomConfig, person: str) -> None:
     """Raise RequestError (409) if the room cannot do without the person."""
     if not can_leave(config, person):
         raise RequestError("Too few people would be left.", 409, "Add somebody first, or cancel the room.")
-
-
-def check_keeps_attendees(config: RoomConfig, issues: Sequence[Issue]) -> None:
-    """Raise RequestError (409) if these corrected issues shut somebody out of an option, which would end their veto."""
-    revision, by_name = IssueDiff(config.proposal.issues, issues), {issue.name: issue for issue in issues}
-    for old in config.proposal.issues:
-        names = {old.name}
-        for candidate in old.candidates:
-            names.update(name for name, _ in revision.follow((old.name, candidate.id)))
-        attendees = list(filter(old.concerns, config.veto_holders))
-        for name in names & by_name.keys():
-            if not all(map(by_name[name].concerns, attendees)):
-                raise RequestError(
-                    f"The correction takes somebody off “{name}”, which would end their vetoes.",
-                    409,
-                    "Keep its attendees, or ask about it in a new room.",
-                )
 
 
 def list_all_participants(room: Sequence[Episode]) -> dict[str, str]:

@@ -1,8 +1,8 @@
-"""Recall what a twin has told a room, so that no veto is lost to a timeout, an edit or its person's removal."""
+"""Recall what a twin has told a room, so that no veto is lost to a timeout, a correction or its person's removal."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Hashable, Mapping
 
-from negotiation.people.revisions import Change, Target
+from negotiation.people.listings import Target
 from negotiation.people.submissions import Submissions
 from parley.ballots import IssueStance, SealedPosition, SealedStance
 from parley.proposals import Proposal
@@ -11,27 +11,26 @@ from parley.proposals import Proposal
 def recall_position(person: str, submissions: Submissions, proposal: Proposal) -> SealedPosition | None:
     """Return the position of a twin that has not answered this time, or None if it never has.
 
-    Its vetoes pass to whatever took the place of their candidates, because nobody can check those. It is secret,
-    because its person may no longer be able to change what they allow.
+    It is secret, because its person may no longer be able to change what they allow.
     """
     positions = submissions.log.positions.get(person)
     if not positions:
         return None
     _, last = positions[-1]
-    stances = _recall_stances(person, submissions, ("edited", "replaced"))
+    stances = _recall_stances(person, submissions)
     return _set_stances(last.replace(proposals=(), booking_version=None, secret=True), stances, proposal)
 
 
 def uphold_vetoes(position: SealedPosition, submissions: Submissions, proposal: Proposal) -> SealedPosition:
     """Return a new position with the earlier vetoes that the twin is no longer sure of. Their person is asked.
 
-    This happens when an LLM fails and the twin votes offline, or when "peanut stew" is relabelled "stew".
+    This happens when an LLM fails and the twin votes offline, or when a dish is added again without its ingredients.
     """
     stances = position.index_stances()
     doubtful = [target for target, each in stances.items() if each.status == "unknown"]
     if not doubtful:
         return position
-    earlier = _recall_stances(position.person, submissions, ("edited",))
+    earlier = _recall_stances(position.person, submissions)
     for target in earlier.keys() & doubtful:
         veto, unknown = earlier[target].veto, stances[target].unknown_constraints
         if veto and veto.evidence_id in unknown:
@@ -39,17 +38,18 @@ def uphold_vetoes(position: SealedPosition, submissions: Submissions, proposal: 
     return _set_stances(position, stances, proposal)
 
 
-def _recall_stances(person: str, submissions: Submissions, inherited: Collection[Change]) -> dict[Target, SealedStance]:
-    """Return the twin's latest stance on each current candidate. Only a veto outlasts the `inherited` changes."""
+def _recall_stances(person: str, submissions: Submissions) -> dict[Target, SealedStance]:
+    """Return the twin's latest stance on each current candidate, or else a veto that the candidate inherits."""
     stances: dict[Target, SealedStance] = {}
+    vetoes: dict[Hashable, dict[Target, SealedStance]] = {}
     for version, position in submissions.log.positions.get(person, ()):
-        revision = submissions.log.compare(version, submissions.version)
-        for old, stance in sorted(position.index_stances().items(), key=lambda each: each[1].veto is not None):
-            for target, change in revision.follow(old).items():
-                if change == "same" or (stance.veto and change in inherited):
-                    stances[target] = stance
-                elif change == "edited":
-                    stances.pop(target, None)
+        diff = submissions.log.compare(version, submissions.version)
+        for target, stance in sorted(position.index_stances().items(), key=lambda each: each[1].veto is not None):
+            if target not in diff.removed:
+                stances[target] = stance
+            vetoes[diff.identify(target)] = dict.fromkeys(diff.list_heirs(target), stance) if stance.veto else {}
+    for inherited in vetoes.values():
+        stances = inherited | stances
     return stances
 
 

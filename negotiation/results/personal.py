@@ -5,9 +5,9 @@ from dataclasses import dataclass, field
 
 from negotiation.options.opinions import Opinions
 from negotiation.people.ballot_form import CLEAR_YES
+from negotiation.people.listings import Target
 from negotiation.people.mandate import Mandate
 from negotiation.people.own_input import OwnInput
-from negotiation.people.revisions import Target
 from negotiation.people.submissions import Submissions
 from negotiation.results.wording import format_by_issue, join_all, join_some, name_part
 from negotiation.tally.inputs import TallyInput

@@ -31,6 +31,7 @@ from parley.schedule import Period
 from parley.verdicts import Rule
 from serving.schemas.base import FreeText, Schema, Uid
 
+_ISSUES = "The complete corrected list. After the first vote, options can be added and removed, but not edited."
 _GOAL = "`give_up` drops the least-liked option. `take` chooses the best-liked, which offline mode assumes."
 
 
@@ -328,9 +329,7 @@ class RoomChangeIn(Schema):
     """One change to a room."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"expected": 4}, {"confirmed": True}]})
-    issues: list[IssueRequest] | None = Field(
-        None, max_length=MAX_ISSUES + MAX_TASKS, description="The complete corrected list."
-    )
+    issues: list[IssueRequest] | None = Field(None, max_length=MAX_ISSUES + MAX_TASKS, description=_ISSUES)
     goal: Goal | None = Field(None, description=_GOAL)
     confirmed: Literal[True] | None = Field(None, description="The question was understood correctly.")
     expected: int | None = Field(
@@ -410,7 +409,7 @@ class UnderstandingIn(Schema):
         }
     )
     issues: list[IssueRequest] = Field(
-        [], max_length=MAX_ISSUES + MAX_TASKS, description="The complete corrected list. Omit it to confirm."
+        [], max_length=MAX_ISSUES + MAX_TASKS, description=f"{_ISSUES} Omit it to confirm."
     )
     goal: Goal | None = Field(None, description=_GOAL)
 

@@ -4,15 +4,14 @@ from textwrap import shorten
 
 from negotiation.cards import parse_ratings, read_ratings
 from negotiation.comments import build_remark_drafts, write_comment
-from negotiation.config import parse_correction
 from negotiation.context.supersession import write_ballot_notice
+from negotiation.corrections import read_correction
 from negotiation.goals import apply_goal
 from negotiation.journal import build_submission_drafts
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.approvals import derive_question_id
 from negotiation.people.ballot_form import BallotForm
 from negotiation.people.own_input import OwnInput
-from negotiation.people.participation import check_keeps_attendees
 from negotiation.people.submissions import SKIP_CARD, BallotPaper
 from negotiation.state import RoomHistory
 from negotiation.understanding import Understanding, describe_understanding
@@ -104,9 +103,7 @@ async def correct_understanding(replica: Replica, access: Access, id: Uid, body:
     config = history.get_config()
     issues = ()
     if body.issues:
-        parsed = await parse_correction(config, body.issues, replica.parser)
-        if history.status != "draft":
-            check_keeps_attendees(config, parsed.issues)
+        parsed = await read_correction(history, body.issues, replica.parser)
         issues, fallbacks = apply_goal(parsed.issues, body.goal), (parsed.fallback,) if parsed.fallback else ()
         config = config.replace(fallbacks=fallbacks, rejected=parsed.rejected)
     await submit(IssuesReviewed(issues=issues), history, replica)

@@ -283,10 +283,10 @@ def test_a_removed_guest_learns_nothing_of_what_follows(choir: Choir) -> None:
     assert [each for each in seen if "zelenka" in str(each).lower()] == []
 
 
-def test_a_waiting_vote_outlasts_an_edit(choir: Choir) -> None:
-    room = choir.ask(others=("ben",), expected=2, issues=offer("Bach", "Mendelsohn"))
-    assert choir.join("gus", choir.make_link(room), "Mendelsohn").json()["role"] == "waiting"
-    choir.edit(room, "Bach", "Mendelssohn")
+def test_a_waiting_vote_outlasts_an_added_option(choir: Choir) -> None:
+    room = choir.ask(others=("ben",), expected=2, issues=offer("Bach", "Mendelssohn"))
+    assert choir.join("gus", choir.make_link(room), "Mendelssohn").json()["role"] == "waiting"
+    choir.edit(room, "Bach", "Mendelssohn", "Zelenka")
     choir.change_seat("PUT", "gus", room).raise_for_status()
     assert choir.read(room)["voted"] == [choir.uid("gus")]
     assert "has your vote" in choir.read_notice("gus", "invited")

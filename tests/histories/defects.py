@@ -1,18 +1,16 @@
-"""Puts the reported veto defects back, to show that the machine finds them. Each function returns a patch."""
+"""Puts veto defects in, to show that the machine finds them. Each function returns a patch."""
 
 from collections import defaultdict
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, contextmanager
-from datetime import datetime
 from typing import Any
 from unittest.mock import patch
 
 from actors.twin import Twin
-from negotiation.people.consent import ConsentLog
+from negotiation.people.listings import IssueDiff
 from parley.ballots import SealedBallot, SealedPosition, SealedStance
 from parley.options import NO_OPINION
 from parley.proposals import Proposal
-from parley.rooms.submissions import IssuesReviewed, Submission, Vote
 
 _MAX_PROBES = 10
 
@@ -50,23 +48,12 @@ def _make_unknown(stance: SealedStance) -> SealedStance:
     return stance.replace(veto=None, score=NO_OPINION, unknown_constraints=stance.obstacles)
 
 
-def _let_votes_outlast_edits() -> AbstractContextManager[Any]:
-    """A vote for an option lifted the voter's veto against whatever the option became."""
-    record = ConsentLog._record_submission
-
-    def ignore_edits(log: ConsentLog, id: str, submission: Submission, at: datetime) -> None:
-        record(log, id, submission, at)
-        if isinstance(submission, IssuesReviewed):  # as if the earlier votes were cast again now
-            for earlier, (vote, cast_at) in votes[log].items():
-                record(log, earlier, vote, cast_at)
-        elif isinstance(submission, Vote):
-            votes[log][id] = submission, at
-
-    votes = defaultdict[ConsentLog, dict[str, Any]](dict)
-    return patch.object(ConsentLog, "_record_submission", ignore_edits)
+def _forget_vetoes_with_their_options() -> AbstractContextManager[Any]:
+    """Removing an option and adding it again would lift a person's veto."""
+    return patch.object(IssueDiff, "list_heirs", lambda *_: [])
 
 
 DEFECTS = {
     "joins-are-probes": _count_joins_as_probes,
-    "vote-outlasts-edit": _let_votes_outlast_edits,
+    "adding-again-lifts-veto": _forget_vetoes_with_their_options,
 }

@@ -9,15 +9,17 @@ from itertools import cycle
 from typing import Any, ClassVar, override
 from unittest.mock import patch
 
+import pytest
 from hypothesis import HealthCheck, Phase, seed, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition, rule, run_state_machine_as_test
 
 from negotiation.cards import parse_ratings
-from negotiation.config import parse_correction
+from negotiation.corrections import read_correction
 from negotiation.goals import apply_goal
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from parley.arguments import Comment, Withdrawal
+from parley.errors import RequestError
 from parley.identity import derive_id
 from parley.profile.food import Allergy
 from parley.profile.time import Availability
@@ -32,6 +34,7 @@ from parley.rooms.submissions import (
     Reopened,
     RoomCancelled,
     Submission,
+    Vote,
 )
 from parley.schedule import Interval
 from serving.services.room_submissions import build_ballot_form, build_ballot_paper
@@ -97,7 +100,7 @@ class RoomMachine(RuleBasedStateMachine):
         self._run = self._runner.run
         self.system, self.group = System(), Group([], [])
         self.referee = Referee(self.system, self.group)
-        self._strangers, self._misspelt = iter(PEOPLE), set[str]()
+        self._strangers = iter(PEOPLE)
 
     def teardown(self) -> None:
         self._runner.close()
@@ -223,20 +226,19 @@ class RoomMachine(RuleBasedStateMachine):
 
     @_in_state("draft", "open", "closed")
     @precondition(lambda self: not self.group.items[0].dropped)
-    @rule(which=_INDEX, change=st.sampled_from([*_ALLERGENS, None, "typo"]))
-    def edit(self, which: int, change: str | None) -> None:
-        """The organiser moves a time, changes what a dish contains, or changes its spelling."""
-        items = self.group.items
-        item = _pick(items, which)
-        if item.is_time:
-            items[items.index(item)] = item._replace(hazard=item.hazard + timedelta(days=10))
-        elif change == "typo":
-            self._misspelt ^= {item.name}
-        else:
-            items[items.index(item)] = item._replace(hazard=change)
-        config = self.system.history.get_config()
-        parsed = self._run(parse_correction(config, self._build_issues(items), OfflineQuestionParser()))
-        self._submit(IssuesReviewed(issues=parsed.issues))
+    @rule(which=_INDEX, change=st.sampled_from([*_ALLERGENS, None, "nothing", "nothing"]))
+    def replace(self, which: int, change: str | None) -> None:
+        """The organiser removes an option and adds another: the same again, a later time, or another recipe."""
+        old = _pick(self.group.items, which)
+        edited = old
+        if change != "nothing":
+            edited = old._replace(hazard=old.hazard + timedelta(days=10) if old.is_time else change)
+        if edited != old and self.system.history.get_submissions().select(Vote):
+            with pytest.raises(RequestError, match="cannot be edited"):
+                self._correct([edited if item == old else item for item in self.group.items])
+        self.group.replace_item(old, edited._replace(number=old.number + 1))
+        self._correct(self.group.items)
+        self.referee.seen.add("added again" if edited == old else "replaced")
         self._settle(may_open=True)
 
     @rule(who=_INDEX, which=_INDEX, confidential=st.booleans())
@@ -300,6 +302,10 @@ class RoomMachine(RuleBasedStateMachine):
     def _submit(self, submission: Submission) -> bool:
         return self._run(self.system.submit(submission))
 
+    def _correct(self, items: Sequence[Item]) -> None:
+        parsed = self._run(read_correction(self.system.history, self._build_issues(items), OfflineQuestionParser()))
+        assert self._submit(IssuesReviewed(issues=parsed.issues))
+
     def _settle(self, down: str | None = None, **step: bool) -> None:
         self._run(self.system.settle(down))
         self._run(self.referee.check(**step))
@@ -339,16 +345,16 @@ class RoomMachine(RuleBasedStateMachine):
         return [IssueRequest(name=name, options=each) for name, each in options.items()]
 
     def _build_option(self, item: Item) -> OptionRequest:
+        id = f"{item.name.lower()}-{item.number}"
         if item.is_time:
             label = f"{item.hazard:%d %B %Y}, 12:00"
-            return OptionRequest(id=item.name, label=label, start=item.hazard, end=item.hazard + _HOUR)
+            return OptionRequest(id=id, label=label, start=item.hazard, end=item.hazard + _HOUR)
         attributes = {
             "categories": ["food"],
             "contains": [each for each in _ALLERGENS if each == item.hazard],
             "free_from": [each for each in _ALLERGENS if item.hazard not in (each, UNKNOWN)],
         }
-        label = item.name + item.name[-1] if item.name in self._misspelt else item.name
-        return OptionRequest(label=label, attributes=attributes)
+        return OptionRequest(id=id, label=item.name, attributes=attributes)
 
 
 def play_histories(number: int, random_seed: int, *, shrink: bool = False) -> None:

@@ -14,7 +14,7 @@ UNKNOWN = "unknown"
 
 
 class Item(NamedTuple):
-    """One version of an option. Its spelling is not part of it, so a typo fix gives the same item.
+    """An option. One that is added in the place of another has its `name`, and the next `number`.
 
     If the question is what to give up, an item has no hazard, and `dropped` is the option as it was listed.
     """
@@ -22,6 +22,7 @@ class Item(NamedTuple):
     name: str
     hazard: Hazard | None
     dropped: "Item | None" = None
+    number: int = 0
 
     @property
     def issue(self) -> str:
@@ -103,6 +104,20 @@ class Group:
         for item, answer in vote.items():
             if answer != "no":
                 person.accept(item)
+
+    def replace_item(self, old: Item, new: Item) -> None:
+        """Votes lapse, but a veto stays with the label of a dish, or with a time."""
+        self.items[self.items.index(old)] = new
+        if old.is_time and old.hazard != new.hazard:
+            return
+        for person in self.people.values():
+            if old.is_time and person.vote.get(old) == "no":
+                person.vote[new] = "no"
+            if old in person.ruled_out:
+                person.ruled_out.add(new)
+        for items in self.left_behind.values():
+            if old in items:
+                items.add(new)
 
     def list_vetoers(self, item: Item) -> set[str]:
         present = {uid for uid in self.seated if self.people[uid].vetoes(item)}

@@ -30,23 +30,41 @@ def join_one_by_one(room: RoomMachine) -> None:
     room.join(waves=[1] * 11, ballot=FOR_CURRY)
 
 
-def add_an_allergen(room: RoomMachine) -> None:
-    room.vote_at_once(ballots=[("no", "yes", "if_need_be")], skipped=0)
-    room.edit(which=1, change="peanut")
+def add_a_vetoed_dish_again(room: RoomMachine) -> None:
+    room.join(waves=[1], ballot=FOR_CURRY)
+    room.depart(who=0, how="removed")
+    room.replace(which=0, change="nothing")
+    room.vote_at_once(ballots=[FOR_CURRY], skipped=0)
 
 
 @pytest.mark.parametrize(
-    ("defect", "play"),
+    ("defect", "play", "violation"),
     [
-        ("joins-are-probes", join_one_by_one),
-        ("vote-outlasts-edit", add_an_allergen),
+        ("joins-are-probes", join_one_by_one, "wins against a veto"),
+        ("adding-again-lifts-veto", add_a_vetoed_dish_again, "which is vetoed"),
     ],
 )
-def test_a_reverted_fix_breaks_the_veto_rule(defect: str, play: Callable[[RoomMachine], None]) -> None:
+def test_a_reverted_fix_breaks_a_veto_rule(defect: str, play: Callable[[RoomMachine], None], violation: str) -> None:
     with open_room() as room:
         play(room)
-    with DEFECTS[defect](), open_room() as room, pytest.raises(AssertionError, match="wins against a veto"):
+    with DEFECTS[defect](), open_room() as room, pytest.raises(AssertionError, match=violation):
         play(room)
+
+
+def test_a_vote_does_not_pass_to_a_recipe_with_an_allergen() -> None:
+    with open_room() as room:
+        room.vote_at_once(ballots=[("no", "yes", "if_need_be")], skipped=0)
+        room.replace(which=1, change="peanut")
+        assert room.system.history.current.verdict.winner.label == "Noodles"
+
+
+def test_a_no_stays_with_a_time_that_is_added_again() -> None:
+    with open_room("time", size=3) as room:
+        room.correct_limit(which=0)
+        room.vote(who=0, ballot=("no", "if_need_be"), twin_down=None)
+        room.replace(which=0, change="nothing")
+        room.vote_at_once(ballots=[("yes", "if_need_be")], skipped=1)
+        assert room.system.history.current.verdict.winner.parts == {("when", "slot9-0")}
 
 
 def test_a_limit_that_was_ended_and_entered_again_is_a_new_conflict() -> None:

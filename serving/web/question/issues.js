@@ -9,7 +9,10 @@ import { createGoalSwitch } from "./goal.js";
 import { createOptionList } from "./options.js";
 import { createPeriodFields, createTaskFields } from "./tasks.js";
 
-/** @typedef {{ question: string, zone: string, now: string }} Setting `zone` is the room's time zone. */
+/**
+ * `zone` is the room's time zone. With `isFixed`, the listed options can be removed, but not edited.
+ * @typedef {{ question: string, zone: string, now: string, isFixed?: boolean }} Setting
+ */
 /** @typedef {Omit<Api.SubsetIssue, "kind"> & Omit<Api.TimeIssue, "kind"> & Omit<Api.AssignmentIssue, "kind">} Fields */
 /** @typedef {Partial<Fields> & Pick<Api.IssueRequest, "kind">} AnyIssue */
 
@@ -42,9 +45,10 @@ export function createIssueEditor(understanding, setting) {
     return findAll(block.element, "input")[0];
   };
   const additions = actions(
-    quietButton("Also decide a date", () => append({ kind: "day", name: "day" }).focus(), {
-      class: "quiet add add-date",
-    }),
+    !(setting.isFixed && understanding.issues.some((each) => "occasion" in each && each.occasion)) &&
+      quietButton("Also decide a date", () => append({ kind: "day", name: "day" }).focus(), {
+        class: "quiet add add-date",
+      }),
     quietButton("Also decide something else", () => append({ kind: "choice", name: "" }).focus(), {
       class: "quiet add",
     }),
@@ -81,12 +85,12 @@ function createBlock(issue, setting, isAssumed, remove) {
     maxlength: 200,
     value: issue.name,
     placeholder: "place",
-    readonly: issue.kind === "yes_no",
+    readonly: issue.kind === "yes_no" || (setting.isFixed && Boolean(issue.candidates)),
   });
   const body = h(".stack");
   /** @param {string[]} kinds */
   const listOptions = (...kinds) => (kinds.includes(issue.kind) ? (issue.candidates ?? []).map(toOptionRequest) : []);
-  const list = createOptionList(listOptions("choice", "subset"), setting.zone);
+  const list = createOptionList(listOptions("choice", "subset"), setting);
   const task = createTaskFields(issue);
   const about = describeSubject(issue, setting.zone);
   /** @type {Record<AnyIssue["kind"], { element: Child, read: (isTimeOpen: boolean) => Api.OptionRequest[] }>} */

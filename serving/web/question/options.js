@@ -9,9 +9,9 @@ const NON_CHOICES = { abstention: "counts as an abstention", none: "counts as â€
 
 /**
  * `read(isTimeOpen)` leaves out the shared time if another issue decides when it happens.
- * @param {Api.OptionRequest[]} options @param {string} zone
+ * @param {Api.OptionRequest[]} options @param {import("./issues.js").Setting} setting
  */
-export function createOptionList(options, zone) {
+export function createOptionList(options, { zone, isFixed }) {
   const occasion = shareOneTime(options) ? toSlot(options[0], zone) : null;
   const list = h("ul.stack.options");
   /** @type {Map<HTMLElement, () => Api.OptionRequest>} */
@@ -19,8 +19,8 @@ export function createOptionList(options, zone) {
 
   /** @param {Api.OptionRequest} option */
   const append = (option) => {
-    const ownTime = !occasion && option.start && formatInterval(option.start, option.end, zone);
-    const { element, read } = createRow(option, ownTime, add, () => {
+    const ownTime = (isFixed || !occasion) && option.start && formatInterval(option.start, option.end, zone);
+    const { element, read } = createRow(option, ownTime, isFixed && Boolean(option.id), add, () => {
       readers.delete(element);
       element.remove();
       addButton.focus();
@@ -40,9 +40,18 @@ export function createOptionList(options, zone) {
     const isUnchanged = describeSlot(occasion) === describeSlot(toSlot({ start, end }, zone));
     return isUnchanged ? { start, end } : toInterval(occasion, zone);
   };
+  /**
+   * An option without an ID goes by its label, which must not make it one that was renamed or removed.
+   * @param {Api.OptionRequest} option
+   */
+  const avoidTakenId = (option) => {
+    const name = option.label.toLowerCase();
+    const isTaken = !option.id && options.some(({ id, label }) => [id, label.toLowerCase()].includes(name));
+    return isTaken ? { ...option, id: randomId() } : option;
+  };
   const read = (isTimeOpen = false) => {
     const entered = [...readers.values()].map((readRow) => ({ ...readRow(), ...readTime(isTimeOpen) }));
-    return avoidTakenIds(entered.filter(({ label }) => label));
+    return entered.filter(({ label }) => label).map(avoidTakenId);
   };
 
   (options.length ? options : [{ label: "" }]).forEach(append);
@@ -52,7 +61,7 @@ export function createOptionList(options, zone) {
       ".stack",
       h("fieldset", h("legend", "Options"), list),
       actions(addButton, hint),
-      occasion && renderOccasion(occasion),
+      occasion && !isFixed && renderOccasion(occasion),
     ),
     read,
   };
@@ -63,22 +72,12 @@ const shareOneTime = ([first, ...others]) =>
   Boolean(first?.start) && others.every(({ start, end }) => start === first.start && end === first.end);
 
 /**
- * A new option's ID is its label, which a renamed option may still have as its own.
- * @param {Api.OptionRequest[]} options
- */
-function avoidTakenIds(options) {
-  const renamed = options.filter(({ id, label }) => id !== label.toLowerCase()).map(({ id }) => id);
-  return options.map((each) =>
-    !each.id && renamed.includes(each.label.toLowerCase()) ? { ...each, id: randomId() } : each,
-  );
-}
-
-/**
  * A renamed option keeps its details unless the person unticks them.
  * If they say that it is safe for somebody, such as "free from peanuts", the person has to tick them instead.
- * @param {Api.OptionRequest} option @param {string} ownTime @param {Action} addNext @param {Action} remove
+ * @param {Api.OptionRequest} option @param {string} ownTime @param {boolean} readonly
+ * @param {Action} addNext @param {Action} remove
  */
-function createRow(option, ownTime, addNext, remove) {
+function createRow(option, ownTime, readonly, addNext, remove) {
   const details = describeDetails(option);
   const note = h("small", joinParts(ownTime, details));
   const stillTrue = checkbox(`Still true: ${details}`, { checked: !givesAssurance(option.attributes) });
@@ -93,7 +92,14 @@ function createRow(option, ownTime, addNext, remove) {
     event.preventDefault(); // It would send the question to everybody.
     addNext();
   };
-  const label = input("", { value: option.label, maxlength: 300, "aria-label": "Option", oninput, onkeydown });
+  const label = input("", {
+    value: option.label,
+    maxlength: 300,
+    readonly,
+    "aria-label": "Option",
+    oninput,
+    onkeydown,
+  });
   /** @returns {Api.OptionRequest} */
   const read = () => {
     if (!isRenamed()) return option;

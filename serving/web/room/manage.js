@@ -14,11 +14,18 @@ export const changeRoom = ({ room_id }, body) => patch("/rooms/{id}", { id: room
 /** @param {Room} state @param {Api.CloseIn} body */
 export const closeRoom = ({ room_id }, body) => post("/rooms/{id}/close", { id: room_id, body }).then(announceChange);
 
+/**
+ * Whether options can only be added and removed. A secret poll does not show whether somebody has voted.
+ * @param {Room} state
+ */
+const areOptionsFixed = ({ voted, secret, status }) => voted.length > 0 || (secret && status !== "draft");
+
 /** @param {Room} state */
 function createEditor(state) {
   const { understanding, question, config, timeline } = state;
   const now = timeline.at(-1)?.at ?? config.proposal.asked_at;
-  const editor = createIssueEditor(understanding, { question, zone: config.proposal.timezone, now });
+  const setting = { question, zone: config.proposal.timezone, now, isFixed: areOptionsFixed(state) };
+  const editor = createIssueEditor(understanding, setting);
   const save = () => changeRoom(state, editor.isChanged() ? { issues: editor.read() } : { confirmed: true });
   return { element: editor.element, save };
 }
@@ -40,7 +47,7 @@ export function renderControls(state) {
     managesVote && button("Close the vote", () => openCloseDialog(state)),
     may_reopen && button("Reopen the vote", () => openReopenDialog(state)),
     status === "closed" && state.isParticipant && !may_reopen && renderReopenRequest(state.me, state.room_id),
-    may_manage && isActive(state) && !review && button("Edit the options", () => openCorrectionDialog(state)),
+    may_manage && isActive(state) && !review && button("Change the options", () => openCorrectionDialog(state)),
     managesVote && config.wait_for_people && button("Change when it closes", () => openClosingTermsDialog(state)),
   ];
 }
@@ -62,9 +69,14 @@ export function renderAssumption(state, assumption) {
 /** @param {Room} state */
 function openCorrectionDialog(state) {
   const { element, save } = createEditor(state);
-  const hint = h("small", "People have to answer again for an option that you change, unless you only fix a typo.");
+  const hint =
+    areOptionsFixed(state) &&
+    h(
+      "small",
+      "Voting has begun, so an option cannot be edited. Remove it and add another. Its votes lapse, but a veto stays with that time or label.",
+    );
   openFormDialog(
-    "Edit the options",
+    "Change the options",
     save,
     element,
     hint,

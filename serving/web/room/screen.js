@@ -118,7 +118,16 @@ function createSharedParts(remove) {
     redraw(parts.grid, grid, () => grid?.voters.length > 0 && renderGrid(state));
     redraw(
       parts.controls,
-      [status, state.closed_by, state.may_reopen, state.closes_at, state.config, understanding, review],
+      [
+        status,
+        state.closed_by,
+        state.may_reopen,
+        state.closes_at,
+        state.config,
+        understanding,
+        review,
+        state.voted.length > 0,
+      ],
       () => renderControls(state),
     );
     redraw(parts.plan, review, () => review && renderPlan(state));

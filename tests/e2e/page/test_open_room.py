@@ -18,7 +18,7 @@ def test_updates_keep_a_half_filled_ballot_except_for_an_edited_option(
     tab.type("Another idea", "Mini")
     client.api.cast_vote(room, saul, option="Bowling")
     tab.expect_text("Bowling leads")
-    options = [*make_options("Darts", "Bowling"), {"id": "karaoke", "label": "Skydiving"}]
+    options = make_options("Darts", "Bowling", "Skydiving")
     client.http.patch(f"/rooms/{room}", json={"issues": [{"name": "choice", "options": options}]}).raise_for_status()
     expect(page.get_by_role("radiogroup", name="Skydiving")).to_be_visible()
     expect(page.get_by_role("radio", checked=True)).to_have_count(1)
@@ -27,6 +27,14 @@ def test_updates_keep_a_half_filled_ballot_except_for_an_edited_option(
     tab.press("Send my answer")
     expect(page.get_by_role("row", name="Bowling")).to_contain_text("2 yes")
     expect(page.get_by_role("row", name="Mini golf")).to_contain_text("1 yes")
+
+    tab.press("Change the options")
+    expect(tab.item("Bowling").get_by_role("textbox")).not_to_be_editable()
+    tab.press("Remove", tab.item("Bowling"))
+    tab.press("Add an option")
+    page.keyboard.type("Bowling")
+    tab.press("Save")
+    expect(page.get_by_role("row", name="Bowling")).not_to_contain_text("2 yes")
 
 
 def test_a_public_vote_does_not_publish_the_twins_veto(server: RunningServer, client: ApiClient, tab: Tab) -> None:

@@ -235,7 +235,7 @@ def test_room_waits_for_own_votes_and_updates_live(deployment: Deployment, tab: 
     tab.page.get_by_label("Abstain").check()
     tab.check_layout("new-room")
     tab.press("Ask the group")
-    tab.press("Edit the options")
+    tab.press("Change the options")
     expect(tab.item("Abstain")).to_contain_text("counts as an abstention")
     tab.press("Add an option")
     tab.page.keyboard.type("Curry")

@@ -8,7 +8,8 @@ from typing import Any
 import pytest
 
 from actors.matching.job import build_matcher
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request, parse_correction
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
+from negotiation.corrections import read_correction
 from negotiation.debate import take_turns
 from negotiation.goals import apply_goal
 from negotiation.journal import RoomJournal
@@ -114,13 +115,13 @@ async def test_veto_outlasts_a_vote_to_drop_and_the_way_back(group: Group, is_re
     assert (await vote(group, room, "ben", "cy", satay=5, pizza=3)).winner == "pizza"
 
 
-async def test_edit_keeps_the_goal_and_moves_no_vote_to_another_option(group: Group) -> None:
+async def test_a_correction_keeps_the_goal_and_moves_no_vote_to_another_option(group: Group) -> None:
     state = await ask(group, MENU, goal="give_up", wait_for_people=True)
     room = state.room_id
     await vote(group, room, "ana", "ben", "cy", pizza=5)
-    options = (OptionRequest(id="pizza", label="tacos"), OptionRequest(label="sushi"))
+    options = (OptionRequest(label="tacos"), OptionRequest(label="sushi"))
     edit = IssueRequest(name=state.issues[0].name, options=options)
-    parsed = await parse_correction((await group.get_history(room)).get_config(), [edit], build_parser(None))
+    parsed = await read_correction(await group.get_history(room), [edit], build_parser(None))
     assert (await group.submit(room, IssuesReviewed(issues=parsed.issues))).winner.label == 'dropping "sushi"'
 
 

@@ -56,13 +56,13 @@ async def test_other_members_see_no_vote_and_no_count() -> None:
     assert "Ben" not in " ".join(await poll.read_text("zoe"))
 
 
-async def test_the_grid_follows_new_votes_leavers_and_edits() -> None:
+async def test_the_grid_follows_new_votes_leavers_and_replaced_options() -> None:
     poll = await Poll.open(FILMS, expected=9)
     await poll.vote(ana="nn", ben="yy", cem="yy")
     await poll.vote(ana="y~")
     await poll.submit(Left(person="cem"))
     [issue] = (await poll.read("ana")).issues
-    edited = issue.revise(lambda each: each.replace(label="Alien") if each.label == "Heat" else each)
+    edited = issue.revise(lambda each: each.replace(id="alien", label="Alien") if each.label == "Heat" else each)
     await poll.submit(IssuesReviewed(issues=(edited,)))
     assert read_grid(await poll.read("ana")) == {"Up": {"ana": "yes", "ben": "yes"}, "Alien": {}}
 

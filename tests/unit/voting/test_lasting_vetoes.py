@@ -4,11 +4,9 @@ from typing import Any, cast
 
 import pytest
 
-from negotiation.config import parse_correction
-from negotiation.outcomes.turnout import list_answered
+from negotiation.corrections import check_keeps_attendees, read_correction
 from negotiation.parsing.offline.parser import OfflineQuestionParser
-from negotiation.people.participation import check_keeps_attendees
-from parley.attributes import OptionAttributes
+from parley.attributes import OptionAttributes, RoomRules
 from parley.errors import RequestError
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.rooms.submissions import (
@@ -43,39 +41,57 @@ async def test_a_veto_holds_however_many_friends_join() -> None:
         assert summarise(await group.submit(room, join, vote)) == ("Rice", False), friend
 
 
-def build_menu(label: str = "Curry", **attributes: list[str]) -> tuple[IssueRequest, ...]:
-    curry = OptionRequest(id="curry", label=label, attributes=OptionAttributes(**attributes))
+def build_menu(label: str = "Curry", id: str = "curry", **attributes: list[str]) -> tuple[IssueRequest, ...]:
+    curry = OptionRequest(id=id, label=label, attributes=OptionAttributes(**attributes))
     pizza = OptionRequest(label="Pizza", attributes=OptionAttributes(free_from=["peanut"]))
     return (IssueRequest(name="dinner", options=(curry, pizza)),)
 
 
 async def edit(group: Group, room: str, issues: tuple[IssueRequest, ...]) -> Verdict:
-    config = (await group.get_history(room)).get_config()
-    parsed = await parse_correction(config, issues, OfflineQuestionParser())
+    parsed = await read_correction(await group.get_history(room), issues, OfflineQuestionParser())
     return await group.submit(room, IssuesReviewed(issues=parsed.issues))
 
 
-async def test_a_vote_lifts_no_veto_against_an_option_that_was_edited_later() -> None:
+async def test_a_vote_lifts_no_veto_against_an_option_that_replaced_its_own() -> None:
     group = await Group.create(vera=ALLERGY, omar="I love curry.")
     room = await group.decide(issues=build_menu(free_from=["peanut"]))
-    paper = await group.get_paper(room)
-    assert summarise(await group.submit(room, paper.parse_vote("vera", "Curry", {}))) == ("Curry", False)
+    assert summarise(await vote(group, room, "vera", {"Curry": 5})) == ("Curry", False)
+    assert summarise(await edit(group, room, build_menu(id="second", contains=["peanut"]))) == ("Pizza", False)
+    assert summarise(await vote(group, room, "vera", {"Curry": 5})) == ("Curry", False)
 
-    verdict = await edit(group, room, build_menu(contains=["peanut"]))
-    assert summarise(verdict) == ("Pizza", False)
-    [question] = [each for each in verdict.questions if each.person == "vera"]
-    assert summarise(await group.submit(room, paper.parse_answer(question, "yes"))) == ("Curry", False)
-
-    verdict = await edit(group, room, build_menu(contains=["peanut", "peanut oil"]))
-    assert summarise(verdict) == ("Pizza", False), "her answer was about the earlier recipe"
-    assert (await group.get_history(room)).list_open_questions("vera")
+    verdict = await edit(group, room, build_menu(id="third", contains=["peanut", "peanut oil"]))
+    assert summarise(verdict) == ("Pizza", False), "her vote was about the earlier recipe"
 
 
-async def test_fixing_a_typo_keeps_the_vote() -> None:
+@pytest.mark.parametrize("edited", [build_menu("Curry", contains=["peanut"]), build_menu("Cury")])
+async def test_an_option_can_be_edited_only_until_the_first_vote(edited: tuple[IssueRequest, ...]) -> None:
+    group = await Group.create(vera="", omar="")
+    room = await group.decide(issues=build_menu("Kurry"), wait_for_people=True)
+    await edit(group, room, build_menu())
+    await vote(group, room, "vera", {"Pizza": 5})
+    with pytest.raises(RequestError, match="“Curry” cannot be edited") as refusal:
+        await edit(group, room, edited)
+    assert refusal.value.status == 409
+
+
+async def test_an_option_that_stays_keeps_its_details_and_its_votes() -> None:
     group = await Group.create(vera=f"{ALLERGY}\n\nI love pizza.", omar="")
-    room = await group.decide(issues=build_menu("Cury", free_from=["peanut"]))
-    await group.submit(room, (await group.get_paper(room)).parse_vote("vera", "Cury", {}))
-    assert summarise(await edit(group, room, build_menu(free_from=["peanut"]))) == ("Curry", False)
+    room = await group.decide(issues=build_menu(id="first", free_from=["peanut"]))
+    await vote(group, room, "vera", {"Curry": 5, "Pizza": 3})
+    before = (await group.get_paper(room)).issues[0].candidates
+    assert summarise(await edit(group, room, list_options("Curry", "Pizza", "Rice"))) == ("Curry", False)
+    assert (await group.get_paper(room)).issues[0].candidates[:2] == before
+
+
+async def test_an_option_that_is_added_again_has_a_new_id_and_no_votes() -> None:
+    group = await Group.create(vera="", omar="")
+    room = await group.decide("Climbing", "Chess", wait_for_people=True)
+    await vote(group, room, "vera", {"Climbing": 5, "Chess": 3})
+    await edit(group, room, list_options("Chess"))
+    for _ in range(2):
+        await edit(group, room, list_options("Climbing", "Chess"))
+        assert [each.id for each in (await group.get_paper(room)).issues[0].candidates] == ["climbing (2)", "chess"]
+    assert await read_form(group, room) == {"Climbing": None, "Chess": "if_need_be"}
 
 
 async def read_form(group: Group, room: str) -> dict[str, str | None]:
@@ -86,11 +102,10 @@ async def read_form(group: Group, room: str) -> dict[str, str | None]:
 
 async def test_the_ballot_preselects_no_yes_that_would_lift_a_new_veto() -> None:
     group = await Group.create(vera=ALLERGY, omar="I love curry.")
-    room = await group.decide(issues=build_menu("Cury", free_from=["peanut"]))
-    await group.submit(room, (await group.get_paper(room)).parse_vote("vera", None, {"Cury": 5, "Pizza": 3}))
-    await edit(group, room, build_menu(free_from=["peanut"]))
+    room = await group.decide(issues=build_menu(free_from=["peanut"]))
+    await vote(group, room, "vera", {"Curry": 5, "Pizza": 3})
     assert await read_form(group, room) == {"Curry": "yes", "Pizza": "if_need_be"}
-    await edit(group, room, build_menu(contains=["peanut"]))
+    await edit(group, room, build_menu(id="second", contains=["peanut"]))
     assert await read_form(group, room) == {"Curry": "no", "Pizza": "if_need_be"}
 
 
@@ -130,29 +145,6 @@ async def test_a_vote_covers_exactly_the_constraints_that_stood_when_it_was_cast
     assert (summarise(verdict), verdict.turnout.answered) == (("Chicken with peanuts", False), 1)
 
 
-@pytest.mark.parametrize(
-    ("before", "after", "winner", "answered"),
-    [
-        ("Peanut stwe", "Peanut stew", "Peanut stew", 1),
-        ("Peanut stew", "PEANUT STEW!", "PEANUT STEW!", 1),
-        ("Pea stew", "Peanut stew", "Rice", 0),
-        ("Paenut stew", "Peanut stew", "Rice", 0),
-        ("Beef", "Beer", "Rice", 0),
-        ("Iceland", "Ireland", "Rice", 0),
-        ("Menu 1", "Menu 2", "Rice", 0),
-        ("Menu A", "Menu B", "Rice", 0),
-    ],
-)
-async def test_only_a_typo_keeps_a_yes(before: str, after: str, winner: str, answered: int) -> None:
-    group = await Group.create(vera=ALLERGY, omar="")
-    room = await group.decide(before, "Rice", wait_for_people=True)
-    await vote(group, room, "vera", {before: 5, "Rice": 3})
-    verdict = await edit(group, room, list_options(after, "Rice", name="supper"))
-    history = await group.get_history(room)
-    assert (summarise(verdict)[0], len(list_answered(history, history.current, verdict))) == (winner, answered)
-    assert any(each.person == "vera" for each in verdict.questions) == (not answered)
-
-
 async def test_a_vote_that_an_edit_overtook_is_about_the_earlier_version() -> None:
     group = await Group.create(vera=ALLERGY, omar="I love curry.")
     room = await group.decide(issues=build_menu(free_from=["peanut"]))
@@ -161,25 +153,66 @@ async def test_a_vote_that_an_edit_overtook_is_about_the_earlier_version() -> No
     assert summarise(await group.submit(room, slow)) == ("Pizza", False)
 
 
-async def test_a_vaguer_label_ends_no_veto() -> None:
-    group = await Group.create(vera=ALLERGY, omar="I love stew.")
-    room = await group.decide("Peanut stew", "Rice")
-    verdict = await edit(group, room, list_options("Stew", "Rice"))
-    assert summarise(verdict) == ("Rice", False)
+async def test_fewer_details_end_no_veto() -> None:
+    group = await Group.create(vera=ALLERGY, omar="I love curry.")
+    room = await group.decide(issues=build_menu(contains=["peanut"]))
+    verdict = await edit(group, room, build_menu(id="second"))
+    assert summarise(verdict) == ("Pizza", False)
     answer = (await group.get_paper(room)).parse_answer(verdict.questions[0], "yes")
-    assert summarise(await group.submit(room, answer)) == ("Stew", False)
+    assert summarise(await group.submit(room, answer)) == ("Curry", False)
 
 
-@pytest.mark.parametrize("label", ["Climbing", "Indoor climbing", "The big wall"])
-async def test_an_own_refusal_outlasts_removing_and_adding_the_option(label: str) -> None:
+async def rule_out(group: Group, room: str, label: str) -> None:
+    [mark] = (await group.get_paper(room)).parse_vote("vera", label, {}).marks
+    await group.submit(room, CandidateAnswer(person="vera", question="q", marks=(mark.replace(says="impossible"),)))
+
+
+@pytest.mark.parametrize(("label", "name"), [("Climbing", "dinner"), ("CLIMBING!", "dinner"), ("Climbing", "outing")])
+async def test_an_own_refusal_outlasts_removing_and_adding_the_option(label: str, name: str) -> None:
     group = await Group.create(vera="", omar="")
     room = await group.decide("Climbing", "Chess")
-    [mark] = (await group.get_paper(room)).parse_vote("vera", "Climbing", {}).marks
-    await group.submit(room, CandidateAnswer(person="vera", question="q", marks=(mark.replace(says="impossible"),)))
+    await rule_out(group, room, "Climbing")
+    await vote(group, room, "omar", {"Climbing": 5})
     await edit(group, room, list_options("Chess"))
-    await edit(group, room, list_options(label, "Chess"))
+    await edit(group, room, list_options(label, "Chess", name=name))
     assert summarise(await vote(group, room, "omar", {label: 5, "Chess": 3}))[0] == "Chess"
     assert summarise(await vote(group, room, "vera", {label: 5}))[0] == label
+
+
+async def test_a_removed_option_that_somebody_proposes_again_keeps_its_veto() -> None:
+    group = await Group.create(vera="", omar="")
+    rules = RoomRules(other_options_welcome=True)
+    room = await group.decide("Climbing", "Chess", rules=rules, wait_for_people=True)
+    await rule_out(group, room, "Climbing")
+    await edit(group, room, list_options("Chess"))
+    verdict = await group.vote(room, "omar", answers={"dinner": {"chess": "if_need_be"}}, ideas={"dinner": "Climbing"})
+    assert summarise(verdict)[0] == "Chess"
+
+
+@pytest.mark.parametrize(("changes_mind", "winner"), [(False, "17 March 2030"), (True, "16 March 2030")])
+async def test_a_time_that_is_added_again_inherits_only_a_no_that_stands(changes_mind: bool, winner: str) -> None:
+    first, second = "16 March 2030", "17 March 2030"
+    group = await Group.create(vera="", omar="", ida="")
+    room = await group.decide(issues=list_options(first, second, name="day"), wait_for_people=True)
+    await vote(group, room, "vera", {first: 0, second: 3})
+    if changes_mind:
+        await vote(group, room, "vera", {first: 5, second: 3})
+    await edit(group, room, list_options(second, name="day"))
+    await edit(group, room, list_options(first, second, name="day"))
+    await vote(group, room, "omar", {first: 5, second: 3})
+    assert summarise(await vote(group, room, "ida", {first: 5, second: 3}))[0] == winner
+
+
+async def test_a_no_to_a_whole_option_stays_with_its_time() -> None:
+    first, second = "16 March 2030", "17 March 2030"
+    group = await Group.create(vera="", omar="", ida="")
+    issues = (*list_options(first, second, name="day"), *list_options("Rice"))
+    room = await group.decide(issues=issues, wait_for_people=True)
+    await vote(group, room, "vera", {f"{first} · Rice": 0})
+    await edit(group, room, (*list_options(second, name="day"), *list_options("Rice")))
+    await edit(group, room, issues)
+    await vote(group, room, "omar", {first: 5, second: 3})
+    assert summarise(await vote(group, room, "ida", {first: 5, second: 3}))[0] == f"{second} · Rice"
 
 
 async def test_a_no_to_a_time_outlasts_a_partial_vote_and_a_new_label_but_not_a_new_day() -> None:
@@ -205,12 +238,13 @@ async def test_a_veto_against_a_whole_menu_outlasts_removal() -> None:
 
 
 @pytest.mark.parametrize("is_removed", [True, False], ids=["removed", "only her twin is gone"])
-@pytest.mark.parametrize("label", ["Peanut stew", "Groundnut stew"])
-async def test_a_veto_outlasts_removal_and_later_edits(is_removed: bool, label: str) -> None:
+async def test_a_twins_veto_outlasts_removing_and_adding_the_option(is_removed: bool) -> None:
+    label = "Peanut stew"
     group = await Group.create(vera=ALLERGY, omar="I love stew.", ida="I love stew.")
     room = await group.decide("Peanut stew", "Rice")
     del group.twins["vera"]
     assert summarise(await group.submit(room, Removed(person="vera") if is_removed else Reopened()))[0] == "Rice"
+    await vote(group, room, "omar", {"Rice": 3})
     await edit(group, room, list_options("Rice"))
     assert summarise(await edit(group, room, list_options(label, "Rice"))) == ("Rice", not is_removed)
     assert summarise(await group.submit(room, Left(person="vera"))) == (label, False)
@@ -220,7 +254,7 @@ async def test_a_copy_of_an_option_inherits_a_removed_persons_veto() -> None:
     group = await Group.create(vera=ALLERGY, omar="I love stew.", ida="I love stew.")
     room = await group.decide("Peanut stew", "Rice")
     await group.submit(room, Removed(person="vera"))
-    assert summarise(await edit(group, room, list_options("Peanut stew", "Peanut stews", "Rice")))[0] == "Rice"
+    assert summarise(await edit(group, room, list_options("Peanut stew", "Peanut stew!", "Rice")))[0] == "Rice"
 
 
 async def test_a_day_with_an_hour_is_not_firm_if_a_twin_misses_the_ballot() -> None:
@@ -229,16 +263,18 @@ async def test_a_day_with_an_hour_is_not_firm_if_a_twin_misses_the_ballot() -> N
     assert summarise(await harness.room(ana, ScriptedTwin("ben", {"a": 5, "c": 5})).run()) == ("b · c", True)
 
 
-async def test_vetoes_follow_a_new_price_and_a_renamed_task_and_nothing_else() -> None:
-    def list_issues(price: int, task: str) -> tuple[IssueRequest, ...]:
-        return *list_options(f"Opera (€{price})", "Cinema (€10)"), IssueRequest(name=task, kind="assignment")
+async def test_a_no_to_a_task_outlasts_other_hours() -> None:
+    def list_issues(hours: int) -> tuple[IssueRequest, ...]:
+        tickets = IssueRequest(name="buy tickets", kind="assignment", hours=hours)
+        return *list_options("Opera (€80)", "Cinema (€10)"), tickets
 
     group = await Group.create(vera="I can spend at most 30 euros.", omar="I love opera.", ida="I love opera.")
-    room = await group.decide(issues=list_issues(80, "buy tickets"))
+    room = await group.decide(issues=list_issues(1))
     await vote(group, room, "ida", {"Omar": 5})
     await vote(group, room, "omar", {"Omar": 0})
     await group.submit(room, Removed(person="vera"))
-    assert summarise(await edit(group, room, list_issues(70, "get the seats")))[0] == "Cinema (€10) · Ida"
+    await edit(group, room, list_issues(2))
+    assert summarise(await vote(group, room, "ida", {"Omar": 5}))[0] == "Cinema (€10) · Ida"
     state = await group.read(room, "ida")
     assert (state.ballots_cast, state.verdict.certificate.present) == (2, 2), "no count shows that she had a veto"
 

@@ -1,0 +1,120 @@
+"""Read an organiser's correction of a room. After the first vote, options can be added and removed, but not edited."""
+
+from collections.abc import Collection, Sequence
+from itertools import count
+
+from negotiation.config import parse_correction
+from negotiation.parsing.interface import ParsedQuestion, QuestionParser
+from negotiation.people.listings import IssueDiff
+from negotiation.state import RoomHistory
+from parley.errors import RequestError
+from parley.options import Candidate
+from parley.questions import Issue
+from parley.questions.base import SubjectIssue
+from parley.questions.request import IssueRequest, OptionRequest
+from parley.rooms.config import RoomConfig
+from parley.rooms.submissions import IssuesReviewed, Vote
+
+
+async def read_correction(
+    history: RoomHistory, requests: Sequence[IssueRequest], parser: QuestionParser
+) -> ParsedQuestion:
+    """Type the issues that an organiser puts in place of a room's.
+
+    After the first vote, an option that stays keeps its ID and all of its details, and an added one gets a new ID.
+
+    Raises:
+        RequestError: The issues are invalid (400), edit an option after the first vote, or shut somebody out (409).
+    """
+    config = history.get_config()
+    current: dict[str, Issue] = {}
+    if history.get_submissions().select(Vote):
+        current = {issue.name: issue.as_listed() for issue in config.proposal.issues}
+        requests = [_identify_options(each, current.get(each.name), _list_ids(history, each.name)) for each in requests]
+    parsed = await parse_correction(config, requests, parser)
+    issues = [_restore_options(each, current[each.name]) if each.name in current else each for each in parsed.issues]
+    if history.status != "draft":
+        check_keeps_attendees(config, issues)
+    return parsed.replace(issues=issues)
+
+
+def check_keeps_attendees(config: RoomConfig, issues: Sequence[Issue]) -> None:
+    """Raise RequestError (409) if these corrected issues shut somebody out of an option, which would end their veto."""
+    diff, by_name = IssueDiff(config.proposal.issues, issues), {issue.name: issue for issue in issues}
+    for old in config.proposal.issues:
+        names = {old.name}
+        for candidate in old.candidates:
+            names.update(name for name, _ in diff.list_heirs((old.name, candidate.id)))
+        attendees = list(filter(old.concerns, config.veto_holders))
+        for name in names & by_name.keys():
+            if not all(map(by_name[name].concerns, attendees)):
+                raise RequestError(
+                    f"The correction takes somebody off “{name}”, which would end their vetoes.",
+                    409,
+                    "Keep its attendees, or ask about it in a new room.",
+                )
+
+
+def _list_ids(history: RoomHistory, name: str) -> set[str]:
+    """Return the IDs that the options of the issue with this name have ever had. A person or a "yes" is no option."""
+    assert history.opening is not None
+    issues = list(history.opening.proposal.issues)
+    for review in history.get_submissions().select(IssuesReviewed):
+        issues += review.issues
+    ids = set[str]()
+    for issue in issues:
+        if issue.name == name and issue.judges_candidates:
+            ids.update(each.original.id for each in issue.candidates)
+    return ids
+
+
+def _identify_options(request: IssueRequest, current: Issue | None, used_ids: Collection[str]) -> IssueRequest:
+    options = []
+    for option in request.options:
+        listed = _find_listed(option, current.candidates if current else ())
+        if listed is None:
+            options.append(option.replace(id=_choose_new_id(option.candidate_id, used_ids)))
+        elif _is_edit(option, listed):
+            raise RequestError(
+                f"“{listed.label}” cannot be edited, because voting has begun.",
+                409,
+                "Remove it, and add another option with a new `id`.",
+            )
+        else:
+            options.append(option.replace(id=listed.id))
+    return request.replace(options=options)
+
+
+def _find_listed(option: OptionRequest, candidates: Sequence[Candidate]) -> Candidate | None:
+    """Find an option by its ID or, if it gives none, by its label."""
+    if option.id:
+        return next((each for each in candidates if each.id == option.id), None)
+    return next((each for each in candidates if each.label.casefold() == option.label.casefold()), None)
+
+
+def _choose_new_id(wanted: str, used_ids: Collection[str]) -> str:
+    id, numbers = wanted, count(2)
+    while id in used_ids:
+        id = f"{wanted[:120]} ({next(numbers)})"
+    return id
+
+
+def _is_edit(option: OptionRequest, listed: Candidate) -> bool:
+    """Whether it states anything that differs from what is listed. Leaving a detail out changes nothing."""
+    for name in option.model_dump(exclude={"id", "label", "attributes"}, exclude_defaults=True):
+        if getattr(option, name) != getattr(listed, name):
+            return True
+    for name in option.attributes.model_dump(exclude_defaults=True):
+        if getattr(option.attributes, name) != getattr(listed.attributes, name):
+            return True
+    return option.label.casefold() != listed.label.casefold()
+
+
+def _restore_options(parsed: Issue, current: Issue) -> Issue:
+    """Put back what stays, because a parser may read the same words differently a second time."""
+    issue = parsed.as_listed()
+    if isinstance(issue, SubjectIssue) and isinstance(current, SubjectIssue) and issue.kind == current.kind:
+        issue = issue.replace(subject=current.subject)
+    listed = {each.id: each for each in current.candidates}
+    candidates = [listed.get(each.id, each).replace(price=each.price) for each in issue.candidates]  # for a new budget
+    return issue.with_candidates(candidates).with_goal(parsed.goal)
