@@ -20,7 +20,7 @@ EXTRAS = {
     "studies": ("matplotlib", "pyarrow"),
     "telegram": ("telethon",),
     "twitter": ("requests", "tweepy"),
-    "voice": ("faster-whisper",),
+    "voice": ("ctranslate2", "faster-whisper", "safetensors"),
 }
 """The distributions in each extra. A test compares this with pyproject.toml."""
 
