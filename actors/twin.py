@@ -21,7 +21,7 @@ from actors.drafting.writer import DraftWriter
 from actors.mailbox import Mailbox
 from actors.matching.similarity import SimilarityService
 from actors.prediction.predictor import Predictor
-from actors.profile.corrections import find_entry, plan_correction
+from actors.profile.corrections import find_entry, plan_correction, plan_dismissal
 from actors.profile.disclosure import DisclosurePolicy, build_consent_drafts
 from actors.profile.fold import FoldState, ProfileFold, drop_credential_entries
 from actors.profile.forms import Form, plan_form
@@ -461,6 +461,15 @@ class Twin:
             await self._refresh()
             if await self._dependencies.journal.find(self._stream, f"correction:{transaction}") is None:
                 drafts = plan_correction(self._fold, entry, change, transaction, self._dependencies.clock.now())
+                await self._dependencies.journal.append(drafts, transaction, fence=self.fence)
+        return await self.profile()
+
+    async def dismiss_unread(self, ids: Sequence[str]) -> Profile:
+        """Take the unread sentences with these IDs off the person's list, and return the profile. Safe to retry."""
+        async with self._edit_lock:
+            await self._refresh()
+            transaction = new_transaction()
+            if drafts := plan_dismissal(self._fold, ids, transaction, self._dependencies.clock.now()):
                 await self._dependencies.journal.append(drafts, transaction, fence=self.fence)
         return await self.profile()
 

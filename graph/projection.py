@@ -81,12 +81,10 @@ def build_personal_facts(person: str, name: str, episodes: Iterable[Episode]) ->
     for episode in episodes:
         event = episode.event
         match event:
-            case PreferenceStated(statement=statement) if not statement.is_one_off:
+            case PreferenceStated(statement=statement) if _is_lasting(statement):
                 facts += _build_preference_facts(owner, episode, statement)
             case Corrected(statements=corrected):
-                facts += [
-                    _build_statement_fact(owner, id, each) for id, each in corrected.items() if not each.is_one_off
-                ]
+                facts += [_build_statement_fact(owner, id, each) for id, each in corrected.items() if _is_lasting(each)]
             case AppointmentImported(busy=busy):
                 facts.append(_build_busy_fact(owner, episode, busy))
             case CalendarCovered(live_id=None):  # A live one can become stale.
@@ -100,6 +98,10 @@ def build_personal_facts(person: str, name: str, episodes: Iterable[Episode]) ->
             case _:
                 pass
     return facts
+
+
+def _is_lasting(statement: Statement) -> bool:
+    return not (statement.is_one_off or statement.is_unread)
 
 
 def _is_generated(event: Event) -> bool:

@@ -60,6 +60,7 @@ def admit_position(
         changes=tuple(each for each in position.changes if all(map(is_evidence_id, each.terms + each.reasons))),
         max_tasks=position.max_tasks,
         importing=position.importing,
+        has_unread=position.has_unread,
         fallback=position.fallback,
         rejected=position.rejected,
         terms_digest=position.terms_digest,

@@ -297,6 +297,7 @@ class SealedPosition(Value):
         needs_period: `hours` is only one week's or month's, because they have none.
         named_limits: The evidence IDs of their limits on work, if all of those may be named.
         importing: The person's files are still being imported.
+        has_unread: The room is about food or a place, and the person has unread sentences to check.
         quotes: What the review of a plan may repeat. Their choice says nothing about a secret ballot.
         rejected: The number of discarded LLM judgements, by reason.
         terms_digest: Changes when the twin has other facts, conditions or offers to put to the room.
@@ -324,6 +325,7 @@ class SealedPosition(Value):
     quotes: tuple[Quote, ...] = ()
     max_tasks: int | None = Field(default=None, ge=0)
     importing: bool = False
+    has_unread: bool = False
     fallback: Fallback | None = None
     rejected: dict[str, int] = Field(default_factory=dict)
     terms_digest: str = ""

@@ -8,6 +8,7 @@ from pydantic import AwareDatetime, Field
 from parley.cost import Cost
 from parley.fallback import Fallback
 from parley.profile.entries import DatedBy, ProfileEntry, Statement
+from parley.profile.unread import UnreadSentence
 from parley.records import Value
 
 
@@ -83,6 +84,7 @@ class ProfileUpdate(Value):
         entries: The entries extracted from it, including those that only end something.
         ended: Earlier entries that it replaced or ended.
         protected: Confirmed hard constraints that it contradicts. They hold until the person removes them.
+        unread: Its sentences that may state a limit, but were not understood.
         rejected: The number of LLM results that were rejected, by reason.
         fallback: Set if the message was read offline although an LLM is configured.
         cost: What the LLM read and wrote to extract it.
@@ -91,6 +93,7 @@ class ProfileUpdate(Value):
     entries: tuple[ProfileEntry, ...] = ()
     ended: tuple[ProfileEntry, ...] = ()
     protected: tuple[ProfileEntry, ...] = ()
+    unread: tuple[UnreadSentence, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
     fallback: Fallback | None = None
     cost: Cost = Cost()

@@ -38,7 +38,9 @@ class Turnout(Value):
         return f"{share} {'has' if self.answered == 1 else 'have'} answered"
 
 
-PendingReason = Literal["constraint", "import", "absent", "claim", "commitment", "unused", "context", "unchecked"]
+PendingReason = Literal[
+    "constraint", "import", "absent", "claim", "commitment", "unused", "context", "unchecked", "unread"
+]
 
 
 class PendingCheck(Value):
@@ -48,7 +50,7 @@ class PendingCheck(Value):
     `absent`: their twin did not answer. `unused`: a part of the question was not understood; it has no `person`.
     `context`: the project's context may rule out the winner; see `Verdict.context`.
     `claim`: a report about the winner is not settled. `commitment`: help that it needs has not been approved.
-    `unchecked`: their twin could not judge all of a plan.
+    `unchecked`: their twin could not judge all of a plan. `unread`: they have unread sentences to check.
     """
 
     kind: PendingReason

@@ -18,7 +18,7 @@ from actors.chat.retrieval import Retrieval
 from actors.dependencies import TwinDependencies
 from actors.profile.attribution import may_answer_for_owner
 from actors.profile.citations import cite_entries, contains_words, describe_entry, is_source
-from actors.profile.corrections import build_correction, plan_correction
+from actors.profile.corrections import build_correction, plan_correction, plan_dismissal
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
 from actors.profile.sentence_types import is_question_sentence
@@ -32,6 +32,7 @@ from parley.extraction import ProfileUpdate
 from parley.journal import Draft, Episode, select_events
 from parley.profile.claims import identify_claim
 from parley.profile.entries import Change, ProfileEntry, Statement
+from parley.profile.unread import UnreadSentence
 from parley.profile.withheld import fingerprint_sentence, fingerprint_statements
 from parley.records import Evidence, Memory
 from parley.text.quotation import quote_text, split_quotable
@@ -120,6 +121,7 @@ class CommandRunner:
         if candidates:
             selection = await self.dependencies.answerer.select_targets(self.request, self.command, candidates)
         answer, drafts = await self._apply(selection, candidates, sources)
+        drafts = [*drafts, *self._settle_unread(selection)]
         fallbacks = [selection.fallback] if selection.fallback else []
         return CommandResult(answer.replace(rejected=selection.rejected, fallbacks=fallbacks), drafts)
 
@@ -163,6 +165,16 @@ class CommandRunner:
                 drafts = [*self._correct(entries, "do_not_use"), *self._withhold_messages()]
                 text = describe_unused(entries, self.fold)
         return CommandResult(Answer(text=text, evidence=cite_entries(entries)), drafts)
+
+    def _settle_unread(self, selection: Selection) -> list[Draft]:
+        """A command such as "Do not use my allergy" states no limit. A secret that names nothing known may."""
+        ids = [each.id for each in self.recorded.unread if self._is_command(each)]
+        key, at = f"{self.message.id}:unread", self.message.occurred_at
+        if not ids or self.command.action == "forget":  # That request goes with all that was recorded from it.
+            return []
+        if self.command.action == "keep_private" and not (selection.targets and selection.certain):
+            return build_correction(self.fold, ids, "private", key, at)
+        return plan_dismissal(self.fold, ids, key, at)
 
     # Candidates
 
@@ -280,11 +292,8 @@ class CommandRunner:
 
     def _keep_private(self, selected: Sequence[ProfileEntry]) -> CommandResult:
         """Hide the entries, with whatever the command itself states."""
-        echoes = self._find_echoes(selected)
-        entries = {entry.id: entry for entry in (*selected, *self._restated) if entry.id not in echoes}
+        entries = {entry.id: entry for entry in (*selected, *self._restated)}
         drafts = [*self._correct(entries.values(), "private"), *self._withhold_messages()]
-        if echoes:
-            drafts += build_forgetting_drafts(self.message, Forgotten(ids=echoes))
         text = describe_confidential(list(entries.values()), preview_drafts(self.fold, self.message, drafts)[0])
         return CommandResult(Answer(text=text, evidence=cite_entries(entries.values())), drafts)
 
@@ -293,14 +302,9 @@ class CommandRunner:
         """The entries that were extracted from the command's own words."""
         return [entry for entry in self.recorded.entries if not contains_words(self._rest, entry.quote)]
 
-    def _find_echoes(self, selected: Sequence[ProfileEntry]) -> tuple[str, ...]:
-        """Return the IDs of limits that are suspected only because the command names a known one."""
-        new = {entry.id for entry in self.recorded.entries}
-        known = [each for each in selected if each.value.is_hard and not each.superseded_at and each.id not in new]
-        if not known:
-            return ()
-        suspected = [entry for entry in selected if entry.id in new and entry.is_suspected]
-        return tuple(entry.id for entry in suspected if contains_words(self.command.quote, entry.quote))
+    def _is_command(self, sentence: UnreadSentence) -> bool:
+        """Whether an unread sentence of this message is just its command, as in "Forget my allergy"."""
+        return contains_words(self.command.quote, list(split_quotable(sentence.quote))[-1])
 
     def _correct(self, entries: Iterable[ProfileEntry], change: Change) -> list[Draft]:
         key, at, drafts = self.message.id, self.message.occurred_at, list[Draft]()
@@ -334,7 +338,7 @@ class CommandRunner:
         affected = [source for source in sources if source.sentences.keys() & sentences]
         files = {each.source_file for each in (*entries, *(source.evidence for source in affected)) if each.source_file}
         event_ids, left = _cut_sentences([each for each in sources if each.event_id != str(self.message.id)], sentences)
-        ids = (*(entry.id for entry in entries), *event_ids)
+        ids = (*(entry.id for entry in entries), *self._find_unread(sentences), *event_ids)
         in_files = {key for each in affected if each.evidence.source_file for key in each.sentences.keys() & sentences}
         retraction = Forgotten(
             ids=ids,
@@ -354,6 +358,11 @@ class CommandRunner:
         kept = (ProfileEntry(**dict(copy.event.statement), id=str(copy.id)) for copy in copies)
         answer = Answer(text=text, evidence=cite_entries(kept))
         return CommandResult(answer, [*self._retract(retraction, sentences, claims), *copies])
+
+    def _find_unread(self, sentences: Set[str]) -> list[str]:
+        """Return the IDs of the unread sentences, also dismissed ones, that quote any with these fingerprints."""
+        unread = {id: each for id, each in self.fold.statements.items() if each.is_unread}
+        return [id for id, each in unread.items() if not sentences.isdisjoint(_split_sentences(each.quote))]
 
     async def _undo(self) -> CommandResult:
         buffer = self.fold.undo_buffer
@@ -384,7 +393,10 @@ class CommandRunner:
                 contains_words(self.command.quote, entry.quote) or entry.is_ending or identify_claim(entry) in claims
             )
         ]
-        ids = [*retraction.ids, *(entry.id for entry in tainted), *list_exchange_ids(self.message)]
+        unread = [each for each in self.recorded.unread if not contains_words(self._rest, each.quote)]
+        kept = [each for each in unread if rest and not self._is_command(each) and each.id not in retraction.ids]
+        copies += [self._copy_unread(each, rest) for each in kept]
+        ids = [*retraction.ids, *(each.id for each in (*tainted, *unread)), *list_exchange_ids(self.message)]
         complete = retraction.replace(
             ids=tuple(dict.fromkeys(ids)),
             remainders=(*retraction.remainders, *left),
@@ -413,6 +425,12 @@ class CommandRunner:
             )
         key = make_copy_key(self.message, entry.id)
         return Draft(stream=self.message.stream, key=key, occurred_at=entry.valid_from, event=event)
+
+    def _copy_unread(self, sentence: UnreadSentence, quote: str) -> Draft[PreferenceStated]:
+        """List a sentence of this message again, with a `quote` that leaves out the command."""
+        event = PreferenceStated(statement=self.fold.statements[sentence.id].replace(quote=quote))
+        key = make_copy_key(self.message, sentence.id)
+        return Draft(stream=self.message.stream, key=key, occurred_at=self.message.occurred_at, event=event)
 
     async def _copy_with_origin(self, entry: ProfileEntry) -> Draft[PreferenceStated]:
         """A copy from a file stays tied to its original. A copy from a message outlives it."""

@@ -13,6 +13,7 @@ from parley.extraction import ProfileUpdate
 from parley.profile.claims import identify_claim
 from parley.profile.entries import ProfileEntry
 from parley.profile.tastes import Leaning
+from parley.profile.unread import UnreadSentence
 
 PROFILE_LINK = PageLink(label="Your profile", fragment="#/profile")
 LIMITS_LINK = PageLink(label="The form for limits", fragment="#/limits")
@@ -74,6 +75,15 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
         yield _KEPT_STRICT
     if "unclear_author" in recorded.rejected:
         yield UNCLEAR_AUTHOR
+
+
+def describe_unread(sentences: Sequence[UnreadSentence]) -> str:
+    """Quote the sentences that may state a limit, and say what to do about them."""
+    quotes = " ".join(f"“{' '.join(each.quote.split())}”" for each in sentences)
+    return (
+        f"This may be a limit of yours, but without an LLM I cannot read it: {quotes} "
+        "Please enter it or dismiss it in your profile. Until then, results about food or a place are provisional."
+    )
 
 
 def describe_confidential(

@@ -14,8 +14,10 @@ from actors.chat.confirmation import (
     NAME_THE_SECRET,
     NOTHING_READ,
     NOTHING_RECORDED,
+    PROFILE_LINK,
     describe_changes,
     describe_confidential,
+    describe_unread,
     list_changes,
 )
 from actors.chat.conflicts import warn_of_conflicts
@@ -243,6 +245,9 @@ class TwinChat:
         additions = await self._list_additions([x.id for x in recorded.entries if not (x.private or x.unused)])
         sentences += (each.describe() for each in additions)
         links = [PageLink(label=f"Your list for {x.title}", fragment=f"#/privacy/{x.project}") for x in additions]
+        if recorded.unread:
+            sentences.append(describe_unread(recorded.unread))
+            links.append(PROFILE_LINK)
         if is_statement and not sentences:
             is_offline = self._dependencies.model is None or recorded.fallback is not None
             sentences.append(NOTHING_READ if is_offline else NOTHING_RECORDED)
@@ -309,12 +314,13 @@ def _report_precaution(hidden: Sequence[ProfileEntry], fold: ProfileFold, *, has
 
 def _refresh_recorded(recorded: ProfileUpdate, message: Episode[MessageSent], fold: ProfileFold) -> ProfileUpdate:
     """Keep the changes that still stand after a command. An entry may have been replaced by its copy."""
-    ids = {entry.id for entry in recorded.entries}
+    ids = {each.id for each in (*recorded.entries, *recorded.unread)}
     ids |= {str(derive_id("episode", message.stream, make_copy_key(message, id))) for id in ids}
     ended = {entry.id for entry in recorded.ended}
     entries = tuple(entry for entry in fold.profile.entries if entry.id in ids)
     return recorded.replace(
         entries=entries,
+        unread=[each for each in fold.profile.unread if each.id in ids],
         ended=[entry for entry in fold.profile.entries if entry.id in ended and entry.superseded_at],
         protected=[entry for entry in recorded.protected if entries and entry.id in fold.statements],
     )

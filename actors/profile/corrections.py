@@ -1,6 +1,6 @@
 """Build the events that correct a profile entry, and keep withheld sentences out of other text."""
 
-from collections.abc import Iterator, Mapping, Sequence, Set
+from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from datetime import datetime
 from math import copysign
 from typing import get_args
@@ -10,12 +10,14 @@ from actors.profile.validity import is_repetition
 from parley.errors import RequestError
 from parley.events.chat import ChatTurn, MessageAnswered
 from parley.events.project import SentencesWithheld
-from parley.events.twin import Corrected, Forgotten
+from parley.events.twin import Corrected, Forgotten, UnreadDismissed
 from parley.identity import project_address, twin_address
 from parley.journal import Draft, Episode
+from parley.profile.base import BaseValue
 from parley.profile.decisions import Decision
 from parley.profile.entries import Change, Profile, ProfileEntry, Statement
 from parley.profile.tastes import Opinion, Preference
+from parley.profile.unread import Unread
 from parley.profile.values import ProfileValue
 from parley.profile.withheld import fingerprint_statements, remove_withheld
 from parley.profile.work import Skill, SkillLevel
@@ -43,6 +45,16 @@ def plan_correction(fold: ProfileFold, entry: str, change: Change, key: str, at:
     # Confirming revives an ended entry, but must not revive its ended repetitions along with a current one.
     ids = [entry] if change == "confirm" and not target.superseded_at else find_repetitions(profile, target)
     return build_correction(fold, ids, change, key, at)
+
+
+def plan_dismissal(fold: ProfileFold, ids: Iterable[str], key: str, at: datetime) -> list[Draft]:
+    """Build the event that dismisses the unread sentences with these journal IDs. Any other ID is ignored."""
+    values = (fold.statements[id].value for id in ids if id in fold.statements)
+    fingerprints = {value.fingerprint for value in values if isinstance(value, Unread)} - fold.state.dismissed
+    if not fingerprints:
+        return []
+    event = UnreadDismissed(fingerprints=tuple(sorted(fingerprints)))
+    return [Draft(stream=twin_address(fold.person), key=f"dismissed:{key}", occurred_at=at, event=event)]
 
 
 def find_entry(profile: Profile, entry_id: str) -> ProfileEntry:
@@ -116,7 +128,7 @@ def _change_decision(decision: Decision, change: Change, at: datetime) -> Decisi
             return decision.replace(private=change == "private")
 
 
-def _regrade_value(value: ProfileValue, change: Change) -> ProfileValue:
+def _regrade_value(value: BaseValue, change: Change) -> ProfileValue:
     match value:
         case Preference():
             return value.replace(score=_regrade(value.score, change))

@@ -27,6 +27,7 @@ from parley.events.twin import (
     PreferenceStated,
     Retracted,
     TimeBooked,
+    UnreadDismissed,
     WordsPosted,
 )
 from parley.journal import Episode
@@ -36,6 +37,7 @@ from parley.profile.claims import identify_claim
 from parley.profile.decisions import Decision
 from parley.profile.entries import Change, Profile, Statement
 from parley.profile.ratings import Rating
+from parley.profile.unread import Unread, UnreadSentence
 from parley.style import StyleTally
 from parley.text.credentials import has_credentials
 
@@ -121,6 +123,7 @@ class FoldState(BaseModel):
     has_deferred_items: bool = False
     forgotten: frozenset[str] = frozenset()
     silenced: frozenset[str] = frozenset()
+    dismissed: frozenset[str] = frozenset()  # the fingerprints of unread sentences
     undo_buffer: UndoBuffer | None = None
     forgotten_version: int = 0  # of the latest event that forgot anything
     explained: dict[str, str] = Field(default_factory=dict)  # the latest `Explained` event since then, by room
@@ -210,6 +213,7 @@ class ProfileFold:
             self._profile = profile.replace(
                 entries=[state.occasions.end(entry, state.read_at) for entry in profile.entries],
                 account=state.account.list_statements(profile, state.forgotten),
+                unread=self._list_unread(),
             )
         return self._profile
 
@@ -253,18 +257,32 @@ class ProfileFold:
 
         What a project already knows stays as it is, and so does what the person has entered in the form since.
         """
-        statements = dict(self.statements)
+        statements = {id: each for id, each in self.statements.items() if not each.is_unread}
         confided = [each for each in statements.values() if each.private and each.confidential]
         secrets = {identify_claim(each): each for each in sorted(confided, key=lambda each: each.stated_at)}
         if not secrets:
             return statements
-        for entry_id, statement in self.statements.items():
+        for entry_id, statement in list(statements.items()):
             secret = secrets.get(identify_claim(statement))
             if secret is None or entry_id in self.projects:
                 continue
             if statement.origin != "form" or statement.stated_at < secret.stated_at:
                 statements[entry_id] = statement.inherit_privacy([secret])
         return statements
+
+    def _list_unread(self) -> list[UnreadSentence]:
+        """List each sentence once, where it was last written."""
+        found: dict[str, UnreadSentence] = {}
+        for id, each in self.statements.items():
+            if isinstance(each.value, Unread) and each.value.fingerprint not in self.state.dismissed:
+                found[each.value.fingerprint] = UnreadSentence(
+                    id=id,
+                    quote=each.quote,
+                    source_file=each.source_file,
+                    span=each.span,
+                    confidential=each.confidential,
+                )
+        return list(found.values())
 
     def _list_calendars(self, is_visible: Callable[[str], bool]) -> tuple[CalendarSpan, ...]:
         """While one calendar is stale, a gap in the others does not mean that the person is free."""
@@ -317,6 +335,8 @@ class ProfileFold:
                 state.ratings = (*earlier, rating)[-_MAX_RATINGS:]
             case Corrected():
                 self._correct(event, episode.occurred_at)
+            case UnreadDismissed(fingerprints=fingerprints):
+                state.dismissed |= frozenset(fingerprints)
             case ConsentChanged(change=change):
                 settings = state.disclosure.get(change.project, DisclosureSettings())
                 state.disclosure[change.project] = change.apply(settings)

@@ -99,7 +99,7 @@ def _project_event(person: str, episode: Episode) -> Iterator[NewMemory]:
             yield from _project_chunk(episode, event)
         case ItemImported() if not event.revision.arrived_late:
             yield from _project_item(person, episode, event)
-        case PreferenceStated():
+        case PreferenceStated() if not event.statement.is_unread:
             yield _project_statement(person, episode, event)
         case ChoiceMade(decision=decision):
             yield NewMemory(

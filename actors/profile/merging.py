@@ -7,9 +7,7 @@ from actors.profile.citations import spans_overlap
 from actors.profile.fold import ProfileFold
 from parley.events.twin import ConsentChanged, Corrected, Forgotten, PreferenceStated
 from parley.journal import Episode, select
-from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Statement
-from parley.profile.tastes import Leaning
 
 
 class StatementMerger:
@@ -30,13 +28,15 @@ class StatementMerger:
         self._settled = [each for id, each in stated.items() if id in changed or each.origin == "llm"]
 
     def merge(self, old: Mapping[str, Statement], found: Iterable[Statement]) -> tuple[list[Statement], list[str]]:
-        """Return the statements to add for one text, and the IDs of its `old` entries to retract."""
+        """Return the statements to add for one text, and the IDs of its `old` ones to retract."""
+        unread = [id for id, each in old.items() if each.is_unread]
+        old = {id: each for id, each in old.items() if not each.is_unread}
         new = [self._adapt(each, old.values()) for each in found if not self._is_blocked(each)]
         added = [each for each in new if not any(_is_same(each, other) for other in old.values())]
         retracted = [
             id for id, each in old.items() if not self._is_blocked(each) and _is_replaced(each, old.values(), new)
         ]
-        return added, retracted
+        return added, [*retracted, *unread]
 
     def repeats_removed_entry(self, statement: Statement) -> bool:
         """Return whether the person has removed an entry with the same subject."""
@@ -90,9 +90,5 @@ def _is_replaced(entry: Statement, old: Iterable[Statement], new: Sequence[State
 
     if any(_is_same(entry, each) for each in new):
         return False
-    if isinstance(entry.value, TextConstraint) and entry.value.text == entry.quote:  # It was not understood offline.
-        return any(
-            _share_words(each, entry) and (each.value.is_hard or isinstance(each.value, Leaning)) for each in new
-        )
     successors = list_similar(new)
     return not entry.value.is_hard or entry.value.key in successors or len(successors) >= len(list_similar(old))

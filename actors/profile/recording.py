@@ -127,9 +127,10 @@ class Recorder:
         added, retracted = list[Statement](), list[str]()
         if extraction.fallback is None:
             merger = StatementMerger(fold, await self._load_touched_entries(source.version))
-            entries = (await self.report(source_id)).entries
-            entries = [each for each in entries if remove_withheld(each.quote, fold.silenced) == each.quote]
+            report = await self.report(source_id)
+            entries = [each for each in report.entries if remove_withheld(each.quote, fold.silenced) == each.quote]
             old = {each.id: fold.statements[each.id] for each in entries if not each.is_one_off}
+            old |= {each.id: fold.statements[each.id] for each in report.unread}
             found = [apply_private_marks(each.statement, fold) for each in extraction.statements]
             added, retracted = merger.merge(old, [each for each in found if not each.is_one_off])
         added = [_inherit_privacy(each, fold.profile.entries) for each in added]
@@ -174,12 +175,14 @@ class Recorder:
             return ProfileUpdate()
         report, profile = stored.event, self._fold.profile
         keys = (_make_statement_key(event_id, number) for number in range(report.statements))
+        ids = [str(derive_id("episode", self._stream, key)) for key in keys]
         by_id = {entry.id: entry for entry in profile.entries}
-        entries = tuple(filter(None, (by_id.pop(str(derive_id("episode", self._stream, key)), None) for key in keys)))
+        entries = tuple(by_id.pop(id) for id in ids if id in by_id)
         return ProfileUpdate(
             entries=entries,
             ended=tuple(old for old in by_id.values() if any(_was_ended_by(old, new) for new in entries)),
             protected=tuple(dict.fromkeys(old for new in entries for old in find_protected(new, profile))),
+            unread=tuple(each for each in profile.unread if each.id in ids),
             rejected=report.rejected,
             fallback=report.fallback,
             cost=report.cost,

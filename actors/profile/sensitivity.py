@@ -99,7 +99,7 @@ def shows_in_scores(entry: Statement, screening: Screening | None) -> bool:
 def _looks_sensitive(entry: Statement) -> bool:
     value = entry.value
     if isinstance(value, TextConstraint):
-        return entry.is_suspected or value.topic in ("food", "access", "money")
+        return value.topic in ("food", "access", "money")
     return isinstance(value, Preference) and value.score < 0 and _has_unknown_name(entry)
 
 

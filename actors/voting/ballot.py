@@ -34,6 +34,7 @@ from parley.profile.facts import Knowledge
 from parley.profile.tastes import Preference
 from parley.proposals import Proposal
 from parley.questions import Issue
+from parley.topics import find_topics
 
 _CACHED_ROOMS = 32
 _EVALUATED = ("issues", "optional", "claims", "commitments")
@@ -95,7 +96,9 @@ class Voter:
         evaluation = await self._evaluate(policy, proposal)
         permissions, has_news = _resolve_permissions(policy, evaluation), _has_news(evaluation, policy)
         position = await asyncio.to_thread(build_position, evaluation, permissions, has_news=has_news)
-        position = position.replace(terms_digest=_digest_terms(policy))
+        position = position.replace(
+            terms_digest=_digest_terms(policy), has_unread=bool(policy.whole.unread and find_topics(proposal))
+        )
         material = await self._gather_material(policy, proposal, {} if position.secret else position.index_stances())
         position = position.replace(has_argument=bool(material.relevant))
         named = collect_named(list_stances(position)) | {

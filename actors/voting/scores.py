@@ -195,7 +195,7 @@ class StanceBuilder:
         self._quotes = {entry.id: entry.quote for entry in profile.entries}
         self._appointments = {known.evidence_id for known in profile.busy} | {NIGHT_EVIDENCE}
         self._bookings = {known.evidence_id for known in profile.busy if known.is_booking}
-        constraints = {entry.id for entry in profile.constraints if not entry.is_suspected}
+        constraints = {entry.id for entry in profile.constraints}
         self._binding = constraints | self._appointments | profile.decisions.keys()
 
     def build(self, option: str, assessment: Assessment) -> Stance:
@@ -203,7 +203,7 @@ class StanceBuilder:
         return _build_stance(option, self.estimate(assessment), self.find_obstacles(assessment))
 
     def find_obstacles(self, assessment: Assessment, *, avoidable: bool = False) -> Obstacles:
-        """Find the veto, and what to ask about. Violating a passage or a suspected constraint is no veto.
+        """Find the veto, and what to ask about. Violating a passage is no veto.
 
         Args:
             avoidable: It is one dish among others, so a diet of conviction or a skippable limit casts no veto.

@@ -37,7 +37,7 @@ def check_workload(
             if entry.id not in disclosed:
                 limit = limit.replace(amount=round_down_to_scale(limit.amount))
             finding = _compare(counted, limit, period, entry, profile)
-            if finding == "violated" and (entry.id not in disclosed or entry.is_suspected):
+            if finding == "violated" and entry.id not in disclosed:
                 finding = "disputed"
             if finding != "met":
                 yield from ((each, build_check(entry, each, finding)) for each in counted)

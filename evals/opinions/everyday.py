@@ -185,10 +185,6 @@ class _Room:
                 reply = {"ratings": dict(zip(labels, given, strict=True))}
             case _:
                 reply = {"answer": "no" if None in ratings else "yes"}
-        harmless = self._people[card.person].not_limits
-        dismissed = [id for id, quote in asked.get("suspected", {}).items() if quote in harmless]
-        if dismissed:  # an older installation has neither field
-            reply["not_limits"] = dismissed
         path = f"{self._path}/answers/{self._uids[card.person]}"
         response = self._server.api.http.post(path, json={"question": asked["id"], **reply})
         if response.status_code not in (HTTPStatus.NOT_FOUND, HTTPStatus.CONFLICT):  # overtaken by another answer

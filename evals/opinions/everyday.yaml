@@ -8,7 +8,6 @@ people:
       - Dentist appointment on 7 January at 3pm
       - I love Lisbon. I like board games.
       - I live rural in a county of about 500 people.
-    not_limits: [I live rural in a county of about 500 people.]
   ben:
     forms: [{type: diet, name: vegetarian}]
     says: ["I love curry.", "I like bowling.", "I like comedies.", "I like board games."]

@@ -11,7 +11,6 @@ people:
       - I can't stop listening to jazz these days.
     notes:
       - Spent Sunday repotting seedlings. I love growing tomatoes. I never manage to finish a crossword.
-    not_limits: ["I can't stop listening to jazz these days.", I never manage to finish a crossword.]
   tomas:
     forms:
       - {type: diet, name: vegetarian}
@@ -22,7 +21,6 @@ people:
       - I like cycling.
     notes:
       - The bus was late again. My sister paid 900 euros for a sofa. I enjoy board games.
-    not_limits: [My sister paid 900 euros for a sofa., The bus was late again.]
   wanjiru:
     forms:
       - {type: price_limit, amount: 35, currency: EUR}
@@ -32,7 +30,6 @@ people:
       - I get badly seasick, so boats are out for me.
     notes:
       - Long week at the clinic. I love the botanical garden. I have no patience for slow printers.
-    not_limits: [I have no patience for slow printers., Long week at the clinic.]
   declan:
     forms:
       - {type: preference, subject: karaoke, score: -0.6}

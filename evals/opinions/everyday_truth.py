@@ -18,15 +18,11 @@ Fault = Literal["already_stated", "unrelated_limit", "cannot_matter", "off_topic
 
 
 class Person(Value):
-    """What a person enters in `forms`, `says` to their twin, and uploads as `notes`, one file each.
-
-    `not_limits` are sentences of theirs that limit nothing. They say so if a question suspects one.
-    """
+    """What a person enters in `forms`, `says` to their twin, and uploads as `notes`, one file each."""
 
     forms: tuple[ProfileValue, ...] = ()
     says: tuple[str, ...] = ()
     notes: tuple[str, ...] = ()
-    not_limits: tuple[str, ...] = ()
 
 
 class Case(Value):

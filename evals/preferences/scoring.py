@@ -2,7 +2,7 @@
 
 A statement matches a label if its kind, sign and object agree; likes and interests are one kind. A statement that only
 matches one of a case's optional labels counts neither way. Neither do opinions and endings, which the labels do not
-cover, or untyped constraints, which are counted separately because they lead to a question and not to a veto.
+cover, or unread sentences, which are counted separately because they are only shown to their author.
 """
 
 from collections import Counter, defaultdict
@@ -14,7 +14,6 @@ from evals.bench import Bench
 from evals.preferences.labels import MAX_EXTRA_FACT_WORDS, MAX_EXTRA_WORDS, Case, Label, is_about, read_cases
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from parley.extraction import Author, SourceText
-from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Statement
 from parley.profile.tastes import Opinion
 from scenarios.reporting import Figures, Progress, print_table
@@ -45,20 +44,20 @@ def extract_case(case: Case) -> list[Statement]:
 
 
 def count_matches(case: Case, statements: Sequence[Statement]) -> Counter[str]:
-    """Count `expected` and `found` labels, and `right`, `wrong` and `untyped` statements."""
-    untyped = [each for each in statements if isinstance(each.value, TextConstraint) and not each.value.excludes]
-    typed = [each for each in statements if not (each in untyped or each.is_ending or isinstance(each.value, Opinion))]
+    """Count `expected` and `found` labels, and `right`, `wrong` and `unread` statements."""
+    unread = [each for each in statements if each.is_unread]
+    typed = [each for each in statements if not (each in unread or each.is_ending or isinstance(each.value, Opinion))]
     return Counter(
         expected=len(case.expect),
         found=sum(any(_matches(label, each, case) for each in typed) for label in case.expect),
         right=sum(any(_matches(label, each, case) for label in case.expect) for each in typed),
         wrong=sum(not any(_matches(label, each, case) for label in (*case.expect, *case.may)) for each in typed),
-        untyped=len(untyped),
+        unread=len(unread),
     )
 
 
 def compute_figures(count: Counter[str]) -> Figures:
-    """Return precision, recall and the numbers of labels and untyped entries, from the totals of `count_matches`.
+    """Return precision, recall and the numbers of labels and unread sentences, from the totals of `count_matches`.
 
     A ratio is None if its denominator is zero.
     """
@@ -67,7 +66,7 @@ def compute_figures(count: Counter[str]) -> Figures:
         "labels": count["expected"],
         "precision": count["right"] / judged if judged else None,
         "recall": count["found"] / count["expected"] if count["expected"] else None,
-        "untyped": count["untyped"],
+        "unread": count["unread"],
     }
 
 

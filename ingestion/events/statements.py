@@ -15,6 +15,7 @@ from parley.profile.access import AccessNeed
 from parley.profile.entries import Statement
 from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Preference
+from parley.profile.unread import Unread
 from parley.records import Span
 from parley.text.quotation import FIRST_PERSON
 from parley.text.temporal.written_dates import to_aware_datetime
@@ -92,5 +93,5 @@ def _place_in_calendar(extracted: ExtractedStatement, note: CalendarNote) -> Ext
 
 def _outlasts_event(statement: Statement) -> bool:
     """The offline extractor cannot tell that times, prices and errands in a note concern only its event."""
-    is_lasting = isinstance(statement.value, Allergy | Diet | AccessNeed | Preference)
+    is_lasting = isinstance(statement.value, Allergy | Diet | AccessNeed | Preference | Unread)
     return statement.origin == "llm" or (is_lasting and FIRST_PERSON.search(statement.quote) is not None)

@@ -72,6 +72,11 @@ def find_confidential_spans(text: str) -> list[CharSpan]:
     return _find_spans(text, _requests_secrecy)
 
 
+def requests_secrecy(text: str) -> bool:
+    """Check whether a sentence or a clause asks to keep something private."""
+    return _requests_secrecy(_normalize(text))
+
+
 def opens_with_secrecy_request(message: str) -> bool:
     """Check whether a message starts with a request that refers to the previous message.
 

@@ -57,7 +57,7 @@ def needs_recount(history: RoomHistory, record: RoundRecord, now: SealedPosition
     before, issues = record.positions[now.person], history.get_config(record).proposal.issues
     if (before.hours, before.max_tasks, before.working_hours) != (now.hours, now.max_tasks, now.working_hours):
         return True
-    if _list_objections(before) != _list_objections(now):
+    if _list_objections(before) != _list_objections(now) or before.has_unread != now.has_unread:
         return True
     has_more_to_say = (now.has_news and not before.has_news) or (now.has_argument and not before.has_argument)
     if history.get_config(record).has_debate and has_more_to_say:

@@ -19,8 +19,8 @@ def word_open_questions(config: RoomConfig, pending: Sequence[PublicPendingCheck
     """Return each question once. It names nobody whom `pending` does not, and never a constraint."""
     asked: dict[str, list[str | None]] = {}
     for check in pending:
-        question = _QUESTIONS.get(check.kind, _IS_IT_POSSIBLE)
-        asked.setdefault(question, []).append(check.person)
+        if check.kind != "unread":  # the room asks nothing about those
+            asked.setdefault(_QUESTIONS.get(check.kind, _IS_IT_POSSIBLE), []).append(check.person)
     return tuple(question.format(_name_people(config, people)) for question, people in asked.items())
 
 

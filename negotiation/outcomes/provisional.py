@@ -61,6 +61,10 @@ class Confirmations:
             for person, parts in self._parts.items():
                 if reason in _list_reasons(parts):
                     yield PendingCheck(kind=reason, person=person)
+        for person in self._parts:
+            position = self._inputs.positions.get(person)
+            if position and position.has_unread:
+                yield PendingCheck(kind="unread", person=person)
         if self._inputs.config.unused and (self._ending.winner or self._ending.subgroups):
             yield PendingCheck(kind="unused")
         if any(each.status == "unknown" for each in context) and not self._submissions.has_confirmed_context:

@@ -35,6 +35,10 @@ def publish_subgroup(visibility: Visibility, group: Subgroup) -> PublicSubgroup:
 
 def publish_pending(visibility: Visibility, check: PendingCheck) -> PublicPendingCheck:
     """Return why a verdict is provisional, without the person if that is a secret."""
+    if check.kind == "unread":
+        return PublicPendingCheck(
+            kind="unread", person=check.person if check.person == visibility.reader.person else None
+        )
     is_technical = check.kind in ("import", "absent") and visibility.names(check.person)
     is_named = is_technical or check.person not in visibility.hidden
     return PublicPendingCheck(kind=check.kind, person=check.person if is_named else None)

@@ -109,10 +109,13 @@ class PersonalResult:
         has_card = any(each.person == self._person and each.kind == "rating" for each in verdict.questions)
         if clauses and not self._own.has_voted:
             sentences.append("That is your twin's guess." if has_card else "Your twin answered for you.")
-        if any(each.person == self._person for each in verdict.pending):
+        reasons = {each.kind for each in verdict.pending if each.person == self._person}
+        if reasons - {"unread"}:
             sentences.append("It needs your confirmation: please answer the room's question.")
         elif has_card:
             sentences.append("The room asks for your ratings.")
+        if "unread" in reasons:
+            sentences.append("It is provisional until you have checked the sentences that your twin could not read.")
         return " ".join(sentences)
 
     def _describe_vetoes(self) -> str:

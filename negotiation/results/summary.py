@@ -85,9 +85,11 @@ def explain_count(
 ) -> Explanation:
     """Say why the winner won or why there is none, without anybody's personal reasons."""
     config, winner = inputs.config, verdict.winner
+    # Only its own person is told whose unread sentences they are, and their private line says so.
+    shared = [each for each in verdict.pending if not (each.kind == "unread" and each.person)]
     caveats = (
         name_doubts(verdict),
-        *describe_pending(config, verdict),
+        *describe_pending(config, verdict.replace(pending=shared)),
         _cite_context(verdict, "unknown"),
         _cite_context(verdict, "violated"),
     )
@@ -157,6 +159,8 @@ def suggest_next_step(config: RoomConfig, verdict: PublicResult, *, is_open: boo
         return WILL_RECOUNT if is_open else "The organiser can reopen the room to count again."
     if not is_open and any(each.kind in ("import", "absent") for each in verdict.pending):
         return "It becomes firm if they confirm it. Or reopen the room, so that their twin checks it."
+    if not is_open and any(each.kind == "unread" for each in verdict.pending):
+        return "After that check, the organiser can reopen the room to make the result firm."
     if verdict.best_attended:
         which = "it" if len(verdict.best_attended) == 1 else "one of these"
         return f"The organiser can accept {which}, or offer other times. Nobody who cannot come will be booked."

@@ -44,6 +44,7 @@ PENDING_SENTENCES: dict[PendingReason, str] = {
     "import": "The files of {} had not been read at the time of the count.",
     "unchecked": "Not all of the plan could be checked for {}.",
     "absent": "No twin has checked it for {}.",
+    "unread": "Somebody has yet to check their profile for missing limits.",
     "claim": "A fact from the debate has yet to be checked.",
     "commitment": "It depends on an offer of help that has not been approved yet.",
 }

@@ -1322,22 +1322,6 @@ class OwnDraft(Model):
     fallback: parley.fallback.Fallback | None = None
 
 
-class OwnQuestion(Model):
-    """A room's question, as only its person sees it."""
-
-    id: str
-    person: str
-    kind: Literal["rating", "opinion", "unknown", "approval", "claim", "commitment"]
-    text: str
-    answers: list[str] = Field(default_factory=list)
-    issue: str = ""
-    candidate: str = ""
-    disputed_evidence: str = ""
-    parts: list[parley.outcomes.QuestionPart] = Field(default_factory=list)
-    suspected: dict[str, str]
-    """Their words, by entry ID, that their twin only suspects to be a limit. See `not_limits`."""
-
-
 class OwnReason(Model):
     """One piece of evidence behind a score."""
 
@@ -1589,6 +1573,8 @@ class ProfileOut(Model):
     style: dict[str, Any]
     """Measurements of their writing style."""
     entries: list[ProfileEntryOut]
+    unread: list[UnreadSentence]
+    """Until these are dismissed, rooms about food or a place are provisional."""
     values: list[ValueStatement]
     """The current account of their values and trade-offs."""
     manner: Manner
@@ -2450,6 +2436,21 @@ class Understanding(Model):
     """LLM results that code refused, by reason"""
 
 
+class UnreadSentence(Model):
+    """A sentence that mentions an allergy, a diet or access, and gave no entry. Only its author sees it.
+
+    Attributes:     id: Its journal ID.     quote: Its words, after up to two sentences that lead up to it.
+    source_file: The name of its file. None for a message.     span: The position of the quote in that file.
+    confidential: The person asked for secrecy, so an entry for it should be private.
+    """
+
+    id: str
+    quote: str
+    source_file: str | None = None
+    span: parley.records.Span | None = None
+    confidential: bool = False
+
+
 class UploadOut(Model):
     """An accepted upload. Poll GET /uploads/{id} for its progress."""
 
@@ -2466,6 +2467,10 @@ class UploadReview(Model):
     """Whose words were read. Open questions come first."""
     learned: list[ProfileEntryOut]
     """The most important entries, hard constraints first."""
+    unread: list[UnreadSentence]
+    """Enter those that state a limit, and then dismiss them."""
+    notice: str
+    """What reading without an LLM leaves out. Empty if an LLM read all files."""
     totals: list[str]
     """Sentences about what `learned` does not list, such as busy times."""
     ended: list[ProfileEntryOut]

@@ -10,6 +10,7 @@ from typing import Any, Literal
 import parley.attributes
 import parley.context
 import parley.decisions
+import parley.outcomes
 import parley.records
 import parley.schedule
 from parley.client import models
@@ -488,6 +489,10 @@ class Operations:
     ) -> models.CorrectionOut:
         """Correct an entry and its repetitions. Answers change at once, and open rooms are recounted."""
 
+    @operation("POST", "/twin/{uid}/unread/dismiss")
+    def dismiss_unread(self, uid: str, *, ids: Sequence[str]) -> list[models.UnreadSentence]:
+        """Take unread sentences off your list, and return the others. Open rooms are recounted. Safe to retry."""
+
     @operation("POST", "/twin/{uid}/values")
     def add_value(self, uid: str, *, text: str, replaces: str | None = NOT_GIVEN) -> models.ValuesOut:
         """Add a statement to your values, or rewrite one. Your twin never changes it. Safe to retry."""
@@ -685,7 +690,7 @@ class Operations:
         """
 
     @operation("GET", "/rooms/{id}/questions/{uid}")
-    def list_room_questions(self, id: str, uid: str) -> list[models.OwnQuestion]:
+    def list_room_questions(self, id: str, uid: str) -> list[parley.outcomes.Question]:
         """List the room's open questions for this person. Only this route names their constraints."""
 
     @operation("POST", "/rooms/{id}/answers/{uid}")
@@ -697,7 +702,6 @@ class Operations:
         question: str,
         answer: str = NOT_GIVEN,
         ratings: Mapping[str, Literal["yes", "if_need_be", "no", "cannot"] | float] = NOT_GIVEN,
-        not_limits: Sequence[str] = NOT_GIVEN,
     ) -> models.SubmissionOut:
         """Answer a room's question, or change an answer. This reopens a closed room."""
 

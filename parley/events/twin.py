@@ -21,7 +21,7 @@ from parley.records import Value
 
 
 class PreferenceStated(ProjectScoped):
-    """The person stated something about themselves. The event's ID is that of the profile entry.
+    """The person stated something about themselves. The event's ID is that of the profile entry or unread sentence.
 
     Attributes:
         revision: The imported item that states it. A new revision retracts the statement.
@@ -150,6 +150,16 @@ class Forgotten(Event):
         return self.awaits_erasure and bool(self.restorable or self.silenced)
 
 
+class UnreadDismissed(Event):
+    """The person has entered unread sentences in the form, or says that they state no limit.
+
+    It has only their fingerprints, so it also covers their repetitions, and outlasts their erasure.
+    """
+
+    kind: Literal["unread_dismissed"] = "unread_dismissed"
+    fingerprints: tuple[str, ...]
+
+
 class ValuesWritten(Event):
     """An LLM wrote a new version of the person's values. Any erasure of their data erases it.
 
@@ -272,6 +282,7 @@ TwinEvent = (
     | Corrected
     | Retracted
     | Forgotten
+    | UnreadDismissed
     | ValuesWritten
     | ValueStated
     | ValueRejected

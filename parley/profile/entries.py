@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 from datetime import datetime
-from typing import Literal, Self
+from typing import Annotated, Literal, Self
 
 from pydantic import AwareDatetime, Field
 
@@ -13,6 +13,7 @@ from parley.profile.conditions import Conditional, Offer, TextConstraint
 from parley.profile.decisions import Decision
 from parley.profile.facts import Knowledge
 from parley.profile.ratings import Manner
+from parley.profile.unread import Unread, UnreadSentence
 from parley.profile.values import ProfileValue
 from parley.records import Span, Value
 
@@ -28,7 +29,7 @@ class Statement(Value):
     """One thing that a person stated about themselves.
 
     Attributes:
-        value: What was stated.
+        value: What was stated, or `Unread` if that was not understood.
         quote: The person's words, verbatim. For a form entry, the description of the value, and the reason.
         status: `confirmed` if the person entered or approved the value, `suggested` if it was extracted. Both count.
         origin: What produced the value.
@@ -50,7 +51,7 @@ class Statement(Value):
             person's next decision. None if it is lasting.
     """
 
-    value: ProfileValue
+    value: Annotated[ProfileValue | Unread, Field(discriminator="type")]
     quote: str
     status: EntryStatus = "suggested"
     origin: EntryOrigin
@@ -89,6 +90,11 @@ class Statement(Value):
         """Whether the offline extractor only flagged the sentence as a possible limit, without understanding it."""
         is_unparsed = isinstance(self.value, TextConstraint) and not self.value.excludes
         return is_unparsed and self.origin == "offline" and self.status == "suggested"
+
+    @property
+    def is_unread(self) -> bool:
+        """Whether it only marks a sentence that was not understood."""
+        return isinstance(self.value, Unread)
 
     @property
     def is_term(self) -> bool:
@@ -159,6 +165,7 @@ class ProfileEntry(Statement):
     """
 
     id: str
+    value: ProfileValue
     superseded_at: datetime | None = None
 
     @property
@@ -180,6 +187,7 @@ class Profile(Value):
         corrected: The person's latest correction of each entry.
         tuning: How their ratings adjust the twin's voice.
         account: Their values and trade-offs. It must not reach anything that others read.
+        unread: The sentences that they have yet to enter or dismiss, oldest first. The same holds for these.
     """
 
     person: str
@@ -193,6 +201,7 @@ class Profile(Value):
     corrected: dict[str, Change] = Field(default_factory=dict)
     tuning: Manner = Manner()
     account: tuple[ValueStatement, ...] = ()
+    unread: tuple[UnreadSentence, ...] = ()
 
     @property
     def current(self) -> tuple[ProfileEntry, ...]:

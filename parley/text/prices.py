@@ -57,6 +57,16 @@ def parse_prices(text: str) -> list[Price]:
     return list(dict.fromkeys(prices))
 
 
+def parse_bare_price(text: str) -> Price | None:
+    """Parse a text that is one price with its units and nothing else. Of a range, return the upper end."""
+    rest, count = _PRICE.subn(" ", fold_text(digitise_numbers(text.lower())))
+    for pattern in _UNIT_PATTERNS.values():
+        rest = pattern.sub(" ", rest)
+    if count != 1 or rest.strip(" ,."):
+        return None
+    return max(parse_prices(text), key=lambda price: price.amount, default=None)
+
+
 def remove_prices(text: str) -> str:
     """Replace each price that is written in digits with a space."""
     return _PRICE.sub(" ", text)

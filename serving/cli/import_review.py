@@ -20,6 +20,7 @@ def describe_review(review: models.UploadReview) -> Iterator[str]:
         "Whose words were read": _limit(speakers),
         "Hard constraints": [_quote(entry) for entry in review.learned if entry.hard],
         "Learned": [*(_quote(entry) for entry in review.learned if not entry.hard), *review.totals],
+        "Not understood": _describe_unread(review),
         "No longer holds": _limit([_quote(entry) for entry in review.ended]),
         "Replaced": _limit(replaced),
         "Skipped": _limit(review.skipped),
@@ -30,6 +31,14 @@ def describe_review(review: models.UploadReview) -> Iterator[str]:
         if paragraphs:
             yield title
             yield from (f"  {line}" for paragraph in paragraphs for line in paragraph.splitlines())
+
+
+def _describe_unread(review: models.UploadReview) -> list[str]:
+    lines = [review.notice] if review.notice else []
+    if review.unread:
+        lines.append("These sentences may state a limit. Enter or dismiss them on the web page, under Profile:")
+        lines += _limit([f"“{' '.join(each.quote.split())}”" for each in review.unread])
+    return lines
 
 
 def _describe_questions(review: models.UploadReview) -> Iterator[str]:

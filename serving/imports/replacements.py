@@ -107,7 +107,7 @@ def _describe_removed(newer: ImportedFile, earlier: ImportedFile, ids: Set[str],
 
 def _describe_words(events: list[Episode], zone: ZoneInfo) -> list[str]:
     """Hard constraints come first."""
-    statements = [each.statement for each in select_events(events, PreferenceStated)]
+    statements = [each.statement for each in select_events(events, PreferenceStated) if not each.statement.is_unread]
     statements.sort(key=lambda each: not each.value.is_hard)
     lines: list[str] = []
     for each in statements:

@@ -22,6 +22,10 @@ from serving.schemas.import_review import (
 from serving.views.profile_view import present_entry
 
 _MAX_NAMES = 3
+_READ_OFFLINE = (
+    "Without an LLM, your twin reads only calendars, forms and plain statements, such as “I am allergic to peanuts”. "
+    "Other text is only searched. Enter anything that must never be missed in the form for limits."
+)
 
 type _AuthoredFile = tuple[FileStatus, FileAuthorship]
 
@@ -41,6 +45,7 @@ async def build_review(replica: Replica, upload: UploadStatus) -> UploadReview:
     before = await twin.call(Twin.build_profile_without, {entry.id for entry in entries})
     difference = compare_profiles(before, profile, new)
     spans = [*(entry.span for entry in entries), *(each.busy.span for each in profile.busy)]
+    is_offline = replica.adapters.llm.model is None or any(file.fallbacks for file in files.values())
     quoted = {span.document for span in spans if span}
 
     return UploadReview(
@@ -49,6 +54,8 @@ async def build_review(replica: Replica, upload: UploadStatus) -> UploadReview:
         done=upload.is_done,
         authorship=group_speakers(authored),
         learned=[present_entry(entry, profile.timezone) for entry in difference.learned],
+        unread=[each for each in profile.unread if each.span and each.span.document in files],
+        notice=_READ_OFFLINE if is_offline and files else "",
         totals=difference.totals + merge_notes(_explain_no_effect(others, new, quoted)),
         ended=[present_entry(entry, profile.timezone) for entry in difference.ended],
         replacements=replacements,

@@ -21,7 +21,7 @@ from negotiation.understanding import Understanding
 from parley.decisions import DecisionWarning, ExplainedDecision
 from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, RoomId
-from parley.outcomes import Turnout
+from parley.outcomes import Question, Turnout
 from parley.public.ballots import OptionTotal
 from parley.public.conversation import Remark
 from parley.public.grid import VoteGrid
@@ -47,7 +47,6 @@ from serving.schemas.rooms import (
     ActionOut,
     CloseIn,
     OpenProposal,
-    OwnQuestion,
     PreviewIn,
     ReopenIn,
     RoomAnswerIn,
@@ -318,7 +317,7 @@ class ProposalList(BaseModel):
 class QuestionList(BaseModel):
     """What a room asks one person."""
 
-    questions: list[OwnQuestion]
+    questions: list[Question]
     draft: OwnDraft
 
 

@@ -27,6 +27,7 @@ from parley.events.twin import (
     PreferenceStated,
     Retracted,
     TimeBooked,
+    UnreadDismissed,
     ValueRejected,
     ValueStated,
 )
@@ -44,7 +45,14 @@ MAX_RECENT_ROOMS = 50
 """The rooms per person that are followed."""
 
 _AFFECTS_ROOMS = (
-    PreferenceStated | AppointmentImported | CalendarCovered | TimeBooked | Corrected | Forgotten | ConsentChanged
+    PreferenceStated
+    | AppointmentImported
+    | CalendarCovered
+    | TimeBooked
+    | Corrected
+    | Forgotten
+    | ConsentChanged
+    | UnreadDismissed
 )
 
 

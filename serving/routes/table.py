@@ -196,6 +196,7 @@ ROUTES: dict[str, list[Route]] = {
         Route("GET /twin/{uid}/profile", profiles.get_profile, errors=[404], core=True),
         Route("POST /twin/{uid}/profile/entries", profiles.add_entries, errors=[404, 409], core=True),
         Route("PATCH /twin/{uid}/profile/{entry}", profiles.correct_entry, errors=[404]),
+        Route("POST /twin/{uid}/unread/dismiss", profiles.dismiss_unread, errors=[404]),
         Route("POST /twin/{uid}/values", profiles.add_value, errors=[404]),
         Route("POST /twin/{uid}/values/refresh", profiles.refresh_values, errors=[404], streams=True),
         Route("DELETE /twin/{uid}/values/{id}", profiles.delete_value, errors=[404]),

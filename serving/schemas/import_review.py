@@ -5,6 +5,7 @@ from typing import Literal
 from pydantic import ConfigDict, Field
 
 from parley.identity import PersonId
+from parley.profile.unread import UnreadSentence
 from serving.schemas.base import Schema
 from serving.schemas.profiles import ProfileEntryOut
 
@@ -80,6 +81,8 @@ class UploadReview(Schema):
     done: bool
     authorship: list[SpeakerGroup] = Field(description="Whose words were read. Open questions come first.")
     learned: list[ProfileEntryOut] = Field(description="The most important entries, hard constraints first.")
+    unread: list[UnreadSentence] = Field(description="Enter those that state a limit, and then dismiss them.")
+    notice: str = Field(description="What reading without an LLM leaves out. Empty if an LLM read all files.")
     totals: list[str] = Field(description="Sentences about what `learned` does not list, such as busy times.")
     ended: list[ProfileEntryOut] = Field(description="Entries that would hold without this upload.")
     replacements: list[FileReplacement]

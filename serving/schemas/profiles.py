@@ -16,6 +16,7 @@ from parley.profile.entries import Change, EntryOrigin, EntryStatus
 from parley.profile.ratings import Manner, VoiceRequest
 from parley.profile.tastes import Leaning
 from parley.profile.time import Availability
+from parley.profile.unread import UnreadSentence
 from parley.profile.values import ProfileValue
 from parley.records import Evidence
 from parley.schedule import Timestamp
@@ -105,11 +106,21 @@ class ProfileOut(Schema):
     voice: str = Field(description="A description of their writing style. Empty until there is enough text.")
     style: dict[str, Any] = Field(description="Measurements of their writing style.")
     entries: list[ProfileEntryOut]
+    unread: list[UnreadSentence] = Field(
+        description="Until these are dismissed, rooms about food or a place are provisional."
+    )
     values: list[ValueStatement] = Field(description="The current account of their values and trade-offs.")
     manner: Manner = Field(description="The twin's speaking style, based on their writing and ratings.")
     tendencies: list[str] = Field(description="Patterns in their own decisions.")
     faithfulness: Faithfulness
     stats: ProfileStats
+
+
+class DismissalIn(Schema):
+    """Unread sentences that the person has entered as limits, or that state none."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"ids": ["0b9f6c1e-52a4-5d0e-9c57-3f1d2a7e8b40"]}]})
+    ids: list[Uid] = Field(max_length=10_000)
 
 
 class ValueIn(Schema):

@@ -14,7 +14,7 @@ from parley.cost import PricedCost
 from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, RoomId, Title
 from parley.options import Goal, Option
-from parley.outcomes import Outcome, Question, Turnout
+from parley.outcomes import Outcome, Turnout
 from parley.public.ballots import OptionTotal, PublicAbsence, PublicBallot
 from parley.public.conversation import Remark
 from parley.public.grid import VoteGrid
@@ -363,14 +363,6 @@ class ReopenIn(Schema):
     )
 
 
-class OwnQuestion(Question):
-    """A room's question, as only its person sees it."""
-
-    suspected: dict[str, str] = Field(
-        description="Their words, by entry ID, that their twin only suspects to be a limit. See `not_limits`."
-    )
-
-
 class RoomAnswerIn(Schema):
     """An answer to a room's question."""
 
@@ -386,11 +378,6 @@ class RoomAnswerIn(Schema):
         {},
         description="Instead, for a `rating` question: by the label of each part. They count as a vote by hand. "
         "`cannot` rules an option out as impossible for the person.",
-    )
-    not_limits: list[Annotated[str, Field(max_length=64)]] = Field(
-        [],
-        max_length=50,
-        description="IDs from the question's `suspected` that the person says are no limits. They leave the profile.",
     )
 
     @model_validator(mode="after")

@@ -21,6 +21,7 @@ from parley.identity import make_chat_key, new_transaction, twin_address
 from parley.journal import Draft
 from parley.profile.entries import Statement
 from parley.profile.ratings import Rating
+from parley.profile.unread import UnreadSentence
 from parley.schedule import Timestamp
 from parley.style import compute_style_metrics, describe_style
 from serving.auth.access import Access
@@ -33,6 +34,7 @@ from serving.schemas.profiles import (
     MAX_SELFTEST_FACTS,
     CorrectionIn,
     CorrectionOut,
+    DismissalIn,
     EntriesIn,
     EntriesOut,
     EntryIn,
@@ -79,6 +81,7 @@ async def get_profile(
         voice=describe_style(style, person.name),
         style=dict(compute_style_metrics(style)),
         entries=[entry for entry in entries if as_of is None or entry.is_valid_at(as_of)],
+        unread=list(stored.unread),
         values=list(stored.account),
         manner=estimate_manner(style, stored.tuning),
         tendencies=list(describe_tendencies([each for each in stored.decisions.values() if each.valid_until is None])),
@@ -139,6 +142,13 @@ async def correct_entry(replica: Replica, access: Access, uid: Uid, entry: Uid, 
         entry=next((each for each in list_entries(profile) if each.id == entry), None),
         conflicts=await report_conflicts(replica, access, uid, {entry}),
     )
+
+
+@operation(is_self("uid"))
+async def dismiss_unread(replica: Replica, access: Access, uid: Uid, body: DismissalIn) -> list[UnreadSentence]:
+    """Take unread sentences off your list, and return the others. Open rooms are recounted. Safe to retry."""
+    await replica.adapters.registry.get_person(uid)
+    return list((await replica.twin(uid).call(Twin.dismiss_unread, body.ids)).unread)
 
 
 @operation(is_self("uid"))

@@ -1,6 +1,7 @@
 """Operations to submit votes, answers and corrections to a room. Each starts a new round."""
 
 from textwrap import shorten
+from typing import get_args
 
 from negotiation.cards import parse_ratings, read_ratings
 from negotiation.comments import build_remark_drafts, write_comment
@@ -22,7 +23,7 @@ from parley.errors import ClosingConflict, RequestError
 from parley.identity import derive_id, new_transaction, twin_address
 from parley.journal import Draft
 from parley.options import Goal
-from parley.outcomes import Question
+from parley.outcomes import PendingReason, Question
 from parley.rooms.lifecycle import check_deadline
 from parley.rooms.submissions import (
     AttendanceChanged,
@@ -44,7 +45,6 @@ from serving.auth.rules import in_room, is_self, manages_room
 from serving.replica import Replica
 from serving.schemas.base import Uid
 from serving.schemas.rooms import (
-    OwnQuestion,
     RoomAnswerIn,
     RoomChangeIn,
     SubmissionOut,
@@ -62,7 +62,6 @@ from serving.services.operation import operation
 from serving.services.reopening import require_may_reopen
 from serving.services.rooms import load_history, load_own_room, load_room_events
 from serving.services.seating import seat_member
-from serving.services.suspected_limits import dismiss_suspected, list_cited, quote_suspected
 from serving.views.profile_view import load_evidence
 from serving.views.room_view import RoomView
 
@@ -140,7 +139,7 @@ def parse_posted_reason(history: RoomHistory, uid: str, body: VoteIn) -> Comment
 
 
 @operation(is_self("uid") & in_room("id"))
-async def list_room_questions(replica: Replica, access: Access, id: Uid, uid: Uid) -> list[OwnQuestion]:
+async def list_room_questions(replica: Replica, access: Access, id: Uid, uid: Uid) -> list[Question]:
     """List the room's open questions for this person. Only this route names their constraints."""
     view = await load_own_room(uid, id, replica)
     history = view.history
@@ -149,8 +148,7 @@ async def list_room_questions(replica: Replica, access: Access, id: Uid, uid: Ui
         text = question.text + _quote_claim(question, view) + await _name_constraints(question, replica)
         if question.kind == "rating":
             text += f" {write_ballot_notice(history.get_config())}"
-        suspected = await quote_suspected(question, replica)
-        asked.append(OwnQuestion(**dict(question.replace(text=text)), suspected=suspected))
+        asked.append(question.replace(text=text))
     return asked
 
 
@@ -161,9 +159,7 @@ async def answer_room(replica: Replica, access: Access, id: Uid, uid: Uid, body:
     question = history.find_question(body.question)
     if question is None or question.person != uid:
         raise RequestError(f"{uid} was asked no such question.", 404, f"See GET /rooms/{id}/questions/{uid}.")
-    answer = _parse_answer(history, question, body)
-    await dismiss_suspected(question, body.not_limits, replica)  # first, so that the recount no longer sees them
-    return await submit(answer, history, replica)
+    return await submit(_parse_answer(history, question, body), history, replica)
 
 
 def _parse_answer(history: RoomHistory, question: Question, body: RoomAnswerIn) -> Submission:
@@ -254,7 +250,7 @@ def _quote_claim(question: Question, view: RoomView) -> str:
 
 async def _name_constraints(question: Question, replica: Replica) -> str:
     """Return a sentence with the person's own words. They are looked up each time: the room never holds them."""
-    ids = list_cited(question)
+    ids = {id for part in question.parts for id in part.evidence}.difference(get_args(PendingReason))
     evidence = await load_evidence(replica.adapters.journal, twin_address(question.person), sorted(ids))
     quotes = dict.fromkeys(f"“{shorten(each.quote, 200, placeholder='…')}”" for each in evidence)
     if not quotes:

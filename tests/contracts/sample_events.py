@@ -32,6 +32,7 @@ from parley.events.twin import (
     PositionDrafted,
     Recommended,
     Retracted,
+    UnreadDismissed,
     ValueRejected,
     ValueStated,
     ValuesWritten,
@@ -122,6 +123,7 @@ def list_twin_events() -> list[JournalEvent]:
         ),
         ValueStated(text="Calm first."),
         ValueRejected(statement="a1", cited=["b2"]),
+        UnreadDismissed(fingerprints=["c3"]),
         VerdictRemembered(project="trip", room="r1", text="Decided: a."),
         Erased(),
     ]

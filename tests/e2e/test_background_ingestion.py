@@ -85,7 +85,7 @@ def test_failing_source_is_dead_lettered_and_can_be_redriven(ingestion_env: Inge
         ("poll", "website", home, 3)
     ]
     assert "503" in letters[0]["reason"] and "503" in get_connection(client, uid)["reason"]
-    ingestion_env.pages["/zeno"] = page("My name is Zeno, and I love walnut cake more than anything.")
+    ingestion_env.pages["/zeno"] = page("My name is Zeno, and this is my page. I love walnut cake.")
     assert_accepted(client.http.post("/dead-letters/redrive", params={"person": uid}))
     wait_for(lambda: "like walnut cake" in client.list_preferences(uid), "the page is read")
     assert get_connection(client, uid)["reason"] is None

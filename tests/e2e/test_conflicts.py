@@ -55,7 +55,7 @@ def test_a_dinner_poll_sends_one_calendar_mail_for_each_decision(client: ApiClie
     decided = vote(client, room, dan, pizza=5, sushi=3)
     mail.wait_for(f"{ben}@example.org", "Decided")
 
-    client.upload(ana, {"note.md": "I have a dentist appointment on 17 June at 3pm."})
+    client.upload(ana, {"note.md": "I am busy on 17 June at 3pm."})
     assert client.http.get(f"/people/{ana}/conflicts").json() == []
     reply = client.ask(ana, "I'm lactose intolerant btw", session_id="s")
     assert "the group chose “pizza”" in reply["answer"] and reply["links"][-1]["fragment"] == f"#/rooms/{room}"

@@ -81,7 +81,7 @@ def test_review_marks_secrets_and_a_letter_from_somebody_else(
     files = {
         "tea.md": "I love tea.",
         "secret.md": "Keep this secret: I love karaoke.",
-        "letter.txt": "Hi Jon,\nfor your list: I'm allergic to celery.\nBest, Petra\n",
+        "letter.txt": "Hi Jon,\nthis is for your list. I'm allergic to celery.\nBest, Petra\n",
     }
     for name, text in files.items():
         (tmp_path / name).write_text(text)

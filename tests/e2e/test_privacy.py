@@ -268,7 +268,7 @@ def test_no_marker_in_unshared_text_reaches_anybody_else(
 def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
     repeating: RunningServer, removal: str
 ) -> None:
-    with create_club(repeating, "I love zorblatt.\n\nI love sushi, it reminds me of Plimsor.") as club:
+    with create_club(repeating, "I love zorblatt.\n\nI love sushi, because it reminds me of Plimsor.") as club:
         ana, http = club.uid("ana"), club.ana.http
         club.allow(mode="speak_for_me", entries={each["id"]: "named" for each in club.ana.profile(ana)["entries"]})
         club.ben.api.add_context(club.project, text="We meet outdoors.")

@@ -8,7 +8,7 @@ from tests.e2e.server import ApiClient
 
 FILES = {
     "ana": {
-        "work.md": "I am good at web design. I am good at accounting. I can spare 6 hours for the project.",
+        "work.md": "I am good at web design. I am good at accounting. I can spare 6 hours.",
         "food.md": "I love sushi. I like pizza. I hate burgers. I am allergic to peanuts.",
     },
     "ben": {"notes.md": "I love burgers. I like pizza. I hate sushi. I am good at photography."},

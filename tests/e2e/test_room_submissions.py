@@ -146,7 +146,7 @@ def test_idempotency_key_returns_the_same_room(client: ApiClient) -> None:
 
 
 def test_confidential_absence_counts_without_its_reason(client: ApiClient) -> None:
-    ana = "Between us: I can't do Friday mornings, I have dialysis."
+    ana = "Between us: I can't do Friday mornings, because I have dialysis."
     people = create_group(client, "discreet", ana=ana, ben="I like Fridays.")
     state = client.decide("discreet", "Do we meet on Friday at 9am or Monday at 9am?", people)
     assert (state["winner"], state["verdict"]["certificate"]["struck"]) == ("Monday at 9am", [])

@@ -12,7 +12,7 @@ from tests.e2e.server import ApiClient, assert_problem, find_time, get_winner, m
 
 DATED = "Date: 2026-05-20\n\n"
 LIKES_SUSHI = DATED + "I love sushi.\nI like pizza.\n"
-NO_FISH = DATED + "I can't eat fish, not since operation Xylophon.\nI like pizza.\n"
+NO_FISH = DATED + "I can't eat fish, because of operation Xylophon.\nI like pizza.\n"
 DINNER = "What shall we have for dinner?"
 MENU = [{"name": "Dinner", "options": make_options("Sushi", "Pizza", "Burgers")}]
 

@@ -84,7 +84,7 @@ def write_files(adapters: Adapters, uid: str, *names: str | bytes) -> None:
     for name in names:
         path = adapters.settings.ingestion.watch / uid / os.fsdecode(name)
         path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_text(f"I love plums, says {uid} in {name!r}.")
+        path.write_text(f"I love plums. So says {uid} in {name!r}.")
         os.utime(path, (1_600_000_000, 1_600_000_000))
 
 

@@ -7,7 +7,7 @@ import re
 
 from ingestion.extraction.attribution import refers_to_author
 from ingestion.extraction.offline.clauses import is_about_others
-from ingestion.extraction.offline.replies import find_readers
+from ingestion.extraction.offline.fields import is_field
 from ingestion.voices.names import is_person_name
 from parley.extraction import Author, SourceText
 from parley.text.quotation import FIRST_PERSON
@@ -45,7 +45,7 @@ def _is_own_heading(lead: str) -> bool:
     words = lead.rstrip(":?").split()
     if len(words) > _MAX_HEADING_WORDS or is_about_others(lead) or any(map(is_person_name, filter(str.istitle, words))):
         return False
-    return lead.endswith(":") and bool(find_readers(lead[:-1]) or FIRST_PERSON.search(lead))
+    return lead.endswith(":") and bool(is_field(lead[:-1]) or FIRST_PERSON.search(lead))
 
 
 def _names_another(text: str, author: Author) -> bool:

@@ -4,7 +4,7 @@
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import dropwhile, takewhile
@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from ingestion.voices.names import is_person_name
 from parley.text.locale import join_relation_words
+from parley.text.tables import find_section
 from parley.text.words import TOKEN, split_words
 
 
@@ -31,16 +32,16 @@ _DETERMINERS = make_word_set("a an the any all some my our both either neither n
 _VAGUE = make_word_set(
     """what how when where why who whatever which if your his their much many less more most enough another other
     others such anything everything nothing something anyone everyone none lot lots idea way thing things stuff sound
-    fact same yes yeah nope ok okay sure fine cool great thanks lol haha hmm idk dunno maybe not so too well late
-    early alone n na nil tbd"""
+    fact same yes yeah nope ok okay sure fine cool great thanks lol haha hmm idk dunno maybe not so too well
+    alone n na nil tbd"""
 )
 _ADVERBS = make_word_set(
     """really absolutely totally completely definitely honestly actually truly simply just also still quite very
     pretty super extremely highly severely seriously deathly mildly slightly strictly unfortunately sadly currently
-    now usually generally normally always only personally genuinely particularly already fully kinda anymore again too
+    now always only personally genuinely particularly already fully kinda anymore again too
     pls please sorry nowadays ever btw lol haha tbh finally recently basically literally fairly terribly badly"""
 )
-_OPENERS = make_word_set("and oh well ok okay yes yeah yep no nope hi hey hello thanks fyi anyway plus ugh omg ps")
+_OPENERS = make_word_set("and well ok okay yes yeah yep no nope hi hey hello thanks fyi anyway plus ugh omg ps")
 _CONJUNCTIONS = make_word_set("but so because cos though although however whereas ; \u2014")
 _SUBORDINATORS = make_word_set("when whenever since if unless which who where while due than except as")
 _SPEECH = make_word_set("said says wrote thinks asked goes claims imagine suppose pretend if")
@@ -65,12 +66,12 @@ _PHRASES = {
     "will not be able to": "can not", "am not allowed to": "can not", "refuse to": "will not", "will be": "am",
     "will not be": "am not", "am so": "am", "am a bit": "am", "i am afraid i": "i", "just so you know": "fyi ,",
     "any more than": "more than", "after all": "really", "not just": "also", "not only": "also",
-    "not always": "seldom", "not usually eat": "seldom eat", "not usually drink": "seldom drink",
-    "have only got": "only have",
+    "not always": "seldom", "have only got": "only have",
     "any day but": "any day except", "anything but": "anything except", "everything but": "everything except",
 }  # fmt: skip
 _OTHER_PERSON = re.compile(rf"\b(?:he|she|his|her|their|guests?|{join_relation_words('en')}s?)\b", re.IGNORECASE)
-_MAX_ITEM_WORDS = 7
+_NOT_IN_NAMES = AUXILIARIES | PRONOUNS | _SUBORDINATORS | _CONJUNCTIONS | _VAGUE | {"no", "never", "until"}
+_MAX_ITEM_WORDS = 5
 
 
 class ClauseToken(NamedTuple):
@@ -166,24 +167,26 @@ def make_clause(text: str) -> Clause:
 
 
 def split_items(text: str) -> list[str]:
-    """Split a list such as "the sea, hills and old towns" into noun phrases, dropping vague ones."""
-    items = []
-    for run in _split_list(text):
-        run = list(dropwhile(lambda token: token.word in _DETERMINERS | _ADVERBS | {"to"}, run))
-        if run and run[0].word in ("anything", "everything", "kinds", "sorts"):
-            run = list(dropwhile(lambda token: token.word in ("with", "of", "containing"), run[1:]))
-        found = {token.word for token in run}
-        if "that" not in found and found & (AUXILIARIES | (PRONOUNS if items and "for" not in found else set[str]())):
-            break  # a new clause has started
-        if run and run[0].word in PRONOUNS:
-            break
-        while run and (run[-1].word in _ADVERBS | _DETERMINERS | PREPOSITIONS | {"me", "it", "lot", "most", "much"}):
-            run.pop()
-        if 0 < len(run) <= _MAX_ITEM_WORDS and run[0].word not in PRONOUNS | _VAGUE | PREPOSITIONS:
-            items.append(text[run[0].start : run[-1].end])
-        elif run and not items:
-            break
-    return [item for item in items if split_words(item) and item.lower() != "n/a"]
+    """Split a list such as "the sea, hills and old towns" into names. The result is empty unless all are plain names.
+
+    What follows a last comma may be a remark ("camping, obviously"), and "in" may govern all that follows it
+    ("driving in rain and snow"). Such a text is a list only if the tables know those names.
+    """
+    runs, separators = _split_list(text)
+    items = [_read_name(text, run) for run in runs]
+    if not all(items):
+        return []
+    if len(items) > 1 and find_section(whole := _read_name(text, tokenize(text))):  # "fish and chips"
+        return [whole]
+    doubtful = [item for item in items[:-1] if has_preposition(item)]
+    if separators[-1:] == [","]:
+        doubtful += items
+    return items if all(map(find_section, doubtful)) else []
+
+
+def has_preposition(text: str) -> bool:
+    """Check whether a name is qualified, as in "meat on Fridays"."""
+    return not PREPOSITIONS.isdisjoint(split_words(text))
 
 
 def is_fragment(text: str) -> bool:
@@ -216,7 +219,7 @@ def _starts_clause(before: Sequence[ClauseToken], word: str, following: Sequence
         return following[0] == "i"
     if word == "," and following[0] in ("maybe", "perhaps"):  # the doubt concerns only what follows
         return len(split_words(" ".join(following))) > 1
-    openers = {"i", "my", "it", "that", "we", "he", "she", "they", "what", "where", "is", "could", "no"}
+    openers = {"i", "my", "it", "that", "we", "he", "she", "they", "what", "where", "is", "could", "keep"}
     return word in (",", "and", "-") and following[0] in openers | _LEADING_VERBS
 
 
@@ -231,18 +234,29 @@ def _trim(run: Sequence[ClauseToken]) -> tuple[ClauseToken, ...]:
     return (*lead[-1:], *rest) if keeps_last else tuple(rest)
 
 
-def _split_list(text: str) -> Iterator[list[ClauseToken]]:
-    run: list[ClauseToken] = []
-    depth = 0
+def _split_list(text: str) -> tuple[list[list[ClauseToken]], list[str]]:
+    """Return the runs of tokens, and the separator after each but the last. ", and" is one separator."""
+    runs: list[list[ClauseToken]] = [[]]
+    separators: list[str] = []
     for token in tokenize(text):
-        depth += (token.word == "(") - (token.word == ")")
-        if depth or token.word == ")":
-            continue
-        if token.word in _SUBORDINATORS | {"but", "because", "-", ":", "lol", "haha"}:
-            break
-        if token.word in ("and", "or", "nor", "plus") or not (split_words(token.word) or token.word == "'"):
-            yield run
-            run = []
+        if token.word not in ("and", "or", "nor", "&", ",", "/"):
+            runs[-1].append(token)
+        elif separators and not runs[-1]:
+            separators[-1] = token.word
         else:
-            run.append(token)
-    yield run
+            runs.append([])
+            separators.append(token.word)
+    return runs, separators
+
+
+def _read_name(text: str, run: Sequence[ClauseToken]) -> str:
+    """Return the text of the tokens without an article, or "" if they are more than the name of something."""
+    tokens = list(dropwhile(lambda token: token.word in _DETERMINERS | _ADVERBS | {"to"}, run))
+    while tokens and tokens[-1].word in _ADVERBS:
+        tokens.pop()
+    words = [token.word for token in tokens]
+    if not 0 < len(words) <= _MAX_ITEM_WORDS or not all(word[0].isalnum() for word in words):
+        return ""
+    if _NOT_IN_NAMES.intersection(words) or PREPOSITIONS.intersection([words[0], words[-1]]):
+        return ""
+    return text[tokens[0].start : tokens[-1].end]

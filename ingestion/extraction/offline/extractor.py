@@ -4,7 +4,6 @@ import asyncio
 from bisect import bisect_right
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
 from functools import partial
 from zoneinfo import ZoneInfo
 
@@ -12,41 +11,31 @@ from pydantic import ValidationError
 
 from ingestion.extraction.entry_dates import find_entry_dates
 from ingestion.extraction.offline.authorship import find_unclear_start
-from ingestion.extraction.offline.clauses import is_fragment, make_word_set
+from ingestion.extraction.offline.clauses import make_word_set
+from ingestion.extraction.offline.fields import read_field
 from ingestion.extraction.offline.food_tables import read_other_languages
-from ingestion.extraction.offline.predicates import BUSY, read_sentence
-from ingestion.extraction.offline.replies import find_readers, read_open_reply, read_yes_no_reply
-from ingestion.extraction.offline.safety_net import catch_constraint, question_unread_dates
+from ingestion.extraction.offline.predicates import read_sentence, read_stated_allergies
 from ingestion.extraction.offline.segments import LayoutSegment, split_segments
 from ingestion.extraction.offline.undated import read_undated
-from ingestion.extraction.offline.values import ExtractionContext, Finding, read_conditions
+from ingestion.extraction.offline.unread import UnreadFinder
+from ingestion.extraction.offline.values import ExtractionContext, Finding
 from ingestion.extraction.privacy import PrivacyFilter
 from parley.extraction import Author, ExtractedStatement, Extraction, SourceText
-from parley.inference.stance import StanceInput, StanceModel, load_stance_model
-from parley.profile.base import ConstraintTopic
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
-from parley.text.foods import find_foods
 from parley.text.sentences import ByteOffsets
-from parley.text.tables import find_section
 from parley.text.words import split_words
 
-_MIN_REPLY_PROBABILITY, _MIN_ALLERGEN_PROBABILITY = 0.65, 0.8
+type _SegmentReader = Callable[[LayoutSegment, ExtractionContext], list[Finding]]
+
 _CHANGE_WORDS = make_word_set("anymore more longer again outgrew outgrown grew grown stopped mehr")
 _FIRST_PERSON_VERBS = {"is": "am", "isn't": "am not", "has": "have", "does": "do", "doesn't": "don't", "was": "was"}
 
 
 class OfflineExtractor:
-    """Extracts plain statements with tables, and flags other likely limits with the stance model.
-
-    Args:
-        load_model: Called when a sentence needs the model. With None, only the tables are used.
-    """
-
-    def __init__(self, load_model: Callable[[], StanceModel] | None = load_stance_model) -> None:
-        self._load_model = load_model
+    """Extracts plain statements with tables, and marks the other sentences that may state a limit as `Unread`."""
 
     async def extract(
         self, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
@@ -64,116 +53,85 @@ class OfflineExtractor:
             author: Whose statements to find.
             known: The author's current entries, which new statements may supersede.
         """
-        earlier: list[Statement] = [*known]
-        extracted: list[ExtractedStatement] = []
-        rejected = Counter[str]()
-        for index, source in enumerate(texts):
-            unclear_start = find_unclear_start(source, author)
-            privacy, offsets = PrivacyFilter(source.text), ByteOffsets(source.text)
-            for (start, end, *_), statement in self._read_text(source, author, earlier, rejected):
-                if start >= unclear_start:
-                    rejected["unclear_author"] += 1
-                    continue
-                marked = privacy.apply(statement, start, end)
-                extracted.append(
-                    ExtractedStatement(statement=marked, source=index, start=offsets[start], end=offsets[end])
-                )
-                earlier.append(marked)
-        return Extraction(statements=tuple(extracted), rejected=dict(rejected))
-
-    def _read_text(
-        self, source: SourceText, author: Author, earlier: Sequence[Statement], rejected: Counter[str]
-    ) -> Iterator[tuple[LayoutSegment, Statement]]:
-        is_message = source.dated_by == "message"
-        dates = [] if is_message else find_entry_dates(source.text, source.written_at, author.timezone)
-        for segment in split_segments(source, author):
-            restated = _restate_third_person(segment.text, author)
-            if source.hearsay and restated is None:
-                continue
-            position = bisect_right(dates, segment.start, key=lambda entry: entry[0])
-            stated_at = dates[position - 1][1] if position else source.written_at
-            context = ExtractionContext(
-                stated_at, ZoneInfo(author.timezone), earlier, is_message=is_message, to_twin=source.to_twin
-            )
-            read = partial(self._read_segment, segment._replace(text=restated or segment.text))
-            dated_by, quote = "header" if position else source.dated_by, source.text[segment.start : segment.end]
-            try:
-                findings = read_undated(read, quote, context, rejected) if dated_by == "upload" else read(context)
-            except ValidationError:  # an endless name or number fits no profile value
-                continue
-            for finding in dict.fromkeys(findings):
-                if finding.denied and not (
-                    source.ahead_of_history or _ends_something(finding.value, segment.text, earlier)
-                ):
-                    continue
-                statement = Statement(
-                    value=finding.value,
-                    quote=quote,
-                    origin="offline",
-                    stated_at=stated_at,
-                    dated_by=dated_by,
-                    valid_from=max(stated_at, finding.since or stated_at),
-                    valid_until=stated_at if finding.denied else finding.until,
-                    supersedes=_list_replaced_tastes(finding),
-                )
-                yield segment, _inherit_privacy(statement, earlier)
-
-    def _read_segment(self, segment: LayoutSegment, context: ExtractionContext) -> list[Finding]:
-        """Try the other languages' food tables, the prompt, the predicate table and the safety net, in this order."""
-        text, prompt = segment.text, segment.prompt
-        is_label = bool(prompt) and not prompt.endswith("?")
-        labelled = f"{prompt}: {text}" if is_label and not find_readers(prompt) else text
-        if translated := read_other_languages(labelled, context):
-            return translated
-        if BUSY in find_readers(prompt):  # "Friday" answers "Which days never work?" for every week
-            context = replace(context, is_message=False)
-        if (answers := read_open_reply(prompt, text, context)) and is_fragment(text):
-            return answers
-        if is_label and text.startswith(("busy", "free", "not", "only")) and context.is_time(prompt):
-            text = f"I am {text} on {prompt}"
-        findings, unread = read_sentence(text, context)
-        findings = [*answers, *map(self._soften_idiom, findings)]
-        if not prompt and len(text.split()) <= 2 and "?" not in text and "no" not in split_words(text):
-            findings += read_conditions(text, context)
-        if prompt and segment.reply and not any(finding.value.is_hard and not finding.denied for finding in findings):
-            stated = {finding.value.key for finding in findings}
-            judge = None if any(finding.denied for finding in findings) else self._judge_reply
-            implied = read_yes_no_reply(prompt, segment.reply, context, judge)
-            if len(unread) == 1 and any(finding.value.type == "availability" for finding in implied):
-                unread = []  # "I'm not doing anything" was the answer, and is no further limit
-            findings += [finding for finding in implied if finding.value.key not in stated]
-        findings = question_unread_dates(text, unread, findings, context)
-        return [
-            *findings,
-            *catch_constraint(text, unread, findings, context, self._detect_constraint, self._judge_reply),
-        ]
-
-    def _soften_idiom(self, finding: Finding) -> Finding:
-        """Read "allergic to meetings" as a dislike, but only if both the tables and the model see no allergen."""
-        name = finding.value.allergen if finding.value.type == "allergy" and not finding.denied else ""
-        if (
-            not self._load_model
-            or find_section(name.rpartition(" ")[2]) not in ("activity", "task")
-            or find_foods(name)
-        ):
-            return finding
-        is_literal = sum(self._detect_constraint(f"I'm allergic to {name}.").values()) >= _MIN_ALLERGEN_PROBABILITY
-        return finding if is_literal else Finding(Preference(subject=name, score=-1))
-
-    def _judge_reply(self, question: str, reply: str) -> bool | None:
-        if self._load_model is None:
-            return None
-        [scores] = self._load_model().predict([StanceInput(reply, "", question)])
-        return scores.favour > scores.against if max(scores.favour, scores.against) >= _MIN_REPLY_PROBABILITY else None
-
-    def _detect_constraint(self, sentence: str) -> dict[ConstraintTopic, float]:
-        return self._load_model().detect_constraints([sentence])[0] if self._load_model else {}
+        return _extract(texts, author, known, _read_whole)
 
 
 def find_plain_allergies(texts: Sequence[SourceText], author: Author) -> list[ExtractedStatement]:
-    """Find the allergies that the tables alone can read. No model is loaded."""
-    extracted = OfflineExtractor(load_model=None).extract_sync(texts, author).statements
+    """Find the plainly stated allergies, as a check on an LLM. To be safe, a part of a sentence is enough."""
+    extracted = _extract(texts, author, (), _read_allergies).statements
     return [each for each in extracted if isinstance(each.statement.value, Allergy) and not each.statement.is_ending]
+
+
+def _read_whole(segment: LayoutSegment, context: ExtractionContext) -> list[Finding]:
+    """Read the field of a form, or a sentence in English or another language. Any other label may qualify it."""
+    if findings := read_field(segment.label or segment.heading, segment.text, context):
+        return findings
+    if segment.label:
+        return read_other_languages(f"{segment.label}: {segment.text}", context)
+    return read_other_languages(segment.text, context) or read_sentence(segment.text, context)
+
+
+def _read_allergies(segment: LayoutSegment, context: ExtractionContext) -> list[Finding]:
+    sentence = f"{segment.label}; {segment.text}" if segment.label else segment.text
+    return (
+        _read_whole(segment, context)
+        or read_other_languages(sentence, context, whole=False)
+        or read_stated_allergies(sentence, context)
+    )
+
+
+def _extract(
+    texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry], read: _SegmentReader
+) -> Extraction:
+    earlier: list[Statement] = [*known]
+    extracted: list[ExtractedStatement] = []
+    rejected = Counter[str]()
+    for index, source in enumerate(texts):
+        unclear_start = find_unclear_start(source, author)
+        privacy, offsets = PrivacyFilter(source.text), ByteOffsets(source.text)
+        for start, end, statement in _read_text(source, author, read, earlier, rejected):
+            if start >= unclear_start:
+                rejected["unclear_author"] += 1
+                continue
+            marked = privacy.apply(statement, start, end)
+            extracted.append(ExtractedStatement(statement=marked, source=index, start=offsets[start], end=offsets[end]))
+            earlier.append(marked)
+    return Extraction(statements=tuple(extracted), rejected=dict(rejected))
+
+
+def _read_text(
+    source: SourceText, author: Author, read: _SegmentReader, earlier: Sequence[Statement], rejected: Counter[str]
+) -> Iterator[tuple[int, int, Statement]]:
+    """Yield each statement with the characters [start, end) of its quote."""
+    dates = [] if source.dated_by == "message" else find_entry_dates(source.text, source.written_at, author.timezone)
+    unread = UnreadFinder(source.text)
+    for segment in split_segments(source, author):
+        restated = _restate_third_person(segment.text, author)
+        if source.hearsay and restated is None:
+            continue
+        position = bisect_right(dates, segment.start, key=lambda entry: entry[0])
+        stated_at = dates[position - 1][1] if position else source.written_at
+        dated_by = "header" if position else source.dated_by
+        context = ExtractionContext(stated_at, ZoneInfo(author.timezone))
+        read_segment = partial(read, segment._replace(text=restated or segment.text))
+        try:
+            findings = read_undated(read_segment, context, rejected) if dated_by == "upload" else read_segment(context)
+        except ValidationError:  # an endless name or number fits no profile value
+            findings = []
+        state = partial(Statement, origin="offline", stated_at=stated_at, dated_by=dated_by, valid_from=stated_at)
+        for finding in dict.fromkeys(findings):
+            if finding.denied and not (source.ahead_of_history or _ends_something(finding.value, segment, earlier)):
+                continue
+            statement = state(
+                value=finding.value,
+                quote=source.text[segment.start : segment.end],
+                valid_until=stated_at if finding.denied else finding.until,
+                supersedes=_list_replaced_tastes(finding),
+            )
+            yield segment.start, segment.end, _inherit_privacy(statement, earlier)
+        if passage := unread.check(segment, findings):
+            start, value = passage
+            yield start, segment.end, state(value=value, quote=source.text[start : segment.end])
 
 
 def _restate_third_person(sentence: str, author: Author) -> str | None:
@@ -192,9 +150,9 @@ def _list_replaced_tastes(finding: Finding) -> tuple[str, ...]:
     return tuple(Preference(subject=food, score=0).key for food in finding.value.excludes)
 
 
-def _ends_something(value: ProfileValue, sentence: str, earlier: Sequence[Statement]) -> bool:
+def _ends_something(value: ProfileValue, segment: LayoutSegment, earlier: Sequence[Statement]) -> bool:
     """A denial is recorded if it ends a known value, or announces a change: older files may be imported later."""
-    return not _CHANGE_WORDS.isdisjoint(split_words(sentence)) or any(each.value == value for each in earlier)
+    return not _CHANGE_WORDS.isdisjoint(split_words(segment.text)) or any(each.value == value for each in earlier)
 
 
 def _inherit_privacy(statement: Statement, earlier: Sequence[Statement]) -> Statement:

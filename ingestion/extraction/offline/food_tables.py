@@ -5,8 +5,7 @@ from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
 from ingestion.extraction.offline.clauses import AUXILIARIES, make_word_set, tokenize
-from ingestion.extraction.offline.values import MAX_PHRASE_CHARS, ExtractionContext, Finding, read_conditions
-from parley.profile.conditions import TextConstraint
+from ingestion.extraction.offline.values import ExtractionContext, Finding, join_readings, read_conditions
 from parley.profile.food import Allergy, Diet
 from parley.text.foods import (
     ALLERGIC,
@@ -36,10 +35,11 @@ _OWN_DIET = re.compile(f"{ME}[{SMALL}{WITH}{NOT}]*{DIET}")
 _ENGLISH_WORDS = (AUXILIARIES - {"am", "do", "was", "will"}) | make_word_set("the and with my allergic allergy you")
 
 
-def read_other_languages(sentence: str, context: ExtractionContext) -> list[Finding]:
+def read_other_languages(sentence: str, context: ExtractionContext, *, whole: bool = True) -> list[Finding]:
     """Read allergies and diets from a non-English sentence such as "Soy alérgica a los cacahuetes".
 
-    An allergy whose owner or time is unclear becomes a text constraint.
+    Args:
+        whole: Read it only if the lexicon knows every word, and every clause states something.
     """
     plain = fold_text(sentence)
     if any(token.word in _ENGLISH_WORDS for token in tokenize(plain)):
@@ -50,22 +50,28 @@ def read_other_languages(sentence: str, context: ExtractionContext) -> list[Find
         for code in takewhile(ENGLISH.__ne__, detect_restriction_languages(plain))
     ]
     unknown = [sum(token.role == UNKNOWN for token in tokens) for _, tokens in candidates]
-    best = (candidate for candidate, count in zip(candidates, unknown, strict=True) if count == min(unknown))
-    return next(
-        filter(None, (list(_read_tokens(*candidate, sentence, context)) for candidate in best)), list[Finding]()
-    )
+    for (lexicon, tokens), count in zip(candidates, unknown, strict=True):
+        if count == (0 if whole else min(unknown)):
+            clauses = _read_clauses(lexicon, tokens, sentence, context)
+            findings = join_readings(clauses) if whole else [each for clause in clauses for each in clause]
+            if findings:
+                return findings
+    return []
 
 
-def _read_tokens(
+def _read_clauses(
     lexicon: Lexicon, tokens: Sequence[FoodToken], sentence: str, context: ExtractionContext
-) -> Iterator[Finding]:
+) -> list[list[Finding]]:
+    """Return what each clause states. A question and the past state nothing."""
     plain = fold_text(sentence)
     if any(phrase in plain for phrase in lexicon.once) and not any(phrase in plain for phrase in lexicon.still):
-        return
+        return []
     roles = "".join(token.role for token in tokens)
     has_exception = not lexicon.instead.isdisjoint(plain.split())
-    for clause in _CLAUSE.finditer(roles.rpartition(LIST)[0] if plain.endswith("?") else roles):
-        yield from _read_clause(tokens[slice(*clause.span())], sentence, context, has_exception=has_exception)
+    return [
+        list(_read_clause(tokens[slice(*clause.span())], sentence, context, has_exception=has_exception))
+        for clause in _CLAUSE.finditer(roles.rpartition(LIST)[0] if plain.endswith("?") else roles)
+    ]
 
 
 def _read_clause(
@@ -80,13 +86,8 @@ def _read_clause(
     if ALLERGIC in roles and foods:
         is_unclear = OTHERS in roles or (is_denied and (has_exception or LIST in roles))
         is_unclear |= not is_denied and f"{SMALL}{UNKNOWN}{WITH}{FOOD}" in roles  # "I have a son with a nut allergy"
-        if is_denied and not is_unclear and UNKNOWN in roles:
-            return  # only a denial that is understood word for word may end an allergy
-        if is_unclear or not (
-            is_own or UNKNOWN not in roles or sentence[0] > "\u0900"
-        ):  # most Asian languages omit "I"
-            yield Finding(TextConstraint(text=sentence[:MAX_PHRASE_CHARS], topic="food"))
-        else:
+        omits_subject = UNKNOWN not in roles or sentence[0] > "\u0900"  # most Asian languages omit "I"
+        if not is_unclear and (is_own or omits_subject):
             yield from (Finding(Allergy(allergen=food), is_denied) for food in foods)
     elif REFUSE in roles and is_own:
         yield from (Finding(Diet(excludes=(food,))) for food in foods)

@@ -1,6 +1,6 @@
 """Turn the object of a predicate ("nuts and eggs", "Friday evenings") into typed values.
 
-Each reader takes the object's text and an `ExtractionContext`, and returns nothing if the object does not fit.
+Each reader takes the object's text and an `ExtractionContext`, and returns nothing unless it understands every word.
 """
 
 import re
@@ -10,12 +10,10 @@ from datetime import date, datetime, timedelta
 from typing import Literal, NamedTuple
 from zoneinfo import ZoneInfo
 
-from ingestion.extraction.offline.clauses import PREPOSITIONS, PRONOUNS, make_word_set, split_items
+from ingestion.extraction.offline.clauses import has_preposition, make_word_set, split_items
 from parley.attributes import AccessFeature, Category, DietName
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import TextConstraint
-from parley.profile.entries import Statement
-from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Preference
@@ -25,13 +23,10 @@ from parley.profile.work import Capacity, Skill
 from parley.schedule import Recurrence
 from parley.text.foods import find_foods, translate_food
 from parley.text.numerals import digitise_numbers
-from parley.text.prices import parse_prices
-from parley.text.tables import INGREDIENT_SECTIONS, find_section
+from parley.text.prices import parse_bare_price
+from parley.text.tables import FOOD_SECTIONS, INGREDIENT_SECTIONS, find_section
 from parley.text.times import ParsedTimes, parse_times
-from parley.text.words import split_words, stem
-
-type YesNoJudge = Callable[[str, str], bool | None]
-"""Takes a question and an indirect reply. Returns whether the reply means yes, or None if that is unclear."""
+from parley.text.words import split_words
 
 MAX_PHRASE_CHARS = 300
 
@@ -55,11 +50,9 @@ _ACCESS: dict[AccessFeature, str] = {
 _BEFORE_CONDITION = (
     r"(?:(?:strict|lifelong|committed|full time|electric|manual|powered|registered|legally|profoundly) )*"
 )
-_AFTER_CONDITION = (
-    r"(?: (?:user|bound|access\w*|disease|diet|food|meat|meals?|options?|venues?|hotel|room))*"
-    r"(?: (?:here|myself|required|for (?!you|the (?!last|past))\w+|since"
-    r"|at the moment|to get|full time|all my|\w+ years)\b.*)?"
-)
+_AFTER_CONDITION = r"(?: (?:user|bound|access\w*|disease|diet|food|meat|meals?|options?|venues?|hotel|room))*"
+CONDITION_NAME = re.compile(rf"\b(?:{'|'.join([*_DIETS.values(), *_ACCESS.values()])})\b")
+"""The name of a diet or an access need, in words that are joined by spaces."""
 _CONDITIONS = [
     (re.compile(f"{_BEFORE_CONDITION}(?:{pattern}){_AFTER_CONDITION}"), value)
     for pattern, value in (
@@ -82,11 +75,11 @@ _NOT_FOODS = make_word_set(
     "food foods known severe bad mild serious seasonal breakfast lunch dinner drive kids children"
 )
 SEVERITIES = make_word_set("severe bad mild serious slight nasty terrible deadly life-threatening lifelong")
-_TIME_QUALIFIERS = make_word_set("except unless some sometimes most before after until during hours")
-_NOT_EVENTS = make_word_set("time free off nothing about been had home idea question good great nice lovely fun mood")
-_EXCEPTION = re.compile(r"\b(?:only|just|still|except(?: for)?|apart from|other than|besides|but)\b")
+_EXCEPTION = re.compile(r",? \b(?:only|just|except(?: for)?|apart from|other than|but(?: not)?)\b ")
+_AT_MOST = re.compile(r"^(?:at most|up to|no more than|max) |,? (?:at (?:the )?most|max|tops)$")
+_PURPOSE = re.compile(r"\b(?:on|for|per) (?:an? |the )?(\w+)$")
 _WORKLOAD = re.compile(
-    r"\b(\d{1,3}(?:\.\d)?) ?(?:(hours?|hrs?|h)|tasks?|jobs?)\b(?:(?: a| per| each|/) ?(day|week|month))?"
+    r"(\d{1,3}(?:\.\d)?) ?(?:(hours?|hrs?|h)|tasks?|jobs?)(?:(?: a| per| each|/) ?(day|week|month)| in total)?"
 )
 
 
@@ -97,18 +90,14 @@ class ExtractionContext:
     Attributes:
         written_at: When the text was written.
         zone: The author's time zone.
-        known: The author's earlier statements, oldest first.
-        clause: The clause, question or label that the object belongs to.
-        is_message: In a message, "Friday" is the coming Friday. In a document or on a form it is every Friday.
-        to_twin: See `SourceText`.
+        clause: The clause or label that the object belongs to.
+        is_form: On a form, "Friday" is every Friday. In a sentence it is the coming one.
     """
 
     written_at: datetime
     zone: ZoneInfo
-    known: Sequence[Statement] = ()
     clause: str = ""
-    is_message: bool = False
-    to_twin: bool = False
+    is_form: bool = False
 
     @property
     def today(self) -> date:
@@ -126,12 +115,11 @@ class ExtractionContext:
 
 
 class Finding(NamedTuple):
-    """A value that holds, perhaps only `since` or `until` a time, or that is `denied`."""
+    """A value that holds, perhaps only `until` a time, or that is `denied`."""
 
     value: ProfileValue
     denied: bool = False
     until: datetime | None = None
-    since: datetime | None = None
 
 
 type Reader = Callable[[str, ExtractionContext], list[Finding]]
@@ -143,105 +131,97 @@ def deny(reader: Reader) -> Reader:
 
     def read(text: str, context: ExtractionContext) -> list[Finding]:
         denied, *exceptions = _EXCEPTION.split(text, maxsplit=1)
-        is_partial = not {"if", "when", "unless", "in"}.isdisjoint(split_words(denied))
-        endings = [] if is_partial else [Finding(found.value, denied=True) for found in reader(denied, context)]
-        return [*endings, *(found for exception in exceptions for found in reader(exception, context))]
+        endings = [Finding(found.value, denied=True) for found in reader(denied, context)]
+        return join_readings([endings, *(reader(exception, context) for exception in exceptions)])
 
     return read
 
 
+def join_readings(parts: Sequence[list[Finding]]) -> list[Finding]:
+    """Join what was found in the parts of a text. The result is empty if any part was not understood."""
+    return [finding for part in parts for finding in part] if all(parts) else []
+
+
 def read_allergies(text: str, context: ExtractionContext) -> list[Finding]:
-    """Read a list of allergens. "Allergic to Mondays" is a figure of speech."""
-    items = (
-        " ".join(word for word in item.split() if word.lower() not in SEVERITIES)
-        for item in split_items(text.replace("/", ","))
-    )
-    names = (_name_food(item) for item in items if not any(context.parse_times(item)[:2]) or find_foods(item))
-    return [Finding(Allergy(allergen=name)) for name in names if name and name not in _NOT_FOODS]
+    """Read a list of allergens."""
+    unqualified = " ".join(word for word in text.split() if word.lower() not in SEVERITIES)
+    return [Finding(Allergy(allergen=name)) for name in _list_substances(unqualified, context)]
 
 
 def read_excluded_foods(text: str, context: ExtractionContext) -> list[Finding]:
-    """Read foods that are never eaten. A qualified limit ("meat on Fridays") stays text."""
-    names = [name for item in split_items(text) if (name := _name_food(item)) and name not in _NOT_FOODS]
-    if names and (context.parse_times(text).recurrences or {"unless", "without"} & {*split_words(text)}):
-        return [Finding(TextConstraint(text=context.clause, topic="food"))]
-    return [Finding(Diet(excludes=(name,))) for name in names]
+    """Read foods that are never eaten."""
+    return [Finding(Diet(excludes=(name,))) for name in _list_substances(text, context)]
+
+
+def read_known_foods(text: str, context: ExtractionContext) -> list[Finding]:
+    """Read foods that are never eaten, where only the tables show that they are foods: "I can't have milk"."""
+    return read_excluded_foods(text, context) if all(map(_is_food, split_items(text))) else []
 
 
 def read_eaten_foods(text: str, context: ExtractionContext) -> list[Finding]:
-    """Read foods that are eaten, ending conflicting diets and excluding any listed after "except"."""
+    """Read foods that are eaten, which ends conflicting diets, or "anything except" some."""
     eaten, *exceptions = _EXCEPTION.split(text, maxsplit=1)
-    ended = [found.value for found in read_excluded_foods(eaten, context)]
+    if exceptions:
+        return read_excluded_foods(exceptions[0], context) if eaten in ("anything", "everything") else []
+    ended = [found.value for found in read_known_foods(eaten, context)]
     if Diet(excludes=("meat",)) in ended:
         ended += [Diet(name=name) for name in ("vegetarian", "vegan", "pescatarian")]
-    excluded = read_excluded_foods(exceptions[0].replace("not ", ""), context) if exceptions else []
-    return [*(Finding(value, denied=True) for value in ended), *excluded]
+    return [Finding(value, denied=True) for value in ended]
 
 
 def read_conditions(text: str, context: ExtractionContext) -> list[Finding]:
-    """Read named diets and access needs, such as "a strict vegan" or "on crutches until March"."""
+    """Read named diets and access needs, such as "a strict vegan" or "crutches until March"."""
     named, _, end = text.partition(" until ")
     until = max((interval.end for interval in context.parse_times(end).intervals), default=None) if end else None
-    items = [" ".join(split_words(item)) for item in split_items(named)]
-    return [Finding(value, until=until) for item in items for pattern, value in _CONDITIONS if pattern.fullmatch(item)]
+    if end and not (until and context.is_time(end)):
+        return []
+    readings = []
+    for item in split_items(named):
+        words = " ".join(split_words(item))
+        readings.append([Finding(value, until=until) for pattern, value in _CONDITIONS if pattern.fullmatch(words)])
+    return join_readings(readings)
 
 
 def read_limits(text: str, context: ExtractionContext) -> list[Finding]:
-    """Read what somebody rules out without saying what kind of thing it is."""
-    if found := read_maximum(text, context):
-        return found
-    if not find_foods(text) and (found := read_times("unavailable", text, context)):
-        return found
-    return [found for item in split_items(text) for found in _read_limit(item, context)]
+    """Read times, or things of the tables, that somebody rules out without saying what kind of thing they are."""
+    if context.is_time(text):
+        return read_times("unavailable", text, context)
+    return join_readings([_read_limit(item, context) for item in split_items(text)])
 
 
 def read_times(state: TimeState, text: str, context: ExtractionContext) -> list[Finding]:
-    """Read dates, weekdays and hours as availability in the given `state`.
-
-    A hard limit with a qualifier that cannot be parsed, such as "sometimes", becomes a text constraint.
-    """
-    head, _, tail = text.partition(", ")
-    if tail and context.is_time(head) and len(context.parse_times(tail).rest.split()) > 2:
-        text = head  # the rest is an explanation, with times of its own
-    intervals, recurrences, rest = context.parse_times(text.replace(" but ", " except "))
-    if not (intervals or recurrences):
+    """Read dates, weekdays and hours as availability in the given `state`."""
+    if not context.is_time(text):
         return []
-    if state == "available" and ("only" in split_words(context.clause) or (not rest and _EXCEPTION.search(text))):
+    intervals, recurrences, _ = context.parse_times(text)
+    if state == "available" and ("only" in split_words(context.clause) or _EXCEPTION.search(text)):
         state = "only"
-    if state in ("unavailable", "only") and not _TIME_QUALIFIERS.isdisjoint(split_words(rest)):
-        return [Finding(TextConstraint(text=context.clause, topic="time"))]
-    if context.is_message and state in ("available", "unavailable") and not is_habitual(f"{context.clause} {text}"):
+    if state in ("available", "unavailable") and not (context.is_form or _is_habitual(f"{context.clause} {text}")):
         recurrences = tuple(_limit_to_next(recurrence, context) for recurrence in recurrences)
     return [Finding(Availability(state=state, intervals=intervals, recurrences=recurrences))]
 
 
-def read_appointment(text: str, context: ExtractionContext) -> list[Finding]:
-    """Read an event with a time ("choir on Thursdays", but not "pizza tonight") as unavailability."""
-    rest = split_words(context.parse_times(text).rest)
-    is_event = 0 < len(rest) <= 4 and _NOT_EVENTS.isdisjoint(rest) and not rest[0].endswith(("ed", "en"))
-    return read_times("unavailable", text, context) if is_event and not (find_foods(text) or parse_prices(text)) else []
-
-
 def read_price_limit(text: str, context: ExtractionContext) -> list[Finding]:
-    """Read an amount of money. Of a range, the upper end is the limit."""
-    if not (prices := parse_prices(text)):
+    """Read an amount of money with its unit, and perhaps its purpose: "€40 a head for dinner"."""
+    text, category = _AT_MOST.sub("", text), None
+    if (purpose := _PURPOSE.search(text)) and (category := _find_category(purpose[1])):
+        text = text[: purpose.start()]
+    if (price := parse_bare_price(text)) is None:
         return []
-    price = max(prices, key=lambda price: price.amount)
-    category = _find_category(context.clause)
     category = None if category == "travel" else category  # a trip's options are also places and lodgings
-    per = price.per or ("group" if split_words(context.clause)[:1] == ["we"] else "person")
+    per = price.per or ("group" if split_words(context.clause)[:1] in (["we"], ["our"]) else "person")
     return [Finding(PriceLimit(amount=price.amount, currency=price.currency, per=per, category=category))]
 
 
 def read_budget(text: str, context: ExtractionContext) -> list[Finding]:
     """Read an amount that is known to be money, with or without a currency."""
-    last = digitise_numbers(text).replace(",", "").rpartition(" ")[2]
-    return read_price_limit(text, context) or ([Finding(PriceLimit(amount=last))] if last.isdecimal() else [])
+    number = digitise_numbers(text).replace(",", "")
+    return [Finding(PriceLimit(amount=number))] if number.isdecimal() else read_price_limit(text, context)
 
 
 def read_capacity(text: str, _: ExtractionContext) -> list[Finding]:
-    """Read "four hours a week" or "two tasks"."""
-    match = _WORKLOAD.search(digitise_numbers(text.lower(), minimum=1))
+    """Read "four hours a week" or "at most two tasks"."""
+    match = _WORKLOAD.fullmatch(digitise_numbers(_AT_MOST.sub("", text.lower()), minimum=1))
     if match is None:
         return []
     fields = {"amount": match[1], "unit": "hours" if match[2] else "tasks", "per": match[3] or "total"}
@@ -263,9 +243,9 @@ def read_preferences(score: float, text: str, context: ExtractionContext, over: 
     if context.is_time(text):
         return read_times("preferred" if score > 0 else "avoided", text, context)
     lead = context.clause.partition(text)[0]
-    items = (item for item in split_items(text) if {"you", "your", "it", "them", "this"}.isdisjoint(split_words(item)))
     return [
-        Finding(Preference(subject=item, score=score, over=over, category=_categorize(item, lead))) for item in items
+        Finding(Preference(subject=item, score=score, over=over, category=_categorize(item, lead)))
+        for item in split_items(text)
     ]
 
 
@@ -273,7 +253,10 @@ def read_comparison(text: str, context: ExtractionContext) -> list[Finding]:
     """Read "tea to coffee", or just "tea"."""
     separators = (" rather than ", " more than ", " better than ", " than ", " over ", " instead of ", " to ")
     better, _, worse = text.partition(next((separator for separator in separators if separator in text), " to "))
-    return read_preferences(0.7, better, context, over=next(iter(split_items(worse)), None))
+    others = split_items(worse)
+    if worse and not others:
+        return []
+    return read_preferences(0.7, better, context, over=" or ".join(others) or None)
 
 
 def read_skills(
@@ -283,23 +266,7 @@ def read_skills(
     return [Finding(Skill(name=item, level=level)) for item in split_items(text)]
 
 
-def read_fact(attribute: str | None, text: str, context: ExtractionContext) -> list[Finding]:
-    """Record the whole clause as a fact, which a later one with the same `attribute` replaces."""
-    wording = context.clause if text in context.clause else f"{context.clause}: {text}"
-    return [Finding(PersonalFact(text=wording[:MAX_PHRASE_CHARS], attribute=attribute))] if split_items(text) else []
-
-
-def read_cancellation(text: str, context: ExtractionContext) -> list[Finding]:
-    """End the appointments whose quote has every word of the object, as in "I quit the choir"."""
-    named = {stem(word) for item in split_items(text)[:1] for word in split_words(item) if word not in PREPOSITIONS}
-    return [
-        Finding(known.value, denied=True)
-        for known in context.known
-        if named and isinstance(known.value, Availability) and named <= {*map(stem, split_words(known.quote))}
-    ]
-
-
-def is_habitual(text: str) -> bool:
+def _is_habitual(text: str) -> bool:
     """Check whether a text speaks of repeating times, such as "Fridays" or "every evening"."""
     return any(word in _HABITUAL or (word.endswith("days") and word != "days") for word in split_words(text))
 
@@ -317,21 +284,31 @@ def _limit_to_next(recurrence: Recurrence, context: ExtractionContext) -> Recurr
 def _read_limit(item: str, context: ExtractionContext) -> list[Finding]:
     if found := read_conditions(item, context):
         return found
-    if {"stairs", "steps"} & {*split_words(item)}:
+    if item.lower() in ("stairs", "steps"):
         return [Finding(AccessNeed(need="step_free"))]
-    if _categorize(item, "") in ("food", "drink"):
+    if _is_food(item):
         return read_excluded_foods(item, context)
-    return [Finding(TextConstraint(text=f"No {item}", excludes=(item.lower(),)))]
+    return [Finding(TextConstraint(text=f"No {item}", excludes=(item.lower(),)))] if find_section(item) else []
 
 
-def _name_food(item: str) -> str:
-    """Cut "peanuts in any form" to its head, under the name that the food tables use."""
-    parts = item.lower().split()
-    end = next(
-        (index for index, word in enumerate(parts) if word in PREPOSITIONS | PRONOUNS | {"of", "all"}), len(parts)
-    )
-    name = " ".join(parts[:end])
-    return translate_food(name) if name else ""
+def _is_food(name: str) -> bool:
+    return find_section(translate_food(name)) in FOOD_SECTIONS or _find_category(name) in ("food", "drink")
+
+
+def _list_substances(text: str, context: ExtractionContext) -> list[str]:
+    """Return the names in a list as the food tables spell them, or none if any is not simply a substance.
+
+    "Meat on Fridays" is qualified, and being allergic to "Mondays" or "small talk" is a figure of speech.
+    """
+    names = [translate_food(item.lower()) for item in split_items(text)]
+    for name in names:
+        if find_section(name) in FOOD_SECTIONS:
+            continue
+        words = name.split()
+        is_activity = find_section(words[-1]) in ("activity", "task")
+        if is_activity or len(words) > 2 or has_preposition(name) or any(context.parse_times(name)[:2]):
+            return []
+    return names if _NOT_FOODS.isdisjoint(names) else []
 
 
 def _find_category(text: str) -> Category | None:

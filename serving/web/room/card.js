@@ -4,18 +4,16 @@ import { Problem, post } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, form, quietButton, toast } from "../lib/widgets.js";
 import { ANSWERS, describeOption, findSubject, isLong, renderMarks } from "./marks.js";
-import { createSuspicions } from "./questions.js";
 import { announceChange } from "./status.js";
 
 /** @type {{ value: Api.BallotRow["answer"] | "cannot", label: string, tone: string }[]} */
 const RATINGS = [...ANSWERS, { value: "cannot", label: "Cannot", tone: "bad veto" }];
 
-/** @param {Room} state @param {Api.OwnQuestion} card */
+/** @param {Room} state @param {Api.Question} card */
 export function renderCard({ room_id, me, issues, config }, card) {
-  const suspicions = createSuspicions(card);
   /** @param {Omit<Api.RoomAnswerIn, "question">} given */
   const send = async (given) => {
-    const body = { question: card.id, not_limits: suspicions.listDismissed(), ...given };
+    const body = { question: card.id, ...given };
     await post("/rooms/{id}/answers/{uid}", { id: room_id, uid: me.uid, body });
     element.remove();
     toast(given.ratings ? "Your ratings are in." : "Your twin answers for you.");
@@ -47,7 +45,6 @@ export function renderCard({ room_id, me, issues, config }, card) {
       rate,
       h(".mark-section", card.parts.map(renderRow)),
       h("small", terms),
-      suspicions.boxes,
       actions(h("button.primary", "Send my ratings"), skip),
     ),
   );

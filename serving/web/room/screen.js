@@ -149,7 +149,7 @@ function createPrivateParts(unfoldBallot) {
   };
   /** @type {Room} */
   let current;
-  /** @param {Room} state @param {Api.OwnQuestion[]} asked @param {Api.Conflict[]} conflicts */
+  /** @param {Room} state @param {Api.Question[]} asked @param {Api.Conflict[]} conflicts */
   const draw = (state, asked, conflicts) => {
     const others = asked.filter(({ kind }) => !["rating", "opinion"].includes(kind)); // The ballot asks for opinions.
     const card = showsCard(state) && asked.find(({ kind }) => kind === "rating");

@@ -74,7 +74,7 @@ export function renderDecision(state) {
 }
 
 /** @param {Api.PublicVerdict} verdict */
-const renderSummary = ({ summary: { works_for, why, next_step, for_you }, open_questions }) => [
+const renderSummary = ({ summary: { works_for, why, next_step, for_you }, open_questions, pending }) => [
   h(
     ".stack.why",
     [works_for, ...why, next_step].map((sentence) => sentence && h("p", sentence)),
@@ -89,7 +89,17 @@ const renderSummary = ({ summary: { works_for, why, next_step, for_you }, open_q
         open_questions.map((text) => h("li", text)),
       ),
     ),
-  for_you && h("p.for-you", for_you, " ", tag("Only you see this")),
+  for_you &&
+    h(
+      "p.for-you",
+      for_you,
+      " ",
+      pending.some(({ kind, person }) => kind === "unread" && person) && [
+        h("a", { href: "#/profile" }, "Check them"),
+        " ",
+      ],
+      tag("Only you see this"),
+    ),
 ];
 
 /**

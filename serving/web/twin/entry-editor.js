@@ -38,8 +38,9 @@ async function selectScope(me, current) {
 /**
  * Open the editor for `entry`, or for a new one. `onSaved` runs once the server has stored it.
  * @param {Session} me @param {Api.ProfileEntryOut} entry @param {Action} onSaved
+ * @param {boolean} isPrivate The new entry is private.
  */
-export async function editEntry(me, entry, onSaved) {
+export async function editEntry(me, entry, onSaved, isPrivate = false) {
   const schemas = await loadValueSchemas();
   const fields = h(".stack");
   const scope = await selectScope(me, entry?.only_for ?? null);
@@ -65,6 +66,7 @@ export async function editEntry(me, entry, onSaved) {
       value: editor.read(),
       reason: (hasReason() && reason.value.trim()) || null,
       only_for: JSON.parse(scope.value),
+      private: isPrivate || undefined,
       ...validity.read(),
     };
     const { conflicts } = await post("/twin/{uid}/profile/entries", {

@@ -5,6 +5,7 @@ import { fill, h } from "../lib/dom.js";
 import { formatDate } from "../lib/format.js";
 import { actions, button, checkbox, field, form, openDialog, quietButton, select } from "../lib/widgets.js";
 import { renderQuote } from "./evidence.js";
+import { renderUnread } from "./unread.js";
 
 /** @param {Session} me @param {Api.UploadReview} review @param {Action} reload */
 export function renderReview(me, review, reload) {
@@ -26,6 +27,8 @@ export function renderReview(me, review, reload) {
     .map((each) => renderReplacement(me, each, reload));
   return [
     renderPart("Please answer", questions, 2),
+    renderUnread(me, review.unread, reload),
+    review.notice && h("p", review.notice, " ", h("a", { href: "#/limits" }, "Open the form")),
     renderPart("Whose words were read", speakers),
     renderPart("Hard constraints", learned.filter(({ hard }) => hard).map(renderEntry), 10),
     renderPart("Learned", [...learned.filter(({ hard }) => !hard).map(renderEntry), ...renderLines(totals)], Infinity),

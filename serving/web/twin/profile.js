@@ -8,6 +8,7 @@ import { showConflicts } from "../room/conflicts.js";
 import { editEntry } from "./entry-editor.js";
 import { renderQuote } from "./evidence.js";
 import { editHours } from "./hours.js";
+import { renderUnread } from "./unread.js";
 import { renderValues } from "./values.js";
 
 const KINDS = {
@@ -43,7 +44,7 @@ const MAX_ROWS = 40; // Per kind. The search finds the others.
 
 /** @param {ViewContext} context */
 export async function profileView({ me }) {
-  const [values, list, aside] = [h(".entries"), h(".entries"), h("aside.stack")];
+  const [unread, values, list, aside] = [h(".entries"), h(".entries"), h(".entries"), h("aside.stack")];
   /** @type {Api.ProfileOut} */
   let profile;
   const draw = () => {
@@ -51,6 +52,7 @@ export async function profileView({ me }) {
     const found = profile.entries.filter((entry) =>
       `${entry.description} ${entry.evidence.quote}`.toLowerCase().includes(query),
     );
+    redraw(unread, profile.unread, () => renderUnread(me, profile.unread, load));
     redraw(values, [profile.values, query], () => !query && renderValues(me, profile.values, load));
     redraw(list, found, () => renderGroups(found, (entry) => renderEntry(me, entry, load)));
     redraw(aside, profile, () => [
@@ -90,6 +92,7 @@ export async function profileView({ me }) {
           ),
           search,
         ),
+        unread,
         values,
         list,
       ),

@@ -7,11 +7,10 @@ import { capitalise } from "../lib/format.js";
 /**
  * One question: a button for each of its `answers`, or without any a field for words.
  * @template {string} Answer
- * @param {Omit<Partial<Api.OwnQuestion>, "answers"> & { answers?: Answer[] }} question
+ * @param {Omit<Partial<Api.Question>, "answers"> & { answers?: Answer[] }} question
  * @param {(text: Answer) => unknown} send
- * @param {Child} [extras] Controls above the answers.
  */
-export function renderQuestion({ text, answers }, send, extras) {
+export function renderQuestion({ text, answers }, send) {
   const renderTextForm = () =>
     form(
       (data) => send(data.get("words")),
@@ -21,7 +20,6 @@ export function renderQuestion({ text, answers }, send, extras) {
     ".stack.question",
     { role: "group", "aria-label": text },
     h("p", text),
-    extras,
     answers.length
       ? actions(answers.map((answer) => button(capitalise(answer), () => send(answer))))
       : renderTextForm(),

@@ -90,22 +90,36 @@ def test_a_draft_is_sent_from_the_page(server: RunningServer, client: ApiClient,
     expect(tab.page.get_by_text("1 draft not sent")).to_be_visible()
 
 
-def test_a_suspected_limit_is_dismissed_with_an_answer(server: RunningServer, client: ApiClient, tab: Tab) -> None:
-    notes = {"notes.md": "I live rural in a county of about 500 people.", "access.md": "I use a wheelchair."}
+def test_an_unread_sentence_is_linked_from_a_room_and_settled(
+    server: RunningServer, client: ApiClient, tab: Tab
+) -> None:
+    notes = {"notes.md": "I love bowling.\n\nMust get the EpiPen renewed.\n\nThe stairs were painted."}
+    ulla, _ = people = client.create_group("page-unread", {"ulla": notes, "vidar": {"notes.md": "I love bowling."}})
+    room = client.decide("page-unread", "What shall we do: bowling or karaoke?", people)["room_id"]
+    review = client.api.review_upload(client.http.get(f"/people/{ulla}/uploads").json()[0]["upload_id"])
+    assert len(review.unread) == 2 and "only searched" in review.notice
+
+    tab.open_as(ulla, f"{server.url}/#/rooms/{room}")
+    tab.page.get_by_role("link", name="Check them").click()
+    listed = tab.page.get_by_role("group", name="Are these limits of yours?")
+    expect(listed.get_by_role("listitem")).to_have_count(2)
+    tab.check_layout("unread")
+    listed.get_by_label("The stairs were painted.").get_by_role("button", name="Dismiss").click()
+    expect(listed.get_by_role("listitem")).to_have_count(1)
+    tab.press("Enter it")
+    tab.page.get_by_label("Allergic to").fill("prawns")
+    tab.press("Save")
+    expect(listed).to_have_count(0)
+    expect(tab.page.get_by_role("heading", name="Allergic to prawn")).to_be_visible()
+
+
+def test_an_option_is_ruled_out_on_the_card(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    notes = {"access.md": "I use a wheelchair."}
     sefa, _ = people = client.create_group("page-limits", {"sefa": notes, "tove": {"notes.md": "I love bowling."}})
     room = client.decide("page-limits", "What shall we do: bowling or karaoke?", people)["room_id"]
-    [asked] = client.api.list_room_questions(room, sefa)
-    [wheelchair] = set(asked.parts[0].evidence) - asked.suspected.keys()
-    body = {"question": asked.id, "answer": "yes", "not_limits": [wheelchair]}
-    assert client.http.post(f"/rooms/{room}/answers/{sefa}", json=body).status_code == 422
-
     tab.open_as(sefa, f"{server.url}/#/rooms/{room}")
-    tab.page.get_by_label("is no limit of mine").check()
-    tab.check_layout("suspected-limit")
     tab.press("Yes")
     expect(tab.page.locator(".rating-card")).to_contain_text("wheelchair")
-    expect(tab.page.locator(".rating-card")).not_to_contain_text("rural")
-    client.api.answer_room(room, sefa, question=asked.id, answer="yes", not_limits=[*asked.suspected])  # a retry
     tab.mark("bowling", "Cannot")
     tab.mark("karaoke", "If need be")
     tab.check_layout("cannot")

@@ -86,7 +86,7 @@ async def test_private_entry_is_removed_from_shared_text() -> None:
     world = TwinWorld({"ana": "Ana", "bo": "Bo"})
     text = (
         "# Me\n\n## Likes\n- karaoke\n\n## More\nDislikes: liver, tripe\n\n"
-        "I have spent many long years up in the far north of the country, and I love\nsaunas, but I hate skiing.\n"
+        "I have spent many long years up in the far north of the country. I hate skiing, but I love\nsaunas.\n"
     )
     await world.upload("ana", "me.md", text)
     ana, bo = await world.twin("ana"), await world.twin("bo")

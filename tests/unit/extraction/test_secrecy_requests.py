@@ -44,7 +44,7 @@ def chat(*lines: Line, newest_first: bool = False) -> ParsedDocument:
 def versions(document: ParsedDocument, later: int = 0) -> list[ItemVersion]:
     items, extractor = (
         DocumentItems(document, make_upload(later), four_letter_pieces),
-        OfflineExtractor(load_model=None),
+        OfflineExtractor(),
     )
     sources = [(item, items.build_source(item)) for item in document.items]
     return [

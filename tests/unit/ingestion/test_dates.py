@@ -18,7 +18,7 @@ from ingestion.parsers.office.properties import read_timestamps
 from ingestion.parsers.registry import parse_file
 from parley.extraction import Extraction, SourceText
 from tests.unit.ingestion.test_items import ANA
-from tests.unit.ingestion.test_replies import REPORTED, learn, read_reply
+from tests.unit.ingestion.test_replies import REPORTED, read_reply
 from tests.unit.parsers.builders import NOW, make_parse_options
 
 DAY, NOTE = "2023-03-14", b"I love golf."
@@ -32,11 +32,12 @@ def find_day(name: str, data: bytes = NOTE) -> str | None:
 
 def extract(text: str, written_at: datetime | None = None) -> Extraction:
     source = SourceText(text=text, written_at=written_at or NOW, dated_by="header" if written_at else "upload")
-    return OfflineExtractor(load_model=None).extract_sync([source], ANA)
+    return OfflineExtractor().extract_sync([source], ANA)
 
 
 def test_recording_date() -> None:
-    learned = learn(read_reply(RECORDING.name, RECORDING.read_bytes()))
+    extraction = OfflineExtractor().extract_sync([read_reply(RECORDING.name, RECORDING.read_bytes())], ANA)
+    learned = "; ".join(each.statement.value.describe(ANA.timezone) for each in extraction.statements)
     assert "golf" in learned and "26 March 2023" in learned
 
 
@@ -126,11 +127,9 @@ def test_only_a_plausible_time_of_saving_counts(part: str, tag: str, day: str) -
 
 
 @pytest.mark.parametrize("when", ["next week", "tomorrow", "next Friday", "next month", "this weekend"])
-def test_relative_absence_in_undated_text_is_kept_in_words(when: str) -> None:
+def test_relative_absence_in_undated_text_is_left_out(when: str) -> None:
     extraction = extract(f"I am away {when}.")
-    [found] = [each.statement for each in extraction.statements]
-    assert found.value.describe() == f"I am away {when} (date of writing unknown)"
-    assert (found.is_suspected, found.valid_until, extraction.rejected) == (True, None, {"unknown_date": 1})
+    assert (extraction.statements, extraction.rejected) == ((), {"unknown_date": 1})
 
 
 @pytest.mark.parametrize("when", ["on 16 March 2027", "on 16 March", "on Fridays", "until 3 March 2027"])

@@ -28,7 +28,7 @@ def make_mail(sender: str, to: str, body: str, header: str = "Subject: Hello") -
 
 
 def extract_keys(*sources: SourceText) -> list[str]:
-    return [each.statement.value.key for each in OfflineExtractor(None).extract_sync(sources, ANA).statements]
+    return [each.statement.value.key for each in OfflineExtractor().extract_sync(sources, ANA).statements]
 
 
 def import_keys(name: str, text: str) -> list[str]:

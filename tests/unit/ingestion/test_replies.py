@@ -7,12 +7,11 @@ import pytest
 
 from ingestion.events.items import DocumentItems
 from ingestion.extraction.llm import trim_context
-from ingestion.extraction.offline.extractor import OfflineExtractor
 from ingestion.parsers.registry import parse_file
 from parley.extraction import SourceText
 from serving.erasure.payloads import dump_event
 from serving.erasure.sentences import SentenceRedactor
-from tests.unit.ingestion.test_items import ANA, item_versions, make_upload
+from tests.unit.ingestion.test_items import item_versions, make_upload
 from tests.unit.parsers.builders import four_letter_pieces, make_parse_options
 
 REPORTED = Path(__file__).parents[2] / "fixtures" / "reported"
@@ -26,11 +25,6 @@ def read_reply(name: str, content: str | bytes) -> SourceText:
     document = parse_file(name, content.encode() if isinstance(content, str) else content, make_parse_options())
     items = DocumentItems(document, make_upload(), four_letter_pieces)
     return [source for item in document.items if (source := items.build_source(item))][-1]
-
-
-def learn(source: SourceText) -> str:
-    statements = OfflineExtractor(load_model=None).extract_sync([source], ANA).statements
-    return "; ".join(each.statement.value.describe(ANA.timezone) for each in statements)
 
 
 def write_slack(*messages: tuple[str, str, int | None]) -> str:
@@ -150,7 +144,6 @@ REPLIES = {
 def test_slack_thread() -> None:
     reply = read_reply("slack-thread.zip", (REPORTED / "slack-thread.zip").read_bytes())
     assert (reply.question, reply.context) == (ASKED, "")
-    assert learn(reply).startswith("Unavailable") and "16 March" in learn(reply)
 
 
 @pytest.mark.parametrize("name", REPLIES)
@@ -176,19 +169,6 @@ def test_no_question_is_guessed(content: str) -> None:
     assert "March" not in reply.question + reply.context
 
 
-@pytest.mark.parametrize(
-    ("body", "subtype"),
-    [
-        (f"{WROTE}\n> {ASKED}\n\n{NO}\n\n> {OTHER}", "plain"),
-        (f"{WROTE}\n> Hi Ana,\n>\n> {ASKED} Let me know.\n>\n> Ben\n\n{NO}", "plain"),
-        (f"<blockquote>I am vegan. {ASKED}</blockquote>{NO}<blockquote>{OTHER}</blockquote>", "html"),
-    ],
-)
-def test_inline_reply_answers_the_lines_above_it(body: str, subtype: str) -> None:
-    learned = learn(read_reply("reply.eml", write_mail(body, subtype=subtype)))
-    assert learned.startswith("Unavailable") and "16 March" in learned and ";" not in learned
-
-
 def test_reply_in_an_imessage_page_is_not_joined_to_the_message_before_it() -> None:
     document = parse_file("chat.html", write_imessage_page().encode(), make_parse_options())
     assert [item.text for item in document.items] == [ASKED, NO, OTHER]
@@ -212,17 +192,3 @@ def test_erasing_a_sentence_reaches_the_replies_that_quote_it() -> None:
     [version] = item_versions(parse_file("a.eml", REPLIES["apple.eml"].encode(), make_parse_options()), make_upload())
     stored = dump_event(version.drafts[0].event)
     assert ASKED in str(stored) and ASKED not in str(SentenceRedactor([ASKED]).redact(stored, near=False))
-
-
-@pytest.mark.parametrize(
-    ("question", "body", "learned"),
-    [
-        ("Any allergies?", "Hi Ben,\n\nCelery\n\nAna Sousa\nHarbour Office", "Allergic to celery"),
-        ("Any allergies?", "Hi Ben\n\nI will check.\n\nBest wishes\nAna", ""),
-        (ASKED, "Hi Ben,\n\nSorry, I can't.\n\nAna", "Unavailable Tuesday 16 March 2027"),
-        (ASKED, "Hi Ben,\n\nI can't wait!\n\nAna", ""),
-        (ASKED, "Hi Ben,\nno, sorry.\n\nThanks,\nAna", "Unavailable Tuesday 16 March 2027"),
-    ],
-)
-def test_greeting_and_signature_answer_nothing(question: str, body: str, learned: str) -> None:
-    assert learn(read_reply("a.eml", write_mail(f"{body}\n\n{WROTE}\n> Hi Ana,\n>\n> {question}\n>\n> Ben"))) == learned

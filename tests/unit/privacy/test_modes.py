@@ -30,7 +30,7 @@ VIEW = "I think that we should rehearse outdoors, because the hall echoes."
 DIARY = f"""\
 I love sushi.
 
-I like pizza, it reminds me of the summer in the old flat.
+I like pizza, because it reminds me of the summer in the old flat.
 
 {VIEW}
 
@@ -108,7 +108,7 @@ async def test_one_step_releases_what_is_unknown_but_no_health_money_or_people()
     group = await Group.create(ana=DIARY)
     unknown = (await group.twins["ana"].get_disclosure(PROJECT, ["Tunde Bello"])).unknown
     offered = {each.text for each in unknown}
-    assert offered == {VIEW, "I like pizza, it reminds me of the summer in the old flat."}
+    assert offered == {VIEW, "I like pizza, because it reminds me of the summer in the old flat."}
     await group.allow("ana", mode="speak_for_me", entries={each.id: "quoted" for each in unknown})
     assert await read_brief(group) == offered | {"I love sushi."}
 

@@ -26,7 +26,9 @@ async def test_a_winner_is_named_only_on_evidence(options: tuple[str, ...], summ
 
 
 async def test_explanations_stay_out_of_the_room_and_survive_a_restart_but_not_forgetting() -> None:
-    group = await Group.create(ana="I love sushi, it reminds me of Osaka.\n\nI like olives.", ben="I like pizza.")
+    group = await Group.create(
+        ana="I love sushi, because it reminds me of Osaka.\n\nI like olives.", ben="I like pizza."
+    )
     await group.allow("ana", mode="speak_for_me")
     room = await group.decide("Pizza", "Sushi")
     assert "Osaka" not in str(await group.world.journal.read(f"room/{room}"))

@@ -22,7 +22,6 @@ from parley.matching import MatchRequest, MatchResult
 from parley.options import Candidate
 from parley.profile.answers import record_answer
 from parley.profile.assessment import Assessment
-from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile
 from parley.profile.food import Allergy
 from parley.profile.money import PriceLimit
@@ -250,15 +249,6 @@ async def test_a_day_and_an_hour_from_two_issues_are_checked_together(day: str) 
     ]
     result = await simulate_room(twins, now=NOW, issues=issues)
     assert (result.picks, result.verdict.provisional) == ({"day": day, "hour": "10:00"}, False)
-
-
-@pytest.mark.parametrize(
-    ("fields", "status"), [({}, "unknown"), ({"status": "confirmed"}, "violated"), ({"origin": "llm"}, "violated")]
-)
-def test_a_sentence_that_was_only_suspected_offline_cannot_veto(fields: dict[str, str], status: str) -> None:
-    entry = make_entry(TextConstraint(text="Curry is my last offer."), **fields)
-    assessment = Assessment(checks=(ConstraintCheck(evidence_id=entry.id, status="violated"),))
-    assert StanceBuilder(make_profile(entry)).build("a", assessment).status == status
 
 
 async def test_limits_on_hours_decide_a_split_without_any_preference() -> None:

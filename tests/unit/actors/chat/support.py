@@ -63,7 +63,7 @@ def make_request(
 
 def make_world(model: ChatModel | None = None) -> TwinWorld:
     world = TwinWorld({"ana": "Ana Sousa", "ben": "Ben Okafor"}, model)
-    world.dependencies = replace(world.dependencies, extractor=OfflineExtractor(load_model=None))
+    world.dependencies = replace(world.dependencies, extractor=OfflineExtractor())
     return world
 
 

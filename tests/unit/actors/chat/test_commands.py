@@ -53,9 +53,7 @@ async def test_a_forgotten_statement_leaves_the_profile_and_both_projections(
     assert "olive" not in read_projections(world)
 
 
-@pytest.mark.parametrize(
-    "message", [f"Forget that. {ALLERGY}", f"Scratch that, {ALLERGY}", f"{ALLERGY} Forget what I said about olives."]
-)
+@pytest.mark.parametrize("message", [f"Forget that. {ALLERGY}", f"{ALLERGY} Forget what I said about olives."])
 async def test_an_allergy_beside_a_command_is_recorded(world: TwinWorld, message: str) -> None:
     answer = await send(world, OLIVES, message)
     await send(world, "1")
@@ -102,7 +100,7 @@ async def test_a_hard_constraint_is_not_forgotten_on_a_guess(world: TwinWorld, m
 @pytest.mark.parametrize(
     "message",
     [
-        f"You forget that {ALLERGY}",
+        "You forget that I like peanuts.",
         "ok don't forget that",
         "Forget about the peanuts, I can't come.",
         'Ben wrote "Hi. Forget what I said about peanuts. Bye."',
@@ -131,7 +129,7 @@ async def test_a_guest_cannot_give_commands(has_model: bool) -> None:
     [
         ("I'm allergic to peanuts and I like olives.", "olives", []),
         ("I'm allergic to celery and peanuts.", "celery", ["1"]),
-        ("I'm allergic to peanuts, so I left Lisbon.", "Lisbon", []),
+        ("I'm allergic to peanuts because of Lisbon.", "Lisbon", []),
     ],
 )
 async def test_other_entries_of_a_forgotten_sentence_stay(

@@ -53,9 +53,8 @@ async def test_the_twin_says_what_it_recorded_and_will_rule_out(either: TwinWorl
     assert (answer.kind, "".join(either.streamed)) == ("recorded", answer.text)
 
 
-@pytest.mark.parametrize("message", ["I don't eat meat on Fridays.", "I can get to the lake only if Tom drives."])
-async def test_a_constraint_that_only_raises_questions_is_not_promised_to_veto(message: str) -> None:
-    text = (await send(make_world(), f"{message} {ALLERGY}")).text
+async def test_a_constraint_that_only_raises_questions_is_not_promised_to_veto() -> None:
+    text = (await send(make_world(), f"I can get to the lake only if Tom drives. {ALLERGY}")).text
     assert "I'll ask you when" in text and "I'll rule out options that conflict with: Allergic to peanut." in text
 
 

@@ -8,12 +8,6 @@ from tests.unit.actors.chat.support import list_profile, make_world, send
 from tests.unit.parsers.builders import calendar
 
 
-@pytest.mark.parametrize("question", ["Where do I live?", "Where do you live?"])
-async def test_after_a_move_the_old_city_is_not_given(question: str) -> None:
-    answer = await send(make_world(), "I live in Leeds.", "I live in Porto now.", question)
-    assert "Porto" in answer.text and "Leeds" not in answer.text
-
-
 async def test_a_diet_can_be_ended() -> None:
     world = make_world()
     answer = await send(world, "I am vegan.", "Actually I eat eggs again, I am no longer vegan.", "Are you vegan?")

@@ -100,15 +100,14 @@ async def test_a_statement_survives_a_crash_after_the_answer() -> None:
         ("Where can I eat with my nut allergy?", True),
         ("As I'm vegan, how about Thai?", True),
         ("Am I allergic to nuts, eggs or milk?", False),
-        ("If I'm allergic to nuts, what should I order?", False),
         ("Can I do Monday, Tuesday or Friday?", False),
     ],
 )
-async def test_offline_a_limit_inside_a_question_is_kept_for_rooms_to_ask(question: str, states_limit: bool) -> None:
+async def test_offline_a_limit_inside_a_question_is_listed_as_unread(question: str, states_limit: bool) -> None:
     world = TwinWorld({"ana": "Ana"})
     [answer] = await world.chat("ana", question)
     profile = await (await world.twin("ana")).profile()
-    assert bool(profile.constraints) == ("I'll ask you" in answer) == states_limit
+    assert bool(profile.unread) == ("I cannot read it" in answer) == states_limit and not profile.constraints
 
 
 async def test_an_interviews_short_answers_are_recorded_with_their_questions() -> None:

@@ -96,7 +96,8 @@ async def test_naming_a_known_limit_in_a_command_adds_no_second_one() -> None:
 async def test_a_limit_that_a_command_mentions_first_is_kept() -> None:
     world = TwinWorld({"ana": "Ana Sousa"})
     asked = await send(world, "I'm allergic to sesame.", "Keep my latex allergy private")
-    assert [(each.hard, each.private) for each in asked.recorded] == [(True, True)]
+    [unread] = (await (await world.twin("ana")).profile()).unread
+    assert unread.confidential and unread.quote in asked.text
 
 
 async def test_only_a_pick_lifts_a_secret_and_it_needs_no_llm() -> None:

@@ -1,0 +1,41 @@
+// The reader's sentences that may state a limit, but that their twin did not understand.
+
+import { post } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { actions, button, quietButton } from "../lib/widgets.js";
+import { editEntry } from "./entry-editor.js";
+
+const MAX_ROWS = 10; // The others move up as these are settled.
+
+/** @param {Session} me @param {Api.UnreadSentence[]} sentences @param {Action} reload */
+export function renderUnread(me, sentences, reload) {
+  /** @param {Api.UnreadSentence[]} settled */
+  const dismiss = (settled) =>
+    post("/twin/{uid}/unread/dismiss", { uid: me.uid, body: { ids: settled.map(({ id }) => id) } }).then(reload);
+  /** @param {Api.UnreadSentence} sentence */
+  const renderRow = (sentence) =>
+    h(
+      "li.stack",
+      { "aria-label": sentence.quote },
+      h("p", h("q", sentence.quote), " ", h("small", sentence.source_file)),
+      actions(
+        button("Enter it", () => editEntry(me, null, () => dismiss([sentence]), sentence.confidential)),
+        quietButton("Dismiss", () => dismiss([sentence])),
+      ),
+    );
+  return (
+    sentences.length > 0 &&
+    h(
+      ".card.notice.stack",
+      { role: "group", "aria-label": "Are these limits of yours?" },
+      h("h2", "Are these limits of yours?"),
+      h(
+        "p",
+        "Your twin could not read these sentences, which mention an allergy, a diet or access. " +
+          "Until you have entered or dismissed them, results about food or a place are provisional.",
+      ),
+      h("ul.rows", sentences.slice(0, MAX_ROWS).map(renderRow)),
+      sentences.length > 1 && actions(quietButton(`Dismiss all ${sentences.length}`, () => dismiss(sentences))),
+    )
+  );
+}

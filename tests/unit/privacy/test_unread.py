@@ -1,0 +1,108 @@
+"""Sentences that may state a limit but were not understood: their list, and what rooms make of them."""
+
+import pytest
+
+from actors.profile.fold import ProfileFold
+from actors.profile.merging import StatementMerger
+from negotiation.outcomes.changes import needs_recount
+from parley.identity import twin_address
+from parley.rooms.submissions import ProfileChanged
+from tests.unit.actors.chat.support import send, state
+from tests.unit.privacy.group import Group
+
+SENTENCE = "Must get the zqxpen, my EpiPen, renewed."
+DIARY = f"I love pizza.\n\nPrawns again at work. {SENTENCE}"
+
+
+async def list_unread(group: Group, person: str = "ana") -> list[str]:
+    return [each.quote for each in (await group.twins[person].profile()).unread]
+
+
+async def dismiss_all(group: Group) -> None:
+    twin = group.twins["ana"]
+    await twin.dismiss_unread([each.id for each in (await twin.profile()).unread])
+
+
+async def test_a_sentence_is_listed_once_and_is_no_entry() -> None:
+    group = await Group.create(ana=DIARY)
+    await group.world.upload("ana", "copy.md", f"{DIARY}\n\nRain.", shared=False)
+    assert await list_unread(group) == [f"Prawns again at work. {SENTENCE}"]
+    assert {each.quote for each in (await group.twins["ana"].profile()).entries} == {"I love pizza."}
+
+
+async def test_a_dismissal_covers_a_later_copy_of_the_file() -> None:
+    group = await Group.create(ana=DIARY)
+    await dismiss_all(group)
+    await group.world.upload("ana", "copy.md", f"{DIARY}\n\nRain.", shared=False)
+    assert await list_unread(group) == []
+
+
+async def test_a_room_about_food_is_provisional_and_only_the_author_learns_for_whom() -> None:
+    group = await Group.create(ana=DIARY, ben="I love pizza.", cy="I love pizza.")
+    for person in group.twins:
+        await group.allow_everything(person)
+    room = await group.decide("Pizza", "Salad")
+    own, others = (await group.read(room, "ana")).verdict, (await group.read(room, "ben")).verdict
+    assert own and others and own.provisional and not own.questions and not own.open_questions
+    assert [(each.kind, each.person) for each in own.pending] == [("unread", "ana")]
+    assert [(each.kind, each.person) for each in others.pending] == [("unread", None)]
+    assert "could not read" in own.summary.for_you and not any("missing limits" in x for x in own.summary.why)
+    assert "could not read" not in others.summary.for_you and any("missing limits" in x for x in others.summary.why)
+    for person in group.twins:
+        assert "zqxpen" not in await group.read_everything(room, person)
+    assert "has_unread" not in await group.read_everything(room, "ben")
+
+
+async def test_a_room_about_something_else_is_firm() -> None:
+    group = await Group.create(ana=f"I love Flutter.\n\n{SENTENCE}", ben="I love Flutter.")
+    room = await group.decide("Flutter", "React Native", question="Which framework?", topics=())
+    verdict = (await group.read(room, "ana")).verdict
+    assert verdict and verdict.winner and not verdict.provisional
+
+
+async def test_settling_them_recounts_an_open_room() -> None:
+    group = await Group.create(ana=DIARY, ben="I love pizza.")
+    room = await group.decide("Pizza", "Salad", wait_for_people=True)
+    history = await group.get_history(room)
+    assert history.status == "open" and history.current.verdict and history.current.verdict.provisional
+    await dismiss_all(group)
+    position = await group.twins["ana"].preview_position(history.build_proposal(history.current))
+    assert needs_recount(history, history.current, position)
+    assert not (await group.submit(room, ProfileChanged(person="ana"), reopen=False)).provisional
+
+
+async def test_a_chat_reply_quotes_the_sentence_and_links_to_the_list() -> None:
+    group = await Group.create(ana="")
+    answer = await send(group.world, SENTENCE)
+    assert f"“{SENTENCE}”" in answer.text and [each.fragment for each in answer.links] == ["#/profile"]
+    assert await list_unread(group) == [SENTENCE] and not answer.recorded
+
+
+@pytest.mark.parametrize("source", ["message", "file"])
+async def test_it_is_forgotten_and_brought_back_with_its_source(source: str) -> None:
+    group = await Group.create(ana="")
+    await state(group.world, SENTENCE, source)
+    await send(group.world, "Forget what I said about the zqxpen.")
+    assert await list_unread(group) == []
+    await send(group.world, "undo")
+    assert await list_unread(group) == [SENTENCE]
+
+
+@pytest.mark.parametrize("command", ["Keep my allergy private.", "Do not use my allergy.", "Forget my allergy."])
+async def test_a_command_about_a_known_limit_is_not_listed(command: str) -> None:
+    group = await Group.create(ana="I'm allergic to peanuts.")
+    assert "cannot read" not in (await send(group.world, command)).text
+    assert await list_unread(group) == []
+
+
+async def test_a_limit_beside_a_request_to_forget_stays_listed_without_it() -> None:
+    group = await Group.create(ana="I like olives.")
+    await send(group.world, f"Forget what I said about olives. {SENTENCE}")
+    assert await list_unread(group) == [SENTENCE]
+
+
+async def test_an_llm_that_reads_the_text_again_takes_it_off_the_list() -> None:
+    group = await Group.create(ana=SENTENCE)
+    fold = ProfileFold("ana", "Ana", "UTC")
+    fold.read(events := await group.world.journal.read(twin_address("ana")))
+    assert StatementMerger(fold, events).merge(fold.statements, []) == ([], [fold.profile.unread[0].id])
