@@ -353,14 +353,6 @@ def attribution(
 
 
 @register
-def calbench(data: Data) -> Benchmark:
-    """Schedule meetings from known costs (CalBench)."""
-    from evals import calbench
-
-    return Benchmark(calbench.run, data)
-
-
-@register
 def negotiation(
     split: Annotated[Literal["dev", "test"], Option(help="Use the test split only for final results.")] = "dev",
     only: Parts = None,

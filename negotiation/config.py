@@ -43,7 +43,6 @@ from parley.text.words import find_duplicate
 from parley.topics import find_topics
 from parley.verdicts import Rule
 
-_ISSUE_KIND_BY_MODE = {"schedule": "day", "assign": "assignment"}
 MAX_QUESTION_LENGTH = 2000
 MAX_NAME_LENGTH = 60
 _NAME = re.compile(r"(?:\w{1,2}\.|[\w'\u2019-]+)(?:,? (?:\w{1,2}\.|[\w'\u2019-]+)){0,4}")
@@ -63,7 +62,7 @@ class RoomRequest(RoomTerms):
     goal: Goal | None = None
     topics: tuple[Topic, ...] | None = None  # default: found in the question and its options
     supersedes: tuple[str, ...] = ()
-    rule: Rule | None = None  # default: least cost for a schedule, else STAR
+    rule: Rule | None = None  # default: STAR
     hours: Mapping[str, float] = Field(default_factory=dict)
     period: Period | None = None
     rules: RoomRules | None = None  # each rule that is set replaces the one in the question
@@ -118,7 +117,7 @@ def build_room_config(
     config = RoomConfig(
         proposal=_make_proposal(request, environment, parse_request, parsed),
         **request.model_dump(include=set(RoomTerms.model_fields)),
-        rule=_choose_rule(request),
+        rule=request.rule or "star",
         quorum=_resolve_quorum(request),
         answer_s=environment.answer_s * _compute_time_factor(parsed.issues),
         deadline_s=_resolve_deadline(request, environment),
@@ -169,7 +168,6 @@ def _make_proposal(
         hours={**(parsed.hours if has_tasks else {}), **request.hours},
         optional=request.optional,
         disclosure="totals" if request.secret else request.disclosure,
-        bargaining=request.mode == "bargain",
         rules=_merge_rules(parsed.rules, request.rules),
     )
     if request.topics is None:
@@ -193,7 +191,7 @@ def make_parse_request(request: RoomRequest, environment: RoomEnvironment) -> Pa
         participants=_name_participants(request, environment),
         asked_at=environment.asked_at,
         timezone=environment.timezone,
-        issues=_apply_mode(request.issues, request),
+        issues=request.issues,
     )
     _check_question(parse_request, environment.timezone)
     return parse_request
@@ -202,7 +200,7 @@ def make_parse_request(request: RoomRequest, environment: RoomEnvironment) -> Pa
 def restore_parse_request(config: RoomConfig, issues: Sequence[IssueRequest] = ()) -> ParseRequest:
     """Return what a parser needs to read an open room's question again."""
     return ParseRequest(
-        issues=_apply_mode(issues, config),
+        issues=tuple(issues),
         participants={person: config.names.get(person, person) for person in config.proposal.participants},
         **config.proposal.model_dump(include={"question", "asked_at", "timezone"}),
     )
@@ -231,21 +229,9 @@ async def parse_correction(
     return parsed.replace(issues=apply_goal(typed, None if keep_goals else config.given_goal))
 
 
-def _apply_mode(issues: Sequence[IssueRequest], terms: RoomTerms) -> tuple[IssueRequest, ...]:
-    """Give issues that have only a name the kind implied by the mode."""
-    kind = _ISSUE_KIND_BY_MODE.get(terms.mode)
-    return tuple(each if each.kind or each.options else each.replace(kind=kind) for each in issues)
-
-
 def _check_issues(issues: tuple[Issue, ...], parse_request: ParseRequest, terms: RoomTerms) -> None:
     _check_tasks([issue for issue in issues if issue.subject_kind == "task"])
     check_issues(issues, tuple(parse_request.participants))
-    kind = _ISSUE_KIND_BY_MODE.get(terms.mode)
-    if kind is not None and all(issue.kind != kind for issue in issues):
-        raise RequestError(
-            f"there is nothing to {terms.mode} in this question",
-            what_to_do=f"give an issue of the kind '{kind}', or leave the mode out",
-        )
 
 
 def _check_tasks(tasks: Sequence[Issue]) -> None:
@@ -259,14 +245,11 @@ def _check_tasks(tasks: Sequence[Issue]) -> None:
 def _check_terms(request: RoomRequest) -> None:
     if request.rule is not None:
         get_rule(request.rule)
-    if request.mode == "bargain" and len(request.participants) != 2:
-        raise RequestError("a bargain is between two people", what_to_do="name two participants, or another mode")
-    named = {*request.electorate, *request.optional, *request.hours}
-    named.update(() if isinstance(request.autonomy, str) else request.autonomy)
+    named = {*request.optional, *request.hours}
     if outsiders := sorted(named - set(request.participants)):
         raise RequestError(
             f"{outsiders[0]} is not a participant",
-            what_to_do="name only participants in electorate, optional, autonomy and hours",
+            what_to_do="name only participants in optional and hours",
         )
 
 
@@ -284,15 +267,8 @@ def sanitize_name(name: str) -> str:
     return f"“{re.sub(r'[“”„«»\"]', '', line)[:MAX_NAME_LENGTH].strip()}”"
 
 
-def _choose_rule(request: RoomRequest) -> Rule:
-    """This is the only default: no entry point sends a rule that its user did not name."""
-    if request.rule:
-        return request.rule
-    return "least_cost" if request.mode == "schedule" else "star"
-
-
 def _resolve_quorum(request: RoomRequest) -> int:
-    people = len(set(request.electorate or request.participants))
+    people = len(request.participants)
     if request.quorum is not None and not 1 <= request.quorum <= people:
         raise RequestError(
             f"a quorum of {request.quorum} cannot be met by {people} people",

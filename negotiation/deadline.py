@@ -28,7 +28,7 @@ _LONG_WINDOW = timedelta(days=8)  # can spare its first days: "When shall we mee
 
 def find_deadline(history: RoomHistory) -> datetime | None:
     """Return when an open room closes at the latest, or None if it is not open or does not wait for anybody."""
-    if history.status != "open" or not (history.get_config().may_wait or history.is_degraded):
+    if history.status != "open" or not (history.get_config().wait_for_people or history.is_degraded):
         return None
     assert history.open_since is not None
     chosen = _find_chosen_deadline(history)

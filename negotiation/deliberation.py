@@ -5,7 +5,6 @@ from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from typing import override
 from uuid import UUID
 
 from negotiation.calls import RoundDeadline, call_twin, record_absence
@@ -13,7 +12,7 @@ from negotiation.debate import DebateRunner
 from negotiation.journal import RoomJournal
 from negotiation.mediation.interface import MediationRequest, Mediator
 from negotiation.mediation.rules import MoveRules
-from negotiation.mediation.speakers import Agenda, Call, select_bargainer
+from negotiation.mediation.speakers import Agenda, Call
 from negotiation.mediation.standing import Standing
 from negotiation.mediation.thread import Thread
 from negotiation.options.amendments import add_candidates, list_amendable
@@ -22,7 +21,6 @@ from negotiation.options.pool import resolve_package
 from negotiation.people.approvals import Approvals
 from negotiation.people.mandate import Mandate
 from negotiation.state import RoundRecord
-from negotiation.tally.bargain import BargainingTable, is_legal_move, prepare_bargain
 from parley.ballots import Move, ProposalVersion, SealedBallot, SealedPosition
 from parley.cost import Cost, collect_costs
 from parley.debate import MAX_MOVES_PER_TURN, MEDIATOR, DebateView, MoveRejected, Speech, Stage, Turn
@@ -32,7 +30,7 @@ from parley.events.room import DebateEnded, MoveMade, ProposalAmended, TurnTaken
 from parley.fallback import Fallback
 from parley.identity import derive_id
 from parley.llm.deadline import get_llm_time, limit_llm_time
-from parley.moves import label_move, order_moves
+from parley.moves import order_moves
 from parley.options import make_option
 from parley.ports import Participant
 from parley.proposals import Proposal, format_option
@@ -307,14 +305,12 @@ class Deliberation:
             move = _check_restated(move, restate)
         elif self.config.model and self._thread.debated_versions >= _MAX_DEBATED_VERSIONS - 1:
             move = _admit_last_word(move)
-        may_decide = speaker == MEDIATOR or self.mandates[speaker].may_negotiate or bool(restate and move.choices)
         ballot = self.standing.ballots.get(speaker)
         rules = MoveRules(
             view.proposal,
             view.options,
             () if not restate and self._is_full(speaker, earlier) else view.extendable,
             ballot,
-            may_decide,
             self._approvals,
             self.positions.get(speaker),
             self.mandates[speaker].vote if ballot else {},
@@ -361,45 +357,3 @@ def _admit_last_word(move: Move) -> Move:
 
 def _conceal_speakers(moves: Sequence[Move]) -> list[Move]:
     return [anonymise_move(move) if move.secret else move for move in moves]
-
-
-class Bargaining(Deliberation):
-    """Alternating offers between two people, on the Pareto frontier of their sealed ballots."""
-
-    @override
-    async def run(self, runner: DebateRunner) -> bool:
-        if self._table and self._ballots.keys() == self.standing.ballots.keys():  # it takes both twins
-            await self._debate(runner)
-        return False
-
-    @cached_property
-    def _table(self) -> BargainingTable | None:
-        standing = self.standing
-        return prepare_bargain(
-            standing.options, standing.eligible, [*standing.ballots.values()], self.config.make_rng("lot")
-        )
-
-    @override
-    def is_agreed(self) -> bool:
-        return any(move.kind == "accept" for move in self._record.moves)
-
-    @override
-    def select_speaker(self) -> str | None:
-        table = self._table
-        return select_bargainer(table.order, self._thread.current_turns, len(table.options) + 1) if table else None
-
-    @override
-    def _build_view(self, speaker: str, heard: Sequence[Move], *, is_restating: bool) -> DebateView:
-        options = tuple(each for each in self.standing.options if self._table and each.id in self._table.options)
-        return DebateView(proposal=self.proposal, options=options, moves=tuple(heard))
-
-    @override
-    def _check(
-        self, move: Move, speaker: str, view: DebateView, earlier: Sequence[Move], restate: Sequence[Move]
-    ) -> Move:
-        is_first = len(earlier) == len(view.moves)
-        if not (is_first and move.speaker == speaker and self._table and is_legal_move(move, earlier, self._table)):
-            raise MoveRejected("move_invalid")
-        is_secret = any(each.secret for each in self.standing.ballots.values())
-        bare = Move(speaker=speaker, kind=move.kind, option=move.option, secret=is_secret)
-        return label_move(bare, self.proposal, view.options)

@@ -54,8 +54,7 @@ def find_close_reason(history: RoomHistory, verdict: Verdict, members: Collectio
     if is_degraded(verdict.fallbacks):
         return None
     if not history.get_config().wait_for_people:
-        awaits_approval = history.decision is None and any(each.kind == "approval" for each in verdict.questions)
-        return None if awaits_approval else "twins"
+        return "twins"
     return "answered" if _has_all_answers(history, verdict, members) else None
 
 
@@ -63,7 +62,7 @@ def _has_all_answers(history: RoomHistory, verdict: Verdict, members: Collection
     """A reopened room does not wait for its turnout a second time."""
     reopenings = history.list_since_closing(Reopened)
     if reopenings:
-        return verdict.has_result and not any(each.stays_open for each in reopenings)
+        return verdict.winner is not None and not any(each.stays_open for each in reopenings)
     return (
         verdict.turnout is not None and verdict.turnout.is_complete and not has_doubted_vote(history, verdict, members)
     )
@@ -75,9 +74,9 @@ def list_lasting_questions(history: RoomHistory, verdict: Verdict, closed_by: Cl
     Where people had their chance to answer, those are only the questions on which the outcome rests.
     """
     if closed_by == "twins":
-        return [each for each in verdict.questions if each.kind != "approval"]
+        return list(verdict.questions)
     binding = [each for each in verdict.questions if each.is_binding]
-    if not verdict.has_result:
+    if not verdict.winner:
         return binding
     return [each for each in binding if verdict.provisional and not each.disputed_evidence]
 
@@ -147,12 +146,11 @@ def has_begun(history: RoomHistory, now: datetime) -> bool:
     """Return whether it is too late to count a closed room again: a time that has passed could not win any more."""
     verdict = history.current.verdict
     assert verdict is not None
+    if verdict.winner is None:
+        return False
     opinions = Opinions(history.build_proposal(history.current), {}, now)
-    for option, _ in history.list_results(history.current, verdict):
-        ends = [candidate.end for choice in option.choices for candidate in choice.candidates if candidate.end]
-        if has_passed(option, opinions) or (ends and max(ends) <= now):
-            return True
-    return False
+    ends = [candidate.end for choice in verdict.winner.choices for candidate in choice.candidates if candidate.end]
+    return has_passed(verdict.winner, opinions) or (bool(ends) and max(ends) <= now)
 
 
 def _admit_while_closed(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
@@ -178,7 +176,7 @@ def _admit_while_closed(history: RoomHistory, submission: Submission, now: datet
             awaits_review = any(each.kind in ("unused", "context") for each in verdict.pending)
             return reopened if awaits_review and not has_begun(history, now) else []
         case CloseRequested(accept=accept):
-            accepts_time = accept is not None and not verdict.has_result
+            accepts_time = accept is not None and not verdict.winner
             return reopened if accepts_time or history.awaits_acceptance(history.current) else []
         case Vote() | RoomAnswer() | DeadlineChanged():
             raise RequestError("The room is closed.", 409, _HOW_TO_REOPEN)
@@ -200,7 +198,7 @@ def _is_vote_wanted(history: RoomHistory, person: str) -> bool:
         return True
     first = history.closings[0].verdict
     assert first is not None
-    was_unsettled = first.is_best_guess or first.outcome not in ("decided", "split")
+    was_unsettled = first.is_best_guess or first.outcome != "decided"
     return was_unsettled and not history.get_submissions().list_votes(person)
 
 

@@ -17,7 +17,7 @@ from typing import Any
 
 from negotiation.calls import RoundDeadline, call_twin, record_absence
 from negotiation.debate import DebateRunner
-from negotiation.deliberation import Bargaining, Deliberation
+from negotiation.deliberation import Deliberation
 from negotiation.journal import RoomJournal, RoundSuperseded
 from negotiation.mediation.interface import Mediator
 from negotiation.mediation.slate import request_slate
@@ -26,7 +26,6 @@ from negotiation.options.opinions import Opinions
 from negotiation.options.pool import build_pool
 from negotiation.outcomes.changes import can_recount_incrementally
 from negotiation.outcomes.conclusion import RoundReport, build_verdict
-from negotiation.outcomes.questions import build_approval_question
 from negotiation.outcomes.turnout import count_turnout
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.mandate import build_mandates, infer_ballot
@@ -53,7 +52,6 @@ from parley.events.room import (
 )
 from parley.llm.deadline import get_llm_time
 from parley.options import Option, make_option
-from parley.outcomes import Question
 from parley.ports import Participant
 from parley.proposals import Proposal
 from parley.rooms.pool import Pool
@@ -154,12 +152,12 @@ class VotingRound:
         return any(stance.veto for stance in stances)
 
     async def _deliberate(self, inputs: TallyInput) -> bool:
-        """Hold the debate that the room's mode asks for, and return whether it changed the proposal."""
+        """Hold the debate, if the room has one, and return whether it changed the proposal."""
         needed = max(2, self._config.quorum, (self._config.expected or 0) // 2 + 1)
         if not self._config.has_debate or inputs.present < needed or self._record.tally:
             return False
         ballots, result = {each.person: each for each in inputs.ballots}, tally_ballots(inputs).result
-        return await (Bargaining if inputs.proposal.bargaining else Deliberation)(
+        return await Deliberation(
             journal=self._journal,
             config=self._config,
             participants=self._participants,
@@ -255,9 +253,8 @@ class VotingRound:
             packages = [make_option(move.choices) for move in self._record.changes if move.choices]
             rng, now = self._config.make_rng("pool"), self._journal.clock.now()
             previous = next((each.pool for each in reversed(self._journal.history.rounds) if each.options), None)
-            build = partial(build_pool, proposal, positions, self._config.rule, rng, packages, now, previous)
-            needs_solver = proposal.tasks or self._config.rule == "least_cost"
-            pool = await asyncio.to_thread(build) if needs_solver else build()
+            build = partial(build_pool, proposal, positions, rng, packages, now, previous)
+            pool = await asyncio.to_thread(build) if proposal.tasks else build()
         await self._journal.write(PoolBuilt(pool=pool))
         return pool
 
@@ -311,21 +308,12 @@ class VotingRound:
         now = self._journal.clock.now()
         inputs = replace(inputs, now=now)
         verdict = build_verdict(self._context.complete(inputs), self._submissions, self._build_report())
-        if self._config.may_wait:
+        if self._config.wait_for_people:
             turnout = count_turnout(self._journal.history, verdict, self._members)
-            verdict = verdict.replace(turnout=turnout, questions=(*self._ask_for_approvals(inputs), *verdict.questions))
+            verdict = verdict.replace(turnout=turnout)
         verdict = await self._context.advise_on_plan(verdict)
         await self._journal.write(VotesTallied(verdict=verdict, counted_at=now))
         return verdict
-
-    def _ask_for_approvals(self, inputs: TallyInput) -> list[Question]:
-        """Ask the people whose twins may not decide alone."""
-        if not inputs.options:
-            return []
-        twins = Opinions(inputs.proposal, self._record.positions)
-        awaited = [person for person, each in self._mandates.items() if each.is_awaited and person in self._members]
-        options = None if self._config.is_secret else inputs.eligibility.options
-        return [build_approval_question(person, twins, options) for person in awaited]
 
     def _build_report(self) -> RoundReport:
         positions = _sort_by_person(self._record.positions)

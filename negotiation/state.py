@@ -253,9 +253,9 @@ class RoomHistory:
 
     @property
     def has_result(self) -> bool:
-        """Whether the room last closed with a winner or with subgroups."""
+        """Whether the room last closed with a winner."""
         decision = self.decision
-        return decision is not None and decision.verdict is not None and decision.verdict.has_result
+        return decision is not None and decision.verdict is not None and decision.verdict.winner is not None
 
     @property
     def closed_by(self) -> CloseReason | None:
@@ -433,12 +433,6 @@ class RoomHistory:
         asked = (each for each in self.last_count.questions.values() if each.person in seated)
         return [each for each in asked if person in (None, each.person) and each.id not in answered]
 
-    def list_results(self, record: RoundRecord, verdict: Verdict) -> list[tuple[Option, tuple[str, ...]]]:
-        """Return the winner of a round's `verdict` with all participants, or each subgroup's option with its people."""
-        if verdict.winner:
-            return [(verdict.winner, self.get_config(record).proposal.participants)]
-        return [(self.get_option(each.option, record), each.people) for each in verdict.subgroups]
-
     def find_accepted(self, record: RoundRecord) -> Attendance | None:
         """Return the best attended option that the organiser has accepted by a round, as it was offered to them.
 
@@ -471,7 +465,7 @@ class RoomHistory:
 
     def _awaits_reply(self, submission: Submission) -> bool:
         config = self.get_config()
-        if config.is_secret or config.proposal.bargaining or not config.has_debate:
+        if config.is_secret or not config.has_debate:
             return False
         own = [each for each in self.get_submissions().select(Comment) if each.person == submission.person]
         return any(each is submission for each in own[:MAX_ANSWERED_COMMENTS])

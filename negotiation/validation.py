@@ -54,7 +54,6 @@ def admit_position(
         coarse_hours=position.coarse_hours,
         needs_period=position.needs_period,
         named_limits=tuple(filter(is_evidence_id, position.named_limits)),
-        reservation=position.reservation,
         objections=position.objections,
         quotes=position.quotes if proposal.disclosure == "reasons" else (),
         changes=tuple(each for each in position.changes if all(map(is_evidence_id, each.terms + each.reasons))),
@@ -121,8 +120,7 @@ def validate_ballot(ballot: SealedBallot, person: str, options: Sequence[Option]
     """Check a ballot, and return the fields that a twin may set, with its stances sorted by option ID.
 
     Raises:
-        VoteError: It has the wrong person, lacks exactly one stance per option, or has a malformed evidence ID
-            or cost.
+        VoteError: It has the wrong person, lacks exactly one stance per option, or has a malformed evidence ID.
     """
     shown = {option.id for option in options}
     given = [stance.option for stance in ballot.stances]
@@ -139,8 +137,6 @@ def validate_ballot(ballot: SealedBallot, person: str, options: Sequence[Option]
             raise VoteError("a veto that cites no evidence")
         if not all(map(is_evidence_id, _list_cited(stance))):
             raise VoteError("evidence that is not an id")
-        if stance.cost is not None and not 0 <= stance.cost < float("inf"):
-            raise VoteError("a cost that is negative or not finite")
     ordered = tuple(sorted(ballot.stances, key=lambda stance: stance.option))
     return SealedBallot(person=person, stances=ordered, predicted=ballot.predicted, secret=ballot.secret)
 
@@ -175,7 +171,6 @@ def admit_stance(stance: SealedStance, tier: DisclosureTier, labels: Collection[
         evidence=stance.evidence,
         unknowns=unknowns,
         veto=veto and _admit_veto(veto, tier, labels),
-        cost=stance.cost,
         predicted=stance.predicted,
         unknown_constraints=stance.unknown_constraints,
         joint_constraints=stance.joint_constraints,

@@ -13,14 +13,13 @@ from negotiation.context.supersession import describe_effects
 from negotiation.conversation import Conversation
 from negotiation.goals import describe_assumption
 from negotiation.outcomes.changes import describe_recount
-from negotiation.outcomes.infeasible import describe_shortfall
 from negotiation.outcomes.open_questions import word_open_questions
+from negotiation.outcomes.remedies import describe_shortfall
 from negotiation.results.details import (
     publish_certificate,
     publish_member,
     publish_pending,
     publish_question,
-    publish_subgroup,
     publish_veto,
 )
 from negotiation.results.headline import describe_lead, describe_wait
@@ -190,7 +189,6 @@ class RoundView:
                 evidence=self.visibility.keep_named(stance.evidence),
                 unknowns=stance.unknowns,
                 veto=publish_veto(self.visibility, stance.veto) if stance.veto else None,
-                cost=stance.cost,
                 predicted=stance.predicted,
                 unknown_constraints=tuple(dict.fromkeys(map(self.visibility.mask, stance.unknown_constraints))),
                 joint_constraints=tuple(dict.fromkeys(map(self.visibility.mask, stance.joint_constraints))),
@@ -215,7 +213,7 @@ class RoundView:
             stance = ballot.find_stance(option.id)
             if stance and stance.veto:
                 return OptionTotal(option=option.id, ruled_out=True)
-            if stance and self._config.is_elector(person):
+            if stance and person not in self._config.removed:
                 scores.append(stance.score)
         step = self.visibility.total_step
         if step is None or not scores:
@@ -368,7 +366,7 @@ class RoundView:
     def describe_change(self, verdict: Verdict) -> str:
         """Say what has changed since the room last closed, and why. Empty until it has had a result."""
         earlier = [each for each in self._history.closings if each.number < self.record.number]
-        if not any(each.verdict and each.verdict.has_result for each in earlier):
+        if not any(each.verdict and each.verdict.winner for each in earlier):
             return ""
         before = RoundView(self._history, earlier[-1], self._permissions, self._reader).visibility
         return describe_recount(self._history, before, self.visibility, verdict)
@@ -430,7 +428,9 @@ class RoundView:
     def _describe_assumption(self, result: PublicResult, ruled_out: RuledOut) -> str:
         """People read the question themselves. Only a public poll may show that all of them have voted."""
         is_offline = self._config.is_read_offline or any(each.job == "match" for each in result.fallbacks)
-        left_to_twins = set(self._config.electors).difference(self.visibility.public_voters, result.without_opinion)
+        left_to_twins = set(self._config.proposal.participants).difference(
+            self.visibility.public_voters, result.without_opinion
+        )
         twins_count = bool(left_to_twins or ruled_out.list_labels())
         return describe_assumption(self._config.proposal.issues, is_guessed=is_offline and twins_count)
 
@@ -451,7 +451,6 @@ class RoundView:
 
     def _publish_result(self, verdict: Verdict, ruled_out: RuledOut) -> PublicResult:
         visibility, hidden, is_insider = self.visibility, self.visibility.hidden, self._reader.insider
-        subgroups = sorted(verdict.subgroups, key=lambda each: each.label)  # their own order follows the names
         context = self._reader.restrict_config(self._config).proposal.project_context
         return PublicResult(
             outcome=verdict.outcome,
@@ -465,7 +464,6 @@ class RoundView:
             questions=tuple(filter(None, (publish_question(visibility, each) for each in verdict.questions))),
             members=tuple(publish_member(visibility, each) for each in verdict.members),
             remedy=self._publish_remedy(verdict),
-            subgroups=tuple(publish_subgroup(visibility, each) for each in subgroups),
             ineligible=PublicIneligible.pick_each(filter(self._is_impersonal, verdict.ineligible)),
             best_attended=tuple(map(self._publish_attendance, verdict.best_attended)),
             accepted=self._publish_attendance(verdict.accepted) if verdict.accepted else None,

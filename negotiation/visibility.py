@@ -93,8 +93,6 @@ class Visibility:
             return False
         if move.is_withdrawn or (move.kind == "argue" and self.get_argument(move) is None):
             return False
-        if self.config.proposal.bargaining and (move.secret or not self._are_speakers_open):
-            return False  # each offer answers the other's
         if self.shows_speaker(move) or move.claim or move.commitment:
             return True
         return bool(move.choices) and (move.secret or move.key in {each.key for each in self.record.changes})
@@ -200,8 +198,7 @@ class Visibility:
         if not self.reader.insider:
             return None
         secret = self.hidden.intersection(self.record.sealed_ballots).difference(self.public_voters)
-        electors = filter(self.config.is_elector, secret)
-        voters = [each for each in electors if self.config.get_autonomy(each) != "advise"]
+        voters = secret.difference(self.config.removed)
         fewest = min((sum(map(issue.concerns, voters)) for issue in self.config.proposal.issues), default=0)
         return next((step for least, step in _TOTAL_STEPS if fewest >= least), None)
 

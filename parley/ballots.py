@@ -51,7 +51,6 @@ class BaseStance(Value):
         reasons: One line each. A reason leaves its twin only if `grounds` links it to evidence that may be named.
         evidence: The journal IDs behind the score.
         unknowns: What the twin would have to ask its person.
-        cost: The cost of accepting, in the units of the person's calendar. Only the least-cost rule uses it.
         predicted: The score is a prediction. It is tallied, but does not count as an opinion.
         unknown_constraints: Evidence IDs of hard constraints that the option may violate.
         joint_constraints: Evidence IDs of constraints that its parts may violate together, such as a day with an hour.
@@ -69,7 +68,6 @@ class BaseStance(Value):
     evidence: tuple[str, ...] = ()
     unknowns: tuple[str, ...] = ()
     veto: Veto | None = None
-    cost: float | None = None
     predicted: bool = False
     unknown_constraints: tuple[str, ...] = ()
     joint_constraints: tuple[str, ...] = ()
@@ -109,7 +107,7 @@ class BaseStance(Value):
     def is_opinion(self) -> bool:
         """Whether the stance is neither predicted nor neutral, and rests on something known about the person."""
         takes_side = self.score != NO_OPINION and self.basis != "unknown"
-        return not self.predicted and (takes_side or self.veto is not None or bool(self.cost))
+        return not self.predicted and (takes_side or self.veto is not None)
 
     @property
     def importance(self) -> float:
@@ -166,7 +164,6 @@ class BaseStance(Value):
             basis, confidence = "stated", ranked[0].confidence
         elif has_clash:
             basis, confidence = "stated", VIOLATION_CONFIDENCE
-        costs = [each.cost for each in parts if each.cost is not None]
         return cls(
             option=option,
             score=score,
@@ -178,7 +175,6 @@ class BaseStance(Value):
             evidence=tuple(dict.fromkeys(id for each in ranked for id in each.evidence)),
             unknowns=tuple(dict.fromkeys(unknown for each in ranked for unknown in each.unknowns)),
             veto=veto,
-            cost=sum(costs) if costs else None,
             predicted=any(each.predicted for each in parts) and not any(each.is_opinion for each in parts),
             unknown_constraints=tuple(sorted(unknown)),
             joint_constraints=joint_constraints,
@@ -228,13 +224,6 @@ class IssueStance(Value):
 
     issue: str
     stances: tuple[SealedStance, ...]  # SealedStance.option is the candidate's id
-
-
-class Reservation(Value):
-    """The lowest option score that a person accepts when bargaining, with its evidence."""
-
-    score: float = Field(ge=0, le=5)
-    evidence_id: str
 
 
 class CandidateSource(Value):
@@ -320,7 +309,6 @@ class SealedPosition(Value):
     coarse_hours: WorkingHours | None = None
     needs_period: bool = False
     named_limits: tuple[str, ...] = ()
-    reservation: Reservation | None = None
     objections: tuple[Objection, ...] = ()
     quotes: tuple[Quote, ...] = ()
     max_tasks: int | None = Field(default=None, ge=0)

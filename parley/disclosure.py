@@ -252,7 +252,6 @@ def seal_stance(stance: BaseStance, permissions: Permissions) -> SealedStance:
         evidence=stance.evidence,
         unknowns=stance.unknowns,
         veto=stance.veto and seal_veto(stance.veto, permissions),
-        cost=stance.cost,
         predicted=stance.predicted,
         unknown_constraints=stance.unknown_constraints,
         joint_constraints=stance.joint_constraints,

@@ -28,7 +28,7 @@ def write_headline(move: Move, proposal: Proposal, option: Option | None) -> str
     parts = proposal.find_parts(move.candidates)
     if option and (not parts or move.kind == "accept"):
         parts = proposal.list_parts(option)
-    if not move.leaning and move.kind != "offer":
+    if not move.leaning:
         return _describe_remark(move, parts, proposal)
     answer = _find_answer(move, parts)
     if answer:
@@ -90,8 +90,8 @@ def _find_answer(move: Move, parts: Sequence[_Part]) -> _Part | None:
 def _name_own_share(parts: Sequence[_Part], speaker: str, proposal: Proposal) -> str:
     """Name the shared parts and, of a division of work, only the speaker's tasks."""
     tasks = [part for part in parts if part[0] in proposal.tasks]
-    if not tasks or proposal.bargaining:
-        return _name_parts(parts, proposal, is_brief=not proposal.bargaining)
+    if not tasks:
+        return _name_parts(parts, proposal, is_brief=True)
     own = " and ".join(f"“{issue.name}”" for issue, each in tasks if issue.commits(speaker, each))
     shared = _name_parts([part for part in parts if part not in tasks], proposal, is_brief=True)
     return " · ".join(filter(None, [shared, f"taking on {own}" if own else "having no task"]))

@@ -7,13 +7,13 @@ from parley.identity import PersonId
 from parley.records import Value
 
 Outcome = Literal[
-    "decided", "decided_by_few", "tied", "split", "no_opinion", "no_candidates", "all_vetoed", "none_acceptable",
+    "decided", "decided_by_few", "tied", "no_opinion", "no_candidates", "all_vetoed", "none_acceptable",
     "no_quorum", "failed", "cancelled",
 ]  # fmt: skip
 """How a round ended. The first three outcomes have a winner.
 
-`decided_by_few`: fewer than half had an opinion. `tied`: a random tie-break chose the winner. `split`: subgroups take
-different options. `none_acceptable`: no option is eligible. `all_vetoed`: somebody cannot have each eligible one.
+`decided_by_few`: fewer than half had an opinion. `tied`: a random tie-break chose the winner.
+`none_acceptable`: no option is eligible. `all_vetoed`: somebody cannot have each eligible one.
 `failed`: the room stopped after server errors.
 """
 
@@ -57,7 +57,7 @@ class PendingCheck(Value):
     person: PersonId | None = None
 
 
-QuestionKind = Literal["rating", "opinion", "unknown", "approval", "claim", "commitment"]
+QuestionKind = Literal["rating", "opinion", "unknown", "claim", "commitment"]
 
 
 class QuestionPart(Value):
@@ -78,7 +78,6 @@ class Question(Value):
     `rating`: a card, on which they rate up to three `parts`, or which they skip.
     `opinion`: which candidate of `issue` they want. `unknown`: whether `candidate` is all right for them, or
     all of `parts` if there are any. If their twin is unsure of a veto, `disputed_evidence` is the ID that it cites.
-    `approval`: whether their twin may vote as it would.
     `claim`: whether a twin's report is true. `commitment`: whether they will give some help.
     """
 
@@ -151,11 +150,3 @@ class MissedTime(Value):
     issue: str
     candidate: str
     people: tuple[PersonId, ...]
-
-
-class Subgroup(Value):
-    """People who take an option of their own."""
-
-    people: tuple[PersonId, ...]
-    option: str
-    label: str

@@ -37,7 +37,6 @@ class Proposal(Value):
         has_fixed_topics: The opener gave the topics, so later options add none.
         names: Display names by person ID.
         hours: The most hours of tasks that each person may be assigned.
-        bargaining: The debate consists of alternating offers.
         disclosure: The most that the room shows of an open ballot.
         opened_by: The signed-in person who opened the room.
         optional: The participants who need not attend.
@@ -65,7 +64,6 @@ class Proposal(Value):
     has_fixed_topics: bool = False
     names: dict[PersonId, str] = Field(default_factory=dict)
     hours: dict[PersonId, float] = Field(default_factory=dict)
-    bargaining: bool = False
     rules: RoomRules = RoomRules()
     disclosure: DisclosureTier = "reasons"
     opened_by: PersonId | None = None

@@ -18,7 +18,6 @@ from parley.outcomes import (
     PendingCheck,
     Question,
     Remedy,
-    Subgroup,
     Turnout,
 )
 from parley.plan_findings import Blocker
@@ -36,7 +35,6 @@ class Winners(Value):
     schulze: str | None = None
     approval: str | None = None
     condorcet: str | None = None
-    least_cost: str | None = None  # None also where nobody named a cost
 
 
 class Flip(Value):
@@ -167,7 +165,6 @@ class RoundResult(Value):
     not_attending: tuple[PersonId, ...] = ()
     missed: tuple[MissedTime, ...] = ()
     remedy: Remedy | None = None
-    subgroups: tuple[Subgroup, ...] = ()
     fallbacks: tuple[Fallback, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
     context: tuple[ContextCheck, ...] = ()
@@ -177,11 +174,6 @@ class RoundResult(Value):
     before_debate: str | None = None
 
     @property
-    def has_result(self) -> bool:
-        """Whether there is a winner, or an option for each subgroup."""
-        return self.winner is not None or bool(self.subgroups)
-
-    @property
     def is_firm(self) -> bool:
         """Whether it has a winner that is not drawn at random, guessed or provisional. Only such a result binds."""
         return self.winner is not None and not (self.outcome == "tied" or self.is_best_guess or self.provisional)
@@ -189,9 +181,7 @@ class RoundResult(Value):
     @property
     def interim_questions(self) -> tuple[Question, ...]:
         """The questions to ask if the room stays open."""
-        if self.blind_questions is None:
-            return self.questions
-        return (*(each for each in self.questions if each.kind == "approval"), *self.blind_questions)
+        return self.questions if self.blind_questions is None else self.blind_questions
 
     def list_absent(self, issue: str, candidate: str) -> set[str]:
         """Return who must not be booked for a part of the winner, given its issue's name and its ID."""

@@ -13,7 +13,6 @@ from parley.questions import Issue
 from parley.schedule import Interval
 
 _DERIVED_UID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-5[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}")
-_MAX_SUBGROUPS = 3
 
 
 def find_event_uid(item: str) -> str | None:
@@ -38,7 +37,7 @@ def list_competing(
     uids = {
         derive_event_uid(proposal.room, issue.name, number + 1)
         for issue in proposal.issues
-        for number in range(max(_MAX_SUBGROUPS, len(issue.candidates) if issue.picks_several else 0))
+        for number in range(max(1, len(issue.candidates) if issue.picks_several else 0))
     }
     own = [slot for each in bookings.values() if each.room == proposal.room for slot in each.slots]
     later = set(dropwhile(lambda id: bookings[id].room != proposal.room, bookings))  # and its own

@@ -9,7 +9,6 @@ from dataclasses import replace
 from itertools import chain
 
 from actors.matching.similarity import SimilarityService
-from actors.moves.bargaining import choose_offer
 from actors.moves.grounding import ground_speech
 from actors.moves.interface import MovePolicy, MoveRequest
 from actors.moves.offline import OfflinePolicy
@@ -145,8 +144,6 @@ class Voter:
         with collect_costs(costs := list[Cost]()):
             if policy.mode == "only_vote":
                 speech = Speech()
-            elif turn.proposal.bargaining:
-                speech = choose_offer(turn)
             else:
                 request = await self._build_move_request(policy, turn)
                 chosen = Speech(moves=turn.restate) if turn.restate else await self._move_policy.choose(request)

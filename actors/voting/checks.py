@@ -87,7 +87,6 @@ def _settle(
     return Assessment(
         checks=tuple(apply_answers(check, subject, profile, proposal.asked_at) for check in checks),
         estimate=missed or matched.estimate,
-        displaced_hours=matched.displaced_hours,
     )
 
 

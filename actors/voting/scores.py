@@ -51,7 +51,6 @@ class Obstacles(NamedTuple):
 
     veto: Veto | None = None
     unknown_constraints: tuple[str, ...] = ()
-    cost: float | None = None
 
 
 class IssueScores(NamedTuple):
@@ -170,7 +169,7 @@ class Scorer:
             objections += plans.list_objections(item, assessment, self.profile, is_vetoed=is_vetoed)
 
         whole = plans.merge_assessments(items)
-        veto, unknown, _ = self._builder.find_obstacles(whole)
+        veto, unknown = self._builder.find_obstacles(whole)
         is_unread = issue.plan.unread or (self.has_fallen_back and any(each.text for each in items))
         if is_unread or not (self.profile.constraints or whole.estimate or objections):
             unknown = tuple(sorted([*unknown, "unchecked"]))
@@ -214,7 +213,7 @@ class StanceBuilder:
         for check in assessment.checks:
             if check.status != "met" and (check.question or check not in binding):
                 unknown.add(check.evidence_id)
-        return Obstacles(next(vetoes, None), tuple(sorted(unknown)), assessment.displaced_hours)
+        return Obstacles(next(vetoes, None), tuple(sorted(unknown)))
 
     def can_stay_away(self, assessment: Assessment, *, is_item: bool) -> bool:
         """Return whether others may go ahead without the person, whichever of their constraints it violates.
@@ -297,7 +296,6 @@ def _build_stance(
         predicted=estimate.predicted,
         veto=obstacles.veto,
         unknown_constraints=obstacles.unknown_constraints,
-        cost=obstacles.cost,
         unknowns=unknowns,
     )
 
@@ -322,7 +320,7 @@ def _estimate_delegation(own: Estimate, task: str, *, is_vetoed: bool) -> Estima
 
 def _list_unknowns(issue: Issue, candidate: Candidate, estimate: Estimate, obstacles: Obstacles) -> tuple[str, ...]:
     """The person would have to be asked about a time on which nothing bears."""
-    if issue.subject_kind == "task" or estimate.evidence or obstacles.unknown_constraints or obstacles.cost is not None:
+    if issue.subject_kind == "task" or estimate.evidence or obstacles.unknown_constraints:
         return ()
     subject = MatchOption(issue=issue.name, kind=issue.subject_kind, candidate=issue.find_subject(candidate))
     return (UNKNOWN_TIME,) if has_time(subject) else ()

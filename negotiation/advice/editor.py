@@ -160,7 +160,7 @@ async def advise_planner(model: ChatModel, history: RoomHistory, verdict: Verdic
     """
     record = history.current
     config, permissions = history.get_config(record), dict[str, Permissions]()
-    if config.is_secret and config.may_wait:  # Each call's cost would show that the withheld count has changed.
+    if config.is_secret and config.wait_for_people:  # Each call's cost would show that the withheld count has changed.
         return PlanAdvised()
     for person, position in record.positions.items():
         sent = (*position.quotes, *position.objections)

@@ -1,4 +1,4 @@
-"""Check each move against the state of the debate, the speaker's sealed ballot and their mandate.
+"""Check each move against the state of the debate and the speaker's sealed ballot.
 
 The twin has already checked disclosure (`actors.moves.grounding`), and the audit the evidence (`tally.audit`).
 """
@@ -34,7 +34,6 @@ class MoveRules:
         options: The options of the last ballot.
         extendable: The names of the issues that take new candidates.
         ballot: The speaker's sealed ballot. The mediator has none.
-        may_decide: The twin may propose, trade, accept and promise without asking its person.
         approvals: People's answers about commitments.
         position: The speaker's stances on single candidates, including those that are in no option.
         vote: The scores that the person has cast by hand, by issue name and candidate ID.
@@ -44,7 +43,6 @@ class MoveRules:
     options: Sequence[Option]
     extendable: Collection[str]
     ballot: SealedBallot | None
-    may_decide: bool
     approvals: Approvals
     position: SealedPosition | None = None
     vote: Mapping[tuple[str, str], float] = field(default_factory=dict)
@@ -53,7 +51,7 @@ class MoveRules:
         """Rebuild a move from the fields that its kind allows, and word it.
 
         Raises:
-            MoveRejected: It is malformed, repeated, or against the speaker's ballot or mandate.
+            MoveRejected: It is malformed, repeated, or against the speaker's ballot or their person's refusal.
         """
         speaker = self.ballot.person if self.ballot else MEDIATOR
         argument = self._admit_argument(move)
@@ -159,8 +157,6 @@ class MoveRules:
             raise MoveRejected("move_against_ballot")
         if (move.kind == "object") != (stance.veto is not None or stance.score < NO_OPINION):
             raise MoveRejected("move_against_ballot")
-        if move.kind == "accept" and not self.may_decide:
-            raise MoveRejected("move_without_mandate")
         return Move(
             speaker=move.speaker,
             kind=move.kind,
@@ -190,12 +186,9 @@ class MoveRules:
             raise MoveRejected("move_without_mandate")
         if self.approvals.find_answer(commitment, commitment.person):
             return commitment.replace(status="approved")
-        is_delegated = commitment.status == "delegated" and self.may_decide
-        return commitment.replace(status="delegated" if is_delegated else "pending")
+        return commitment if commitment.status == "delegated" else commitment.replace(status="pending")
 
     def _check_choices(self, move: Move, earlier: Sequence[Move]) -> tuple[Choice, ...]:
-        if not self.may_decide:
-            raise MoveRejected("move_without_mandate")
         known, given = add_candidates(self.proposal, earlier), {each.issue: each.candidates for each in move.choices}
         choices = tuple(
             Choice(

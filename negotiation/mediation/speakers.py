@@ -345,9 +345,3 @@ def _make_cue(*parts: object) -> str:
 
 def _count_cue(cue: str, turns: Iterable[TurnTaken]) -> int:
     return sum(cue in turn.cues for turn in turns)
-
-
-def select_bargainer(order: Sequence[str], turns: Sequence[TurnTaken], max_turns: int) -> str | None:
-    """Alternate between two people until both are silent or `max_turns` have been taken in all."""
-    has_stalled = len(turns) >= 2 and not any(turn.moves for turn in turns[-2:])
-    return None if has_stalled or len(turns) >= max_turns else order[len(turns) % 2]

@@ -20,7 +20,7 @@ def list_amendable(asked: Proposal) -> list[Issue]:
 
     A yes/no question about a date takes none, because a compromise would escape everybody's calendar.
     """
-    is_closed = asked.rules.options_closed or asked.bargaining
+    is_closed = asked.rules.options_closed
     amendable: list[Issue] = []
     for issue in asked.issues:
         if isinstance(issue, ListIssue) and issue.goal == "take":

@@ -85,19 +85,11 @@ def _shortlist(opinions: Opinions, choices: Sequence[Choice], limit: int) -> tup
 
 
 def compose_options(opinions: Opinions, combined: Combinations) -> list[Option]:
-    """Select up to 16 combinations from those that the fewest people score below their reservation.
-
-    When two people bargain, they are taken from the Pareto frontier.
-    """
+    """Select up to 16 of the combinations."""
     if not len(combined):
         return []
     points = _score_combinations(opinions, combined).round(9)
-    rejections = (points < np.array([[opinions.get_reservation(person) - 1e-6] for person in opinions.people])).sum(
-        axis=0
-    )
-    rational = np.flatnonzero(rejections == rejections.min())
-    choose = _sample_frontier if opinions.proposal.bargaining and len(points) == 2 else select_best
-    return [combined.build_option(int(rational[at])) for at in choose(points[:, rational])]
+    return [combined.build_option(at) for at in select_best(points)]
 
 
 def select_best(points: FloatArray) -> list[int]:
@@ -119,29 +111,6 @@ def _compute_welfare(points: FloatArray) -> FloatArray:
     deviations = np.sqrt(np.einsum("ij,ij->i", centred, centred) / points.shape[1])
     centred *= (-_INEQUALITY_AVERSION / np.maximum(deviations, 1e-6))[:, None]
     return -np.exp(centred, out=centred).sum(axis=0)
-
-
-def find_pareto_frontier(points: FloatArray) -> list[int]:
-    """Find the Pareto-optimal options of two people.
-
-    Args:
-        points: Scores, shape (2, options).
-
-    Returns:
-        Column indices, from the first person's best to the second's. Of equal columns, only the first.
-    """
-    ranked = np.lexsort((-points[1], -points[0]))
-    second = points[1, ranked]
-    best_before = np.concatenate(([-np.inf], np.maximum.accumulate(second)[:-1]))
-    return [int(at) for at in ranked[second > best_before]]
-
-
-def _sample_frontier(points: FloatArray) -> list[int]:
-    """Return the frontier, or an odd number of evenly spaced points so that its middle is preserved."""
-    efficient = find_pareto_frontier(points)
-    if len(efficient) <= MAX_COMPOSED:
-        return efficient
-    return [efficient[round(at)] for at in np.linspace(0, len(efficient) - 1, MAX_COMPOSED - 1)]
 
 
 def _score_combinations(opinions: Opinions, combined: Combinations) -> FloatArray:

@@ -62,16 +62,6 @@ class Opinions:
         scores = [self.get_score(person, choice.issue, candidate.id) for candidate in choice.candidates]
         return self._get_issue(choice.issue).combine_scores(scores)
 
-    def sum_costs(self, choice: Choice) -> float:
-        """Return the total cost of a choice to the issue's attendees. Unstated costs are 0."""
-        issue = self._get_issue(choice.issue)
-        stances = (
-            self.find_stance(person, choice.issue, candidate.id)
-            for person in self.list_attendees(issue)
-            for candidate in choice.candidates
-        )
-        return round(sum(stance.cost or 0.0 for stance in stances if stance is not None), 9)
-
     def find_veto_reason(self, person: str, issue: str, candidate: str) -> str | None:
         """Return the reason of the person's veto against a candidate, or None without a veto."""
         stance = self.find_stance(person, issue, candidate)
@@ -99,11 +89,6 @@ class Opinions:
     def get_position(self, person: str) -> SealedPosition:
         """Return the person's position, or an empty one if their twin has sent none."""
         return self._positions.get(person) or SealedPosition(person=person)
-
-    def get_reservation(self, person: str) -> float:
-        """Return the lowest option score that the person accepts, or 0 if they stated none."""
-        stated = self._positions[person].reservation
-        return 0.0 if stated is None else stated.score
 
     def _get_issue(self, name: str) -> Issue:
         return next(issue for issue in self.proposal.issues if issue.name == name)

@@ -11,7 +11,6 @@ from negotiation.options.amendments import is_available
 from negotiation.options.composition import MAX_COMPOSED, combine_choices, compose_options, shortlist_choices
 from negotiation.options.compromises import keep_compromises
 from negotiation.options.opinions import Opinions, exceeds_ceiling, overlaps, share_attendee
-from negotiation.options.schedule import solve_schedule
 from negotiation.options.solvers import build_solver
 from negotiation.options.tasks.planning import admits_split, plan_tasks
 from parley.ballots import SealedPosition
@@ -19,7 +18,6 @@ from parley.options import Choice, Option, make_option
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.rooms.pool import Pool
-from parley.verdicts import Rule
 
 _MAX_ASSIGNMENTS = 8
 _MAX_PROPOSALS = 24
@@ -28,7 +26,6 @@ _MAX_PROPOSALS = 24
 def build_pool(
     proposal: Proposal,
     positions: Mapping[str, SealedPosition],
-    rule: Rule,
     rng: Random,
     packages: Sequence[Option] = (),
     now: datetime | None = None,
@@ -43,7 +40,6 @@ def build_pool(
     Args:
         proposal: The issues, all with candidates.
         positions: Positions by person ID. Their order does not affect the result.
-        rule: With `least_cost`, options are composed by cost instead of score.
         rng: Shuffles the display order.
         packages: Options that were put forward in the debate.
         now: Composed options avoid the times that have passed by then.
@@ -51,7 +47,7 @@ def build_pool(
     """
     proposal = keep_compromises(Opinions(proposal, positions, now))
     opinions = Opinions(proposal, positions, now)
-    composed = _compose_with_tasks(opinions, positions, rule, previous) if proposal.tasks else _compose(opinions, rule)
+    composed = _compose_with_tasks(opinions, positions, previous) if proposal.tasks else _compose(opinions)
     allowed = (option for option in _collect_proposals(proposal, positions) if admits_split(opinions, option.choices))
     proposed = _adapt_proposals(allowed, opinions)
     drafted = filter(None, (resolve_package(each, opinions) for each in packages))
@@ -78,23 +74,21 @@ def resolve_package(option: Option, opinions: Opinions) -> Option | None:
     return resolved if is_available(resolved, proposal) else None
 
 
-def _compose_with_tasks(
-    opinions: Opinions, positions: Mapping[str, SealedPosition], rule: Rule, previous: Pool | None
-) -> Pool:
+def _compose_with_tasks(opinions: Opinions, positions: Mapping[str, SealedPosition], previous: Pool | None) -> Pool:
     """Combine the best task assignments with the options for the other issues."""
     issues = opinions.proposal.issues
     rests = Pool(options=(make_option(()),))
     others = opinions.proposal.shared_issues
     if others:
-        rests = _compose(Opinions(opinions.proposal.with_issues(others), positions, opinions.now), rule)
+        rests = _compose(Opinions(opinions.proposal.with_issues(others), positions, opinions.now))
     splits = plan_tasks(opinions, min(_MAX_ASSIGNMENTS, MAX_COMPOSED // max(1, len(rests.options))), previous)
     place = {issue.name: at for at, issue in enumerate(issues)}
     resolved = ((*split, *rest.choices) for split in splits.found for rest in rests.options)
     options = tuple(make_option(sorted(each, key=lambda choice: place[choice.issue])) for each in resolved)
-    return Pool(options=options, exact=rests.exact and splits.exact, tasks=splits.report)
+    return Pool(options=options, exact=splits.exact, tasks=splits.report)
 
 
-def _compose(opinions: Opinions, rule: Rule) -> Pool:
+def _compose(opinions: Opinions) -> Pool:
     solvers = [build_solver(issue, opinions) for issue in opinions.proposal.issues]
     all_choices = [solver.list_votable() for solver in solvers]
     if prod(len(issue_choices) for issue_choices in all_choices) <= MAX_COMPOSED:
@@ -103,9 +97,6 @@ def _compose(opinions: Opinions, rule: Rule) -> Pool:
     if not opinions.people:  # no positions to compose from
         return Pool(options=())
     choices = [solver.solve() for solver in solvers]
-    if rule == "least_cost":
-        schedules = solve_schedule(opinions, choices, keep=MAX_COMPOSED)
-        return Pool(options=tuple(map(make_option, schedules.found)), exact=schedules.exact)
     shortlisted = combine_choices(opinions, shortlist_choices(opinions, choices))
     return Pool(options=tuple(compose_options(opinions, shortlisted)))
 

@@ -12,7 +12,6 @@ from parley.outcomes import Attendance, MissedTime
 from parley.questions import Issue
 
 MAX_BEST_ATTENDED = 3
-_MIN_COST = 1.0
 
 
 def list_best_attended(inputs: TallyInput) -> tuple[Attendance, ...]:
@@ -71,18 +70,11 @@ def list_not_attending(inputs: TallyInput, winner: Option, accepted: Attendance 
 
 
 def _excuse(ballot: SealedBallot, options: Collection[str]) -> SealedBallot:
-    """Return the ballot with a score of 0 in place of its vetoes against these option IDs.
-
-    Where costs decide, missing a meeting costs a person more than any time that they could attend.
-    """
-    costs = [each.cost for each in ballot.stances if each.cost is not None]
-    cost = max(costs) + _MIN_COST if costs else None
+    """Return the ballot with a score of 0 in place of its vetoes against these option IDs."""
     stances = []
     for stance in ballot.stances:
         if stance.veto and stance.option in options:
-            stance = stance.replace(
-                veto=None, score=0.0, cost=cost, unknown_constraints=(), joint_constraints=(), unknowns=()
-            )
+            stance = stance.replace(veto=None, score=0.0, unknown_constraints=(), joint_constraints=(), unknowns=())
         stances.append(stance)
     return ballot.replace(stances=stances)
 

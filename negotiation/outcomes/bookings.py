@@ -1,6 +1,5 @@
 """Book a decision's times with its people, in the transaction of the closing or the departure that changes them."""
 
-from collections import Counter
 from collections.abc import Collection, Iterator
 from zoneinfo import ZoneInfo
 
@@ -69,18 +68,18 @@ class _Decision:
 
         An event that takes none of a person's time still has its UID booked, so that a copy is no appointment.
         """
-        proposal = self._proposal
-        if self._history.awaits_acceptance(self._record):
+        proposal, winner = self._proposal, self._verdict.winner
+        if winner is None or self._history.awaits_acceptance(self._record):
             return {}
-        if not (parts := list(self._list_timed_parts())):
+        if not (parts := list(self._list_timed_parts(winner))):
             return {}
         positions, bookings = self._record.positions, dict[str, Booking]()
-        absent = {uid: self._verdict.list_absent(issue.name, candidate.id) for uid, issue, candidate, _, _ in parts}
+        absent = {uid: self._verdict.list_absent(issue.name, candidate.id) for uid, issue, candidate, _ in parts}
         for person in (each for each in proposal.participants if not is_pseudonym(each)):
             own = {
                 uid: slots if issue.commits(person, candidate) and person not in absent[uid] else []
-                for uid, issue, candidate, people, slots in parts
-                if person in people and issue.concerns(person)
+                for uid, issue, candidate, slots in parts
+                if issue.concerns(person)
             }
             if own:
                 bookings[person] = Booking(
@@ -93,16 +92,14 @@ class _Decision:
                 )
         return bookings
 
-    def _list_timed_parts(self) -> Iterator[tuple[str, Issue, Candidate, set[str], list[Slot]]]:
-        numbers, issues = Counter[str](), {issue.name: issue for issue in self._proposal.issues}
-        for option, people in self._history.list_results(self._record, self._verdict):
-            for choice in option.choices:
-                issue = issues[choice.issue]
-                for candidate in choice.candidates:
-                    numbers[issue.name] += 1
-                    if (slots := self._list_slots(issue, candidate, option)) or candidate.start:
-                        uid = derive_event_uid(self._proposal.room, issue.name, numbers[issue.name])
-                        yield uid, issue, candidate, set(people), slots
+    def _list_timed_parts(self, winner: Option) -> Iterator[tuple[str, Issue, Candidate, list[Slot]]]:
+        issues = {issue.name: issue for issue in self._proposal.issues}
+        for choice in winner.choices:
+            issue = issues[choice.issue]
+            for number, candidate in enumerate(choice.candidates, start=1):
+                slots = self._list_slots(issue, candidate, winner)
+                if slots or candidate.start:
+                    yield derive_event_uid(self._proposal.room, issue.name, number), issue, candidate, slots
 
     def _list_slots(self, issue: Issue, candidate: Candidate, option: Option) -> list[Slot]:
         """A month takes no time, and nor does the day on which a menu is served or a task is due."""

@@ -10,7 +10,6 @@ from parley.profile.conditions import Offer
 from parley.profile.entries import Profile
 from parley.proposals import format_option
 from parley.rooms.submissions import (
-    ApprovalAnswer,
     AttendanceChanged,
     CandidateAnswer,
     CardSkipped,
@@ -107,9 +106,9 @@ def can_recount_incrementally(history: RoomHistory) -> bool:
     new = [each for id, each in history.get_submissions().items() if id not in known]
     if history.is_degraded and any(isinstance(each, CloseRequested | DeadlinePassed) for each in new):
         return False  # the last chance to redo it
-    if last.turns and not config.proposal.bargaining and _only_answers_cards(new):
+    if last.turns and _only_answers_cards(new):
         return not any(move.term for move in last.moves)  # a claim may have been withdrawn while it was closed
-    has_debate_to_keep = config.may_wait and last.turns and not config.proposal.bargaining
+    has_debate_to_keep = config.wait_for_people and last.turns
     if not (last.options and has_debate_to_keep):
         return False
     proposal = history.build_proposal(last)
@@ -132,7 +131,7 @@ def can_recount_incrementally(history: RoomHistory) -> bool:
             case CloseRequested() | DeadlineChanged() | DeadlinePassed():
                 return True
             case _:
-                return isinstance(submission, ApprovalAnswer | CardSkipped | AttendanceChanged | GroupSizeChanged)
+                return isinstance(submission, CardSkipped | AttendanceChanged | GroupSizeChanged)
 
     return all(map(keeps_debate, new))
 
@@ -176,7 +175,7 @@ def _describe_cause(submission: Submission, visibility: Visibility) -> str:
 def _describe_result(history: RoomHistory, record: RoundRecord, verdict: Verdict | None) -> str:
     if verdict is not None and verdict.winner is not None:
         return format_option(verdict.winner, history.get_config(record).proposal.issues)
-    return " / ".join(each.label for each in verdict.subgroups) if verdict and verdict.subgroups else "no decision"
+    return "no decision"
 
 
 def _describe_score_changes(

@@ -1,18 +1,17 @@
 """Decide how a round ends: whether the winner of the tally stands, and how firmly."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 from dataclasses import dataclass
 from math import ceil
 
 from negotiation.options.opinions import Opinions
-from negotiation.outcomes.infeasible import find_subgroups
 from negotiation.tally.certificate import Tally
-from negotiation.tally.explanation import HEADLINES, format_subgroups
+from negotiation.tally.explanation import HEADLINES
 from negotiation.tally.inputs import TallyInput
 from parley.ballots import SealedBallot
 from parley.context_checks import list_joint_violations
 from parley.options import NO_OPINION, Candidate, Option
-from parley.outcomes import Outcome, Subgroup
+from parley.outcomes import Outcome
 from parley.questions import Issue
 from parley.rooms.config import RoomConfig
 
@@ -24,35 +23,23 @@ class Ending:
     """How a round ends.
 
     Attributes:
-        without_opinion: The electors who voted, but have no opinion.
+        without_opinion: The participants who voted, but have no opinion.
         reason: One sentence on why the outcome of the tally does not stand. Empty if it does.
     """
 
     outcome: Outcome
     winner: Option | None
-    subgroups: tuple[Subgroup, ...]
     without_opinion: tuple[str, ...]
     reason: str
 
-    def select_chosen(self, options: Sequence[Option]) -> list[Option]:
-        """Return the winner, or the options that the subgroups take."""
-        taken = {group.option for group in self.subgroups}
-        return [option for option in options if option == self.winner or option.id in taken]
-
 
 def classify_tally(inputs: TallyInput, tally: Tally) -> Ending:
-    """Apply the quorum, subgroups and the project's context to a tally. Each overrides those before."""
+    """Apply the quorum and the project's context to a tally. Each step overrides those before."""
     config = inputs.config
-    electors = [ballot for ballot in inputs.ballots if config.is_elector(ballot.person)]
-    silent = tuple(sorted(ballot.person for ballot in electors if not _has_opinion(ballot, inputs)))
-    answered = len(electors) - len(silent)
+    ballots = [ballot for ballot in inputs.ballots if ballot.person not in config.removed]
+    silent = tuple(sorted(ballot.person for ballot in ballots if not _has_opinion(ballot, inputs)))
+    answered = len(ballots) - len(silent)
     outcome, reason = _check_opinions(inputs, tally, answered, len(silent))
-
-    subgroups = ()
-    if config.may_split and outcome in (*_WITH_WINNER, "all_vetoed", "none_acceptable"):
-        subgroups = find_subgroups(inputs, has_winner=outcome in _WITH_WINNER)
-    if subgroups:
-        outcome, reason = "split", f"{HEADLINES['split']}: {format_subgroups(config, subgroups)}."
 
     if outcome == "no_candidates" and (inputs.excluded or any(list_joint_violations(inputs.proposal))):
         outcome = "no_candidates" if inputs.unfilled_issues else "all_vetoed"  # people can still propose something
@@ -61,24 +48,23 @@ def classify_tally(inputs: TallyInput, tally: Tally) -> Ending:
     winner = None
     if tally.result and outcome in _WITH_WINNER:
         winner = next(option for option in inputs.options if option.id == tally.result.winner)
-    return Ending(outcome, winner, subgroups, silent, reason)
+    return Ending(outcome, winner, silent, reason)
 
 
 def _has_opinion(ballot: SealedBallot, inputs: TallyInput) -> bool:
-    """A limit on work counts as an opinion on a split. Where costs decide, so does a known cost of zero."""
+    """A limit on work counts as an opinion on a split."""
     position = inputs.positions.get(ballot.person)
     if position is not None and (position.hours is not None or position.max_tasks is not None):
         return True
     stances = [*ballot.stances, *(stance for each in ballot.members for stance in each.stances)]
-    priced = any(each.cost is not None and not (each.unknowns or each.predicted) for each in stances)
-    return any(each.is_opinion for each in stances) or (priced and inputs.config.rule == "least_cost")
+    return any(each.is_opinion for each in stances)
 
 
 def count_needed_opinions(config: RoomConfig, silent: int) -> int:
-    """Scale the quorum to the electors who remain without the `silent` ones, who voted but have no opinion."""
-    electors = len(config.electors)
-    others = electors - silent
-    return others // 2 + 1 if config.quorum == electors // 2 + 1 else ceil(config.quorum * others / electors)
+    """Scale the quorum to the participants who remain without the `silent` ones, who voted but have no opinion."""
+    people = len(config.proposal.participants)
+    others = people - silent
+    return others // 2 + 1 if config.quorum == people // 2 + 1 else ceil(config.quorum * others / people)
 
 
 def _check_opinions(inputs: TallyInput, tally: Tally, answered: int, silent: int) -> tuple[Outcome, str]:
@@ -95,9 +81,9 @@ def _check_opinions(inputs: TallyInput, tally: Tally, answered: int, silent: int
         return "no_opinion", "Nothing was decided: everybody who answered has abstained."
     needed = count_needed_opinions(config, silent)
     if answered < needed:
-        voters = f"{answered} of the {len(config.electors) - silent} who may have an opinion"
+        voters = f"{answered} of the {len(config.proposal.participants) - silent} who may have an opinion"
         return "no_quorum", f"Nothing was decided: {voters} voted, {needed} are needed."
-    if config.rule != "least_cost" and _is_unrated_set(inputs, tally.result.winner):
+    if _is_unrated_set(inputs, tally.result.winner):
         return "no_opinion", f"{HEADLINES['no_opinion']}."
     if _is_tied(inputs, tally.result.drawn):
         return "tied", ""
@@ -123,7 +109,7 @@ def _is_rated(issue: Issue, candidate: Candidate, opinions: Opinions) -> bool:
 
 
 def _count_required(config: RoomConfig) -> int:
-    return len({*config.electors} - {*config.optional})
+    return len({*config.proposal.participants} - {*config.optional})
 
 
 def _do_all_abstain(issue: Issue, opinions: Opinions) -> bool:

@@ -12,10 +12,10 @@ from negotiation.outcomes.attendance import (
     list_not_attending,
 )
 from negotiation.outcomes.classification import Ending, classify_tally
-from negotiation.outcomes.infeasible import find_remedy
 from negotiation.outcomes.provisional import Confirmations
 from negotiation.outcomes.questions import select_questions
 from negotiation.outcomes.regret import UsefulRating, list_useful_ratings, rests_on_disputed_veto
+from negotiation.outcomes.remedies import find_remedy
 from negotiation.outcomes.terms import SettledTerms
 from negotiation.people.approvals import Approvals
 from negotiation.people.submissions import Submissions
@@ -77,7 +77,7 @@ def build_verdict(inputs: TallyInput, submissions: Submissions, report: RoundRep
         members = _list_members(inputs, ending.winner)
         missed = list_missed_times(inputs, ending.winner)
         not_attending = list_not_attending(inputs, ending.winner, accepted)
-    chosen = ending.select_chosen(inputs.options)
+    chosen = [ending.winner] if ending.winner else []
     terms = SettledTerms(inputs, chosen, Approvals(submissions.values()), report.records)
     context = _cite_context(inputs, chosen)
     confirmations = Confirmations(inputs, ending, submissions, members, not_attending)
@@ -105,7 +105,6 @@ def build_verdict(inputs: TallyInput, submissions: Submissions, report: RoundRep
         not_attending=not_attending,
         missed=missed,
         remedy=find_remedy(inputs) if is_blocked else None,
-        subgroups=ending.subgroups,
         context=context,
         claims=terms.claims,
         disputed=tuple(each.key for each in terms.doubted),

@@ -100,10 +100,11 @@ def is_current(history: RoomHistory, now: datetime) -> bool:
     closing = history.current.verdict_episode
     if history.status != "closed" or closing is None:
         return history.status == "open"
-    verdict, proposal = closing.event.verdict, history.build_proposal(history.current)
-    options = [option for option, _ in history.list_results(history.current, verdict)]
-    end = _find_end([choice for option in options for choice in option.choices], proposal, now)
-    return verdict.has_result and now < (end or closing.occurred_at + _UNDATED_LIFETIME)
+    winner = closing.event.verdict.winner
+    if winner is None:
+        return False
+    end = _find_end(winner.choices, history.build_proposal(history.current), now)
+    return now < (end or closing.occurred_at + _UNDATED_LIFETIME)
 
 
 def _list_keys(cause: ConflictCause) -> set[str]:
@@ -148,15 +149,11 @@ def _list_favoured(own: OwnInput, proposal: Proposal, record: RoundRecord) -> li
 
 def _list_decided(history: RoomHistory, person: str) -> list[Choice]:
     """Return the parts of the decision that the person takes part in."""
-    record, verdict = history.current, history.current.verdict
-    if verdict is None or person in verdict.not_attending:
+    verdict = history.current.verdict
+    if verdict is None or verdict.winner is None or person in verdict.not_attending:
         return []
-    option = verdict.winner
-    for group in verdict.subgroups:
-        if person in group.people:
-            option = history.get_option(group.option, record)
     choices = []
-    for choice in option.choices if option else ():
+    for choice in verdict.winner.choices:
         attended = tuple(x for x in choice.candidates if person not in verdict.list_absent(choice.issue, x.id))
         choices.append(Choice(issue=choice.issue, candidates=attended))
     return choices

@@ -46,14 +46,16 @@ class Confirmations:
         not_attending: Collection[str],
     ) -> None:
         self._offered = {(each.issue, each.id) for each in members if each.status == "optional"}
-        self._not_attending = set(not_attending)
         self._inputs, self._ending, self._submissions = inputs, ending, submissions
         self._opinions = inputs.opinions
         self._ballots = {ballot.person: ballot for ballot in inputs.ballots}
         self._mandates = build_mandates(inputs.proposal.participants, inputs.config, submissions)
         self._listings = index_listings(inputs.proposal.issues)
         self._absent = {each.person for each in inputs.absences if each.phase == "positions"}
-        self._parts = {person: self._find_unconfirmed(person, option) for person, option in self._list_results()}
+        self._parts: dict[str, list[QuestionPart]] = {}
+        for person in inputs.proposal.participants:
+            if ending.winner and person not in not_attending:
+                self._parts[person] = self._find_unconfirmed(person, ending.winner)
 
     def list_pending(self, context: Sequence[ContextCheck]) -> Iterator[PendingCheck]:
         """Yield what makes the result provisional, given what the project's `context` says about it."""
@@ -65,7 +67,7 @@ class Confirmations:
             position = self._inputs.positions.get(person)
             if position and position.has_unread:
                 yield PendingCheck(kind="unread", person=person)
-        if self._inputs.config.unused and (self._ending.winner or self._ending.subgroups):
+        if self._inputs.config.unused and self._ending.winner:
             yield PendingCheck(kind="unused")
         if any(each.status == "unknown" for each in context) and not self._submissions.has_confirmed_context:
             yield PendingCheck(kind="context")
@@ -90,14 +92,6 @@ class Confirmations:
                 stance, part = max(doubts, key=lambda each: (each[0].is_disputed, each[0].score))
                 questions[person] = self._build_question(person, [part], stance.veto.evidence_id if stance.veto else "")
         return tuple(questions.values())
-
-    def _list_results(self) -> list[tuple[str, Option]]:
-        if self._ending.winner is not None:
-            return [
-                (x, self._ending.winner) for x in self._inputs.proposal.participants if x not in self._not_attending
-            ]
-        options = {option.id: option for option in self._inputs.options}
-        return [(person, options[group.option]) for group in self._ending.subgroups for person in group.people]
 
     def _find_unconfirmed(self, person: str, option: Option) -> list[QuestionPart]:
         own = [(*part, self._find_unknown(person, *part)) for part in self._list_commitments(person, option)]

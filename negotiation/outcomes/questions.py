@@ -5,7 +5,6 @@ from collections.abc import Iterator, Sequence
 from negotiation.options.opinions import Opinions
 from negotiation.outcomes.classification import Ending
 from negotiation.outcomes.regret import UsefulRating
-from negotiation.people.mandate import infer_ballot
 from negotiation.people.submissions import NO, SKIP_CARD, YES, Submissions
 from negotiation.tally.inputs import TallyInput
 from parley.ballots import SealedStance
@@ -13,13 +12,13 @@ from parley.identity import derive_id
 from parley.options import Candidate, Option
 from parley.outcomes import Question, QuestionKind, QuestionPart
 from parley.profile.description import join_phrases
-from parley.proposals import Proposal, format_option
+from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.rooms.submissions import CardSkipped
 
 _MAX_RATINGS = 3
 _MAX_PLAIN_QUESTIONS = 3
-_URGENCY: tuple[QuestionKind, ...] = ("unknown", "commitment", "approval", "claim", "rating", "opinion")
+_URGENCY: tuple[QuestionKind, ...] = ("unknown", "commitment", "claim", "rating", "opinion")
 
 
 def select_questions(
@@ -46,9 +45,9 @@ def select_questions(
     found, limit = list[Question](), max(0, _MAX_PLAIN_QUESTIONS - len(required))
     if ending.winner is not None:
         found += _ask_unknowns(inputs, ending.winner)
-        found += _ask_opinions(inputs, inputs.unfilled_issues, config.electors)
+        found += _ask_opinions(inputs, inputs.unfilled_issues, config.proposal.participants)
     elif ending.outcome in ("no_opinion", "no_candidates") and not ratings:
-        silent = ending.without_opinion if inputs.ballots else config.electors
+        silent = ending.without_opinion if inputs.ballots else config.proposal.participants
         found += _ask_opinions(inputs, [*inputs.proposal.issues, *inputs.unfilled_issues], silent)
         if config.wait_for_people:  # everybody's answer is useful
             limit = len(silent)
@@ -66,7 +65,7 @@ def keep_most_urgent(questions: Sequence[Question]) -> list[Question]:
 
 def _deal_cards(inputs: TallyInput, ratings: Sequence[UsefulRating], submissions: Submissions) -> list[Question]:
     """Ask each person for their most valuable ratings."""
-    hands: dict[str, list[UsefulRating]] = {person: [] for person in sorted(inputs.config.electors)}
+    hands: dict[str, list[UsefulRating]] = {person: [] for person in sorted(inputs.config.proposal.participants)}
     for rating in ratings:
         if rating.person in hands and len(hands[rating.person]) < _MAX_RATINGS:
             hands[rating.person].append(rating)
@@ -106,22 +105,6 @@ def _label_row(issue: Issue, shown: Candidate, proposal: Proposal) -> str:
     if issue.judges_candidates and len(proposal.issues) > 1:
         return f"{issue.name}: {shown.label}"
     return shown.label
-
-
-def build_approval_question(person: str, opinions: Opinions, options: Sequence[Option] | None) -> Question:
-    """Ask a person to approve their twin's favourite. `opinions` must hold the twins' original positions.
-
-    A secret poll gives no `options`, because they follow from other people's votes.
-    """
-    text = "Your twin has no recommendation. You can vote yourself. Should it go ahead without you?"
-    if options is None:
-        text = "May your twin vote for you? Your ballot shows what it would answer."
-    elif person in opinions.people:
-        ballot = infer_ballot(person, opinions, options)
-        best = next((option for option in options if option.id == ballot.choice), None)
-        if best is not None and any(stance.is_opinion for stance in ballot.stances):
-            text = f"Your twin would vote for {format_option(best, opinions.proposal.issues)}. Do you approve?"
-    return Question(id=_derive_question_id(person), person=person, kind="approval", text=text, answers=(YES, NO))
 
 
 def _derive_question_id(*key: str) -> str:

@@ -133,8 +133,8 @@ class _Contest:
         offered = {option.id for option in self.inputs.options if part in option.parts}
         if not offered and opinions.proposal.added and any(each.text for each in issue.candidates):
             return not all(self._get_stance(x, candidate).is_opinion for x in voters)  # `keep_compromises` left it out
-        if not offered:  # a solver weighed workloads or costs, which no rating changes
-            return issue.is_swappable and self.inputs.config.rule != "least_cost"
+        if not offered:  # a solver weighed workloads, which no rating changes
+            return issue.is_swappable
         return not offered.isdisjoint(self.inputs.viable)
 
     def _list_duels(self, candidates: Sequence[Candidate], means: FloatArray) -> list[tuple[int, int]]:
@@ -189,6 +189,6 @@ class _Contest:
 
     @property
     def _must_win_duels(self) -> bool:
-        """Workloads, shares and costs can favour the less popular side. An upset is then the less likely outcome."""
+        """Workloads and shares can favour the less popular side. An upset is then the less likely outcome."""
         is_shared_out = self.issue.subject_kind == "task" or self.issue.picks_several
-        return bool(self.chosen) and not is_shared_out and self.inputs.config.rule != "least_cost"
+        return bool(self.chosen) and not is_shared_out

@@ -17,7 +17,7 @@ def get_turnout(history: RoomHistory) -> Turnout | None:
     for record in reversed(history.rounds):
         if record.verdict and record.verdict.turnout:
             return record.verdict.turnout
-    return Turnout(answered=0, expected=config.expected) if config.may_wait else None
+    return Turnout(answered=0, expected=config.expected) if config.wait_for_people else None
 
 
 def count_turnout(history: RoomHistory, verdict: Verdict, members: Collection[str]) -> Turnout:
@@ -27,11 +27,11 @@ def count_turnout(history: RoomHistory, verdict: Verdict, members: Collection[st
     """
     record = history.current
     config = history.get_config(record)
-    present = set(config.electors).intersection(members)
+    present = set(config.proposal.participants).intersection(members)
     answered = len((list_answered(history, record, verdict) | _list_voted(history)) & present)
     if config.expected is None or any(each.stays_open for each in history.list_since_closing(Reopened)):
         return Turnout(answered=answered, expected=None)
-    gone = (_list_departed(history, record) | set(config.electors)) - present
+    gone = (_list_departed(history, record) | set(config.proposal.participants)) - present
     seated = min(config.expected, len(present))  # a newcomer may have taken a free seat
     return Turnout(answered=answered, expected=max(config.expected - len(gone), seated, answered, 1))
 
@@ -45,9 +45,9 @@ def has_doubted_vote(history: RoomHistory, verdict: Verdict, members: Collection
 def _list_voted(history: RoomHistory) -> set[str]:
     """Return who has answered the current options in person."""
     submissions, voted = history.get_submissions(history.current), set[str]()
-    for person in history.get_config(history.current).electors:
+    for person in history.get_config(history.current).proposal.participants:
         own = OwnInput(person, submissions)
-        if not own.is_outdated and (own.has_voted or own.approves is not None):
+        if not own.is_outdated and own.has_voted:
             voted.add(person)
     return voted - _list_stranded(history, history.current)
 
@@ -62,7 +62,7 @@ def _list_stranded(history: RoomHistory, record: RoundRecord) -> set[str]:
         for move in earlier.changes:
             dropped.update(part for part in make_option(move.choices).parts if not proposal.find_candidate(*part))
     stranded = set[str]()
-    for person in config.electors:
+    for person in config.proposal.participants:
         votes = [each for each in history.get_submissions(record).list_votes(person) if not each.card]
         if votes and any(mark.is_in_favour and mark.target in dropped for mark in votes[-1].marks):
             stranded.add(person)
@@ -77,16 +77,15 @@ def list_answered(history: RoomHistory, record: RoundRecord, verdict: Verdict) -
     with_card = {question.person for question in verdict.interim_questions if question.kind == "rating"}
     skipped = {each.person for each in submissions.select(CardSkipped)}
     answered = set[str]()
-    for person in config.electors:
+    for person in config.proposal.participants:
         own = OwnInput(person, submissions)
         if own.is_outdated:
             continue
-        if own.has_voted or own.approves is not None:
+        if own.has_voted:
             has_answered = not any(own.favours((part.issue, part.candidate)) for part in in_doubt.get(person, ()))
         else:
-            may_decide = config.get_autonomy(person) == "decide" and person not in in_doubt
             knows_enough = person not in with_card and _knows_enough(record, person, possible, config.proposal)
-            has_answered = may_decide and (knows_enough or person in skipped)
+            has_answered = person not in in_doubt and (knows_enough or person in skipped)
         if has_answered:
             answered.add(person)
     return answered - _list_stranded(history, record)
@@ -122,5 +121,4 @@ def _list_departed(history: RoomHistory, record: RoundRecord) -> set[str]:
                 departed.clear()
             case Left(person=person) | Removed(person=person, discards_vetoes=False):
                 departed.add(person)
-    electorate = history.get_config(record).electorate
-    return departed.intersection(electorate) if electorate else departed
+    return departed

@@ -1,4 +1,4 @@
-"""Apply a person's own input and their twin's autonomy level to the twin's position and ballot."""
+"""Apply a person's own input to their twin's position and ballot."""
 
 from collections.abc import Iterable, Sequence
 from functools import partial
@@ -24,36 +24,25 @@ class Mandate:
 
     Args:
         person: The person's ID.
-        config: The room's electorate and autonomy levels.
+        config: Says whether they were removed, in which case only their vetoes count.
         submissions: Those that the round includes.
 
     Attributes:
         has_input: The person has voted or answered about a candidate or an option.
         unseen_times: The times that were added after their vote, and need an answer.
-        is_awaited: The room should wait for the person's vote or approval.
-        ignores_scores: Only the person's constraints count.
-        may_negotiate: The twin may propose, trade, accept and use a delegation without asking.
     """
 
     def __init__(self, person: str, config: RoomConfig, submissions: Submissions) -> None:
         self._person = person
         self._own = own = OwnInput(person, submissions)
-        is_elector, granted = config.is_elector(person), config.get_autonomy(person)
-        autonomy = "decide" if own.has_voted or own.approves else granted
-        has_refused = own.approves is False and not own.has_voted
         self.has_input = own.is_given
         self.unseen_times = own.unseen_times
-        needs_approval = autonomy != "decide" and own.approves is None
-        self.is_awaited = is_elector and needs_approval and person not in config.optional
-        self.may_negotiate = is_elector and granted == "decide"
-        self.ignores_scores = not is_elector or autonomy == "advise" or has_refused
         self._is_removed = person in config.removed
-        self._is_predicted = self.ignores_scores or autonomy == "ask_first"
 
     @property
     def is_unrestricted(self) -> bool:
         """Whether the twin's scores count unchanged."""
-        return not (self._own.marks or self._own.scores or self._is_predicted)
+        return not (self._own.marks or self._own.scores or self._is_removed)
 
     @property
     def vote(self) -> dict[tuple[str, str], float]:
@@ -75,7 +64,7 @@ class Mandate:
         return evidence in self._own.get_consent((issue, candidate), option).doubts
 
     def apply_to_position(self, original: SealedPosition, proposal: Proposal) -> SealedPosition:
-        """Return the twin's position with the person's own input and the autonomy level applied."""
+        """Return the twin's position with the person's own input applied."""
         if self.is_unrestricted and not self.has_input:
             return original
         opinions = Opinions(proposal, {self._person: original})
@@ -86,15 +75,14 @@ class Mandate:
                 stances.append(IssueStance(issue=issue.name, stances=self._drop_removed_scores(own)))
         if self._is_removed:
             return SealedPosition(person=self._person, stances=tuple(stances), scored_by="nobody", secret=True)
-        scored_by = "person" if self._own.has_voted else "twin"
         return original.replace(
             stances=stances,
             proposals=original.proposals if self.is_unrestricted else (),
-            scored_by="nobody" if self.ignores_scores else scored_by,
+            scored_by="person" if self._own.has_voted else "twin",
         )
 
     def apply_to_ballot(self, original: SealedBallot, opinions: Opinions, options: Sequence[Option]) -> SealedBallot:
-        """Return the twin's ballot with the person's own input and the autonomy level applied.
+        """Return the twin's ballot with the person's own input applied.
 
         `opinions` must be built from the results of `apply_to_position`.
         """
@@ -103,8 +91,8 @@ class Mandate:
         stances = []
         for twin_stance in original.stances:
             stance = self._resolve_option(twin_stance, by_id[twin_stance.option], opinions)
-            stances.append(refusals.apply_to_option(self._apply_autonomy(stance), by_id[stance.option], options))
-        is_predicted = self._is_predicted or (original.predicted and not self.has_input)
+            stances.append(refusals.apply_to_option(stance, by_id[stance.option], options))
+        is_predicted = original.predicted and not self.has_input
         return original.replace(stances=self._drop_removed_scores(stances), own=self.has_input, predicted=is_predicted)
 
     def _resolve_issue(self, issue: Issue, opinions: Opinions) -> Sequence[SealedStance]:
@@ -126,7 +114,7 @@ class Mandate:
             stance = _apply_mark(stance, own.marks[target])
         elif own.has_chosen_in(issue.name) and not issue.picks_several:
             stance = _pass_over(stance)
-        return self._apply_autonomy(stance)
+        return stance
 
     def _resolve_option(self, twin_stance: SealedStance, option: Option, opinions: Opinions) -> SealedStance:
         """Combine the resolved parts, and add what the twin holds against the option as a whole."""
@@ -165,12 +153,6 @@ class Mandate:
         if not self._is_removed:
             return tuple(stances)
         return tuple(each if each.veto else _make_blank_stance(each.option) for each in stances)
-
-    def _apply_autonomy(self, stance: SealedStance) -> SealedStance:
-        """Neutralise a score or mark it as predicted. Vetoes and unknown constraints are always kept."""
-        if self.ignores_scores and stance.veto is None:
-            return _drop_score(stance)
-        return stance.replace(predicted=True) if self._is_predicted else stance
 
 
 def build_mandates(people: Iterable[str], config: RoomConfig, submissions: Submissions) -> dict[str, Mandate]:

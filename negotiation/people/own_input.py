@@ -11,7 +11,7 @@ from negotiation.people.listings import IssueDiff, Listing, Target
 from negotiation.people.submissions import Submissions
 from parley.ballots import SealedStance
 from parley.options import NO_OPINION, REFUSED_BELOW, Choice, Option, make_option
-from parley.rooms.submissions import ApprovalAnswer, CandidateAnswer, Left, Mark, Removed, Vote
+from parley.rooms.submissions import CandidateAnswer, Left, Mark, Removed, Vote
 
 
 class OwnMark(NamedTuple):
@@ -48,7 +48,6 @@ class OwnInput:
         cast: The scores of their vote. Answers to questions and inherited vetoes are not in it.
         scores: By option ID.
         unseen_times: The times that were added after their vote, and that they have yet to answer.
-        approves: Whether the twin may vote as it would. None if the person has not said.
         is_given: The person has voted or answered about a candidate or an option.
     """
 
@@ -61,7 +60,6 @@ class OwnInput:
         self.cast: dict[Target, float] = {}
         self.scores: dict[str, OwnScore] = {}
         self.unseen_times: set[Target] = set()
-        self.approves: bool | None = None
         standing = self._read(submissions)
         self.is_given = bool(standing or self.scores)
         for own in standing:
@@ -105,7 +103,7 @@ class OwnInput:
         return self._log.compare(self._version, self._version).after
 
     def _read(self, submissions: Submissions) -> list[OwnMark]:
-        """Return the marks that nothing has replaced, oldest first, and set `scores` and `approves`."""
+        """Return the marks that nothing has replaced, oldest first, and set `scores`."""
         standing: list[OwnMark] = []
         for id, submission in submissions.get_own(self._person).items():
             if isinstance(submission, Vote | CandidateAnswer):
@@ -123,10 +121,8 @@ class OwnInput:
                 case CandidateAnswer(question=question):
                     standing = [each for each in standing if each.question != question]
                     standing += self._follow_marks(id, submission)
-                case ApprovalAnswer(approves=approves):
-                    self.approves = approves
                 case Left() | Removed(discards_vetoes=True):
-                    standing, self.scores, self.unseen_times, self.approves = [], {}, set(), None
+                    standing, self.scores, self.unseen_times = [], {}, set()
                     self._missed_drops = False
                 case _:
                     pass

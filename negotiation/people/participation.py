@@ -52,18 +52,16 @@ def _apply_joins(config: RoomConfig, joins: Sequence[Joined]) -> RoomConfig:
     if not joins:
         return config
     people, optional, seats = set(config.proposal.participants), set(config.optional), _count_seats(config)
-    names, electorate = dict(config.names), list(config.electorate)
+    names = dict(config.names)
     for join in joins:
         if join.person in people or len(people) >= seats:
             continue
-        if electorate and join.person not in names:
-            electorate.append(join.person)
         names[join.person] = join.name
         people.add(join.person)
         if join.optional and join.person not in config.removed:  # which would end their vetoes of times
             optional.add(join.person)
     removed = [person for person in config.removed if person not in people]
-    joined = config.replace(names=names, electorate=(*electorate,), removed=removed)
+    joined = config.replace(names=names, removed=removed)
     return _set_participants(joined, people, optional)
 
 
@@ -94,7 +92,7 @@ def _apply_change(config: RoomConfig, change: _ConfigChange) -> RoomConfig:
             return _set_participants(config, people, optional | {person})
         case AttendanceChanged(kind="required", person=person) if person in people:
             return _set_participants(config, people, optional - {person})
-        case Left(person=person) | Removed(person=person) if config.electors != (person,):
+        case Left(person=person) | Removed(person=person) if config.proposal.participants != (person,):
             return _apply_departure(config, change)
         case _:
             return config
@@ -115,21 +113,21 @@ def _apply_departure(config: RoomConfig, departure: Left | Removed) -> RoomConfi
 
 def check_can_join(config: RoomConfig) -> None:
     """Raise RequestError (409) if the room has no free seat."""
-    limit = 2 if config.mode == "bargain" else _count_seats(config)
+    limit = _count_seats(config)
     if len(config.proposal.participants) >= limit:
         raise RequestError(f"This room is full: it takes {limit} people.", 409, "Ask its organiser for a seat.")
 
 
 def has_expected_size(config: RoomConfig) -> bool:
     """Return whether the room has as many voters as it expects, so that a further seat needs approval."""
-    return config.expected is not None and len(config.electors) >= config.expected
+    return config.expected is not None and len(config.proposal.participants) >= config.expected
 
 
 def can_leave(config: RoomConfig, person: str) -> bool:
     """Return False if no voter would be left, or one person whose preferences the result would reveal."""
     others = [each for each in config.proposal.participants if each != person]
     is_waiting_for_others = config.wait_for_people and others == [config.opened_by]
-    return config.electors != (person,) and (len(others) > 1 or is_waiting_for_others)
+    return config.proposal.participants != (person,) and (len(others) > 1 or is_waiting_for_others)
 
 
 def check_can_remove(config: RoomConfig, person: str) -> None:
@@ -156,7 +154,6 @@ def _set_participants(config: RoomConfig, people: set[str], optional: set[str]) 
     hours = {person: limit for person, limit in before.hours.items() if person in people}
     may_miss = tuple(sorted(optional))
     proposal = before.replace(participants=tuple(names), names=names, issues=issues, hours=hours, optional=may_miss)
-    voters = set(filter(config.is_elector, people))
     is_majority = config.quorum == config.find_majority(before.participants) and not config.has_fixed_quorum
-    quorum = len(voters - optional) // 2 + 1 if is_majority else min(config.quorum, len(voters))
+    quorum = len(people - optional) // 2 + 1 if is_majority else min(config.quorum, len(people))
     return config.replace(proposal=proposal, optional=may_miss, quorum=quorum)

@@ -11,7 +11,6 @@ from parley.outcomes import Question, QuestionPart
 from parley.proposals import format_option
 from parley.questions import Issue
 from parley.rooms.submissions import (
-    ApprovalAnswer,
     CandidateAnswer,
     CardSkipped,
     ConfirmationAnswer,
@@ -140,8 +139,6 @@ class BallotPaper:
         match question.kind:
             case "rating":
                 return CardSkipped(person=person, question=id)
-            case "approval":
-                return ApprovalAnswer(person=person, question=id, approves=is_yes)
             case "claim" | "commitment":
                 return ConfirmationAnswer(person=person, question=id, confirms=is_yes)
             case "unknown":

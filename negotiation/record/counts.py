@@ -59,7 +59,7 @@ def _describe_count(proceedings: Proceedings) -> list[str]:
     if len(chosen) > 1:  # the reasons have a count for each part
         return [how]
     (winner,) = chosen
-    has_majority = 2 * len(winner.supporters) > len(proceedings.config.electors)
+    has_majority = 2 * len(winner.supporters) > len(proceedings.config.proposal.participants)
     is_ahead = all(len(winner.supporters) > len(each.supporters) for each in proceedings.rejected)
     count = count_sides(proceedings, winner)
     if has_majority and is_ordinary and is_ahead:
@@ -97,7 +97,7 @@ def _describe_voters(proceedings: Proceedings) -> Iterator[str]:
         yield "Twins voted for whoever did not vote in person."
         return
     by_hand = set(visibility.public_voters)
-    by_twin = set(config.electors).intersection(visibility.record.sealed_ballots) - by_hand
+    by_twin = set(config.proposal.participants).intersection(visibility.record.sealed_ballots) - by_hand
     is_partial = any(all(vote.card for vote in visibility.submissions.list_votes(person)) for person in by_hand)
     if is_partial:
         yield f"{config.format_names(by_hand)} rated options in person; twins cast all other votes."

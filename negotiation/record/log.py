@@ -44,7 +44,7 @@ def list_room_entries(episodes: Sequence[Episode], first_version: str | None) ->
         then = RoomHistory(each for each in episodes if each.version <= closing.version)
         view = RoundView(then, then.current, assume_permissions(then), Reader(insider=True))
         review = build_review(then, then.current, view)
-        if closing.event.verdict.has_result and (review is None or review.status == "accepted"):
+        if closing.event.verdict.winner and (review is None or review.status == "accepted"):
             entry = _build_entry(history, record)
             replaces = (*replaced, *entry.replaces)
             reasons = _list_reasons(view, record.written.minutes if record.written else None)
@@ -131,11 +131,10 @@ def _name_owners(proposal: Proposal) -> Sequence[Issue]:
 def _may_be_withdrawn(history: RoomHistory, record: RoundRecord, verdict: Verdict) -> bool:
     latest, asked = history.closings[-1].verdict, history.get_config(record).proposal
     kept = latest.winner.parts if latest and latest.winner else ()
-    for option, _ in history.list_results(record, verdict):
-        for issue, each in asked.list_parts(option):
-            is_idea = (issue.takes_ideas or each.text) and not asked.find_candidate(issue.name, each.id)
-            if is_idea and (issue.name, each.id) not in kept:
-                return True
+    for issue, each in asked.list_parts(verdict.winner) if verdict.winner else ():
+        is_idea = (issue.takes_ideas or each.text) and not asked.find_candidate(issue.name, each.id)
+        if is_idea and (issue.name, each.id) not in kept:
+            return True
     return False
 
 

@@ -26,7 +26,7 @@ class Proceedings:
     Attributes:
         remarks: The conversation without what was withdrawn, by ID and oldest first.
         chosen: The sides on each part of the winner.
-        optional: Those on what is only for the people who want it, or for a subgroup.
+        optional: Those on what is only for the people who want it.
         adopted: Those from which somebody can dissent: the chosen ones, and the optional items of a set.
         rejected: Those on the other candidates.
     """
@@ -40,11 +40,9 @@ class Proceedings:
         self.remarks = {each.id: each for each in view.list_remarks() if not each.is_withdrawn}
         self.sides = view.list_sides(verdict, self.config.proposal.participants)
         self.chosen = [each for each in self.sides if each.is_chosen]
-        taken = {each.option for each in verdict.subgroups}
         kept = {(each.issue, each.id) for each in verdict.members if each.status == "optional"}
-        kept.update(*(option.parts for option in view.record.options if option.id in taken))
         self.optional = [each for each in self.sides if not each.is_chosen and each.key in kept]
-        self.adopted = self.chosen + [each for each in self.optional if each.issue.picks_several]
+        self.adopted = self.chosen + self.optional
         self.rejected = [each for each in self.sides if not each.is_chosen and each.key not in kept]
 
     def get_name(self, person: str) -> str:

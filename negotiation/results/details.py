@@ -6,7 +6,7 @@ from statistics import fmean
 from negotiation.visibility import Visibility
 from parley.ballots import Veto
 from parley.disclosure import seal_veto
-from parley.outcomes import Member, PendingCheck, Question, Subgroup
+from parley.outcomes import Member, PendingCheck, Question
 from parley.public.ballots import (
     PublicAbsence,
     PublicVeto,
@@ -20,17 +20,10 @@ from parley.public.verdicts import (
     PublicQuestion,
     PublicQuestionPart,
     PublicRegret,
-    PublicSubgroup,
     PublicVetoRecord,
     PublicWinners,
 )
 from parley.verdicts import Certificate, VetoRecord
-
-
-def publish_subgroup(visibility: Visibility, group: Subgroup) -> PublicSubgroup:
-    """Return a subgroup with the people who may be named."""
-    people = tuple(filter(visibility.names, group.people))
-    return PublicSubgroup(people=people, option=group.option, label=group.label)
 
 
 def publish_pending(visibility: Visibility, check: PendingCheck) -> PublicPendingCheck:

@@ -33,10 +33,10 @@ def write_headline(history: RoomHistory, verdict: PublicVerdict | None) -> str:
 
 def describe_lead(config: RoomConfig, verdict: PublicResult) -> str:
     """Say what leads in an open room: "Sushi leads."."""
-    if verdict.outcome == "tied" or not (verdict.winner or verdict.subgroups):
+    if verdict.outcome == "tied" or verdict.winner is None:
         return _WITHOUT_LEADER.get(verdict.outcome, NO_LEADER)
     result = format_result(config, verdict, with_tasks=False)
-    if verdict.winner is None or len(verdict.winner.parts) > 1 or config.proposal.tasks:
+    if len(verdict.winner.parts) > 1 or config.proposal.tasks:
         return f"In the lead: {result}."
     if any(issue.declines(candidate) for issue, candidate in config.proposal.list_parts(verdict.winner)):
         return "So far, the answer is no."

@@ -95,9 +95,6 @@ class PersonalResult:
         """Return the line for the person. While the room `is_open`, it says what would happen."""
         verdict = self._verdict
         lead = "If it stays so, you" if is_open else "You"
-        for group in verdict.subgroups:
-            if self._person in group.people:
-                return f"{lead} are in the group for {group.label}."
         if verdict.winner is None:
             return self._describe_vetoes()
         if self._person in verdict.not_attending:

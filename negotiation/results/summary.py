@@ -13,7 +13,6 @@ from negotiation.results.wording import format_by_issue, join_all, join_some, qu
 from negotiation.tally.explanation import (
     SEARCH_STOPPED,
     TURN_TAKING,
-    describe_bargain,
     describe_pending,
     name_doubts,
 )
@@ -48,7 +47,6 @@ _NEXT_STEPS: dict[Outcome, str] = {
 _PLAIN_RULES = {
     "star": "It came first when the two best rated options were compared.",
     "approval": "No other possible option has the support of more people.",
-    "least_cost": "It disturbs people's calendars the least.",
 }
 
 
@@ -99,7 +97,7 @@ def explain_count(
     notes += [*describe_ignored_dates(config), *_describe_optional(verdict), *describe_assumptions(inputs)]
     vote, grounds = "", _explain_no_winner(inputs, verdict)
     if winner:
-        vote = _describe_procedure(inputs, verdict) or _describe_vote(inputs, verdict, moves, votes, ruled_out)
+        vote = _describe_procedure(inputs, verdict) or _describe_vote(inputs, verdict, votes, ruled_out)
         grounds = _explain_winner(inputs, verdict, winner, moves, vote)
     return Explanation(
         caveats=tuple(filter(None, dict.fromkeys(caveats))),
@@ -201,8 +199,6 @@ def _explain_winner(
 def _explain_no_winner(inputs: TallyInput, verdict: PublicResult) -> Iterator[str]:
     if verdict.best_attended:
         yield f"Best attended: {'; '.join(_format_attendance(inputs, each) for each in verdict.best_attended)}."
-    elif verdict.outcome == "split":
-        yield "Each group takes an option that works for all of its members."
     elif inputs.tasks.shortfall:
         yield inputs.tasks.shortfall.bottleneck
     elif verdict.outcome == "no_candidates" and not inputs.exact:
@@ -300,9 +296,7 @@ def _describe_procedure(inputs: TallyInput, verdict: PublicResult) -> str:
     return inputs.proposal.counting_note
 
 
-def _describe_vote(
-    inputs: TallyInput, verdict: PublicResult, moves: Sequence[PublicMove], votes: PublicVotes, ruled_out: RuledOut
-) -> str:
+def _describe_vote(inputs: TallyInput, verdict: PublicResult, votes: PublicVotes, ruled_out: RuledOut) -> str:
     config, winner = inputs.config, verdict.winner
     assert winner is not None
     if inputs.proposal.plan and is_refusal(inputs, winner):
@@ -321,8 +315,6 @@ def _describe_vote(
     barred = {(each.issue, each.id) for each in verdict.ineligible}
     if all(barred & {("", option.id), *option.parts} for option in possible):
         return "It is the only option left."
-    if config.mode == "bargain":
-        return describe_bargain(inputs, moves, winner) if moves else "It is the result of the twins' bargaining."
     by_rule = _PLAIN_RULES.get(config.rule) or describe_win(config.rule)
     by_count = "" if verdict.provisional else compare_support(inputs, votes, winner, possible)
     return by_count or _describe_favourites(inputs, verdict) or by_rule
@@ -331,13 +323,13 @@ def _describe_vote(
 def _describe_favourites(inputs: TallyInput, verdict: PublicResult) -> str:
     """Say whose first choice the winner is. Empty unless every ballot is visible."""
     config = inputs.config
-    if verdict.secret_ballots or config.rule == "least_cost":
+    if verdict.secret_ballots:
         return ""
-    voters = set(config.electors).difference(verdict.without_opinion)
+    voters = set(config.proposal.participants).difference(verdict.without_opinion)
     satisfied = [each.person for each in verdict.certificate.regrets if each.person in voters and not each.points]
     if not satisfied:
         return "It is a compromise between people's first choices."
-    if len(satisfied) == len(config.electors):
+    if len(satisfied) == len(config.proposal.participants):
         return "Nobody prefers another of the possible options."
     names = join_some([*map(inputs.get_name, satisfied)])
     if verdict.ineligible or verdict.certificate.vetoes:

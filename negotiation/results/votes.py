@@ -44,8 +44,8 @@ class PublicVotes:
         return answers
 
     def find_part_score(self, person: str, issue: Issue, candidate: Candidate) -> float | None:
-        """Return an elector's public score for one candidate. A twin's faint guess is neutral."""
-        if not self._config.is_elector(person):
+        """Return a participant's public score for one candidate. A twin's faint guess is neutral."""
+        if person in self._config.removed:
             return None
         by_hand = self._find_score(person, issue, candidate)
         if person in self._cast and self._cast[person].scores:
@@ -84,7 +84,7 @@ class PublicVotes:
         parts = self._proposal.list_parts(option)
         if len(parts) != 1:
             return None
-        scores = [self._find_score(person, *parts[0]) for person in self._config.electors]
+        scores = [self._find_score(person, *parts[0]) for person in self._config.proposal.participants]
         given = [score for score in scores if score is not None]
         return round(fmean(given), 3) if given and given == scores else None
 

@@ -67,15 +67,12 @@ class AuditedParticipant:
         return await self._participant.propose_candidates(proposal)
 
     async def take_position(self, proposal: Proposal) -> SealedPosition:
-        """Return the twin's position with unsupported vetoes struck and an unsupported reservation removed."""
+        """Return the twin's position with unsupported vetoes struck."""
         self._evidence.clear()  # a new round begins
         position = await self._participant.take_position(proposal)
         stances = await self._audit_issues(position.stances, proposal)
         vetoed_since = max((each.known_since for each in self._evidence.values() if each), default=None)
-        reservation = position.reservation
-        if reservation is not None and not await self._load_evidence(reservation.evidence_id):
-            reservation = None
-        return position.replace(stances=stances, reservation=reservation, vetoed_since=vetoed_since)
+        return position.replace(stances=stances, vetoed_since=vetoed_since)
 
     async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
         """Return the twin's ballot with unsupported vetoes struck.

@@ -6,7 +6,6 @@ from dataclasses import dataclass, replace
 import numpy as np
 
 from negotiation.options.compromises import keeps_supporters
-from negotiation.tally.bargain import build_table
 from negotiation.tally.inputs import TallyInput
 from negotiation.tally.plans import list_contenders
 from negotiation.tally.turn_taking import take_turns_on_tie
@@ -19,12 +18,11 @@ from negotiation.voting.rules import (
     find_condorcet_winner,
     restore_scores,
     tally_approval,
-    tally_least_cost,
     tally_schulze,
     tally_star,
 )
 from negotiation.voting.uncertainty import FloatArray
-from parley.ballots import Absence, Move, SealedBallot
+from parley.ballots import Absence, SealedBallot
 from parley.options import NO_OPINION, Option
 from parley.outcomes import Outcome
 from parley.rooms.config import RoomConfig
@@ -57,22 +55,17 @@ def tally_ballots(inputs: TallyInput) -> Tally:
     matrix = build_matrix(list_contenders(inputs), inputs.ballots)
     tie_breaker = TieBreaker(ids, inputs.config.make_rng("lot"))
     outcome = _determine_outcome(inputs, matrix)
-    result = _apply_rule(inputs, matrix, tie_breaker, inputs.moves) if outcome == "decided" else None
+    result = _apply_rule(inputs, matrix, tie_breaker) if outcome == "decided" else None
     return Tally(outcome, result, matrix, tie_breaker)
 
 
-def _apply_rule(
-    inputs: TallyInput, matrix: BallotMatrix, tie_breaker: TieBreaker, moves: Sequence[Move] = ()
-) -> RuleResult:
-    """Requires a ballot and an option without a veto. A bargain has no margin."""
+def _apply_rule(inputs: TallyInput, matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
+    """Requires a ballot and an option without a veto."""
     config = inputs.config
-    if config.mode == "bargain" and (table := build_table(matrix, tie_breaker)) is not None:
-        deal = table.find_agreement(moves) or table.compromise
-        return RuleResult(deal, (deal,), 0.0, table.drawn if deal == table.compromise else ())
     result = select_winner(matrix, config.rule, tie_breaker)
     assert result is not None
     result = _prefer_revision(inputs, _fail_tied_motions(inputs, result, tie_breaker))
-    return take_turns_on_tie(result, matrix, config.rule, inputs.concessions, tie_breaker)
+    return take_turns_on_tie(result, matrix, inputs.concessions, tie_breaker)
 
 
 def _prefer_revision(inputs: TallyInput, result: RuleResult) -> RuleResult:
@@ -142,8 +135,8 @@ def build_certificate(inputs: TallyInput, tally: Tally, *, has_winner: bool) -> 
     witness, regrets, flips = None, (), ()
     if result:
         as_cast = restore_scores(matrix, ballots)
-        witness = find_dominator(matrix.options, as_cast.get_utilities(config.rule), result.winner)
-        regrets = _compute_regrets(config, as_cast, result.winner)
+        witness = find_dominator(matrix.options, as_cast.scores, result.winner)
+        regrets = _compute_regrets(as_cast, result.winner)
         flips = _find_flips(inputs, matrix, lambda other: _apply_rule(inputs, other, tie_breaker).winner)
     winners = _compare_rules(matrix, result, tie_breaker)
     return Certificate(
@@ -182,7 +175,6 @@ def _compare_rules(matrix: BallotMatrix, result: RuleResult | None, tie_breaker:
         schulze=pick(tally_schulze(matrix, tie_breaker)),
         approval=pick(tally_approval(matrix, tie_breaker)),
         condorcet=find_condorcet_winner(matrix),
-        least_cost=pick(tally_least_cost(matrix, tie_breaker)) if matrix.costs.any() else None,
     )
 
 
@@ -244,8 +236,8 @@ def find_dominator(options: Sequence[str], utilities: FloatArray, winner: str) -
     return next((option for option, better in zip(options, dominates, strict=True) if better), None)
 
 
-def _compute_regrets(config: RoomConfig, matrix: BallotMatrix, winner: str) -> tuple[Regret, ...]:
-    utilities = matrix.get_utilities(config.rule)
+def _compute_regrets(matrix: BallotMatrix, winner: str) -> tuple[Regret, ...]:
+    utilities = matrix.scores
     at = matrix.options.index(winner)
     regrets: list[Regret] = []
     for row, person in enumerate(matrix.people):
@@ -268,9 +260,7 @@ def _list_predictions(inputs: TallyInput) -> tuple[Prediction, ...]:
 def _find_flips(inputs: TallyInput, matrix: BallotMatrix, winner: WinnerFunction) -> tuple[Flip, ...]:
     """Find changes that give another winner by recounting: swapped scores, abstentions and lifted vetoes."""
     won = winner(matrix)
-    swaps = sorted(_try_swaps(matrix, matrix.get_utilities(inputs.config.rule), winner), key=lambda each: len(each[0]))[
-        :1
-    ]
+    swaps = sorted(_try_swaps(matrix, matrix.scores, winner), key=lambda each: len(each[0]))[:1]
     found = {
         "swap": swaps,
         "absence": _try_abstentions(matrix, winner),
@@ -295,11 +285,11 @@ def _try_swaps(
     for rival in rivals[:_MAX_RIVALS]:
         lead = utilities[:, won] - utilities[:, rival]
         backers = [row for row in map(int, np.argsort(-lead, kind="stable")) if lead[row] > 0]
-        scores, costs, spreads = matrix.scores.copy(), matrix.costs.copy(), matrix.spreads.copy()
+        scores, spreads = matrix.scores.copy(), matrix.spreads.copy()
         for changed, row in enumerate(backers, start=1):
-            for values in (scores, costs, spreads):
+            for values in (scores, spreads):
                 values[row, [won, rival]] = values[row, [rival, won]]
-            if winner(replace(matrix, scores=scores, costs=costs, spreads=spreads)) == matrix.options[rival]:
+            if winner(replace(matrix, scores=scores, spreads=spreads)) == matrix.options[rival]:
                 yield sorted(matrix.people[each] for each in backers[:changed]), matrix.options[rival]
                 break
 
@@ -309,7 +299,7 @@ def _try_abstentions(matrix: BallotMatrix, winner: WinnerFunction) -> Iterator[t
     for person in matrix.people if len(matrix.people) > 1 else ():
         rows = [row for row, each in enumerate(matrix.people) if each != person]
         others = tuple(matrix.people[row] for row in rows)
-        rest = BallotMatrix(others, matrix.options, matrix.scores[rows], matrix.costs[rows], matrix.spreads[rows])
+        rest = BallotMatrix(others, matrix.options, matrix.scores[rows], matrix.spreads[rows])
         yield [person], winner(rest)
 
 

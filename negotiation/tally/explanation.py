@@ -1,20 +1,19 @@
 """Explain a verdict in plain sentences."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.planning import sum_hours
 from negotiation.tally.inputs import TallyInput
 from negotiation.voting.registry import describe_win
-from parley.ballots import OWN_VOTE_REASON, Move, SealedBallot
+from parley.ballots import OWN_VOTE_REASON, SealedBallot
 from parley.context import describe_checks
 from parley.fallback import is_degraded
 from parley.options import NO_OPINION, Option
-from parley.outcomes import Outcome, PendingReason, Subgroup
+from parley.outcomes import Outcome, PendingReason
 from parley.proposals import format_option
-from parley.public.moves import PublicMove
-from parley.public.verdicts import PublicResult, PublicSubgroup, PublicVetoRecord
+from parley.public.verdicts import PublicResult, PublicVetoRecord
 from parley.rooms.config import MAX_NAMES, RoomConfig
 from parley.text.quotation import quote_text
 from parley.verdicts import RoundResult, VetoRecord
@@ -26,7 +25,6 @@ HEADLINES: dict[Outcome, str] = {
     "decided": "Decided",
     "decided_by_few": "Decided by fewer than half",
     "tied": "Chosen at random after a tie",
-    "split": "No option suits everybody, so the group splits",
     "no_opinion": "Nothing was decided: nobody has given an opinion on this yet",
     "no_candidates": "Nothing was decided: there was nothing to decide between",
     "all_vetoed": "Nothing was decided: there is no option that everybody can accept",
@@ -51,24 +49,17 @@ PENDING_SENTENCES: dict[PendingReason, str] = {
 
 
 def format_result(config: RoomConfig, verdict: RoundResult | PublicResult, *, with_tasks: bool = True) -> str:
-    """Return the label of the winner, those of the subgroups, or "".
+    """Return the label of the winner, or "".
 
     Without `with_tasks`, several tasks are only counted, for a reader who gets them as a table.
     """
     if verdict.winner is None:
-        return format_subgroups(config, verdict.subgroups)
+        return ""
     tasks = {task.name for task in config.proposal.tasks}
     if with_tasks or len(tasks) < 2:
         return format_option(verdict.winner, config.proposal.issues)
     others = (each.label for each in verdict.winner.choices if each.issue not in tasks)
     return " · ".join([*others, f"a split of {len(tasks)} tasks"])
-
-
-def format_subgroups(config: RoomConfig, subgroups: Sequence[Subgroup | PublicSubgroup]) -> str:
-    """Return a phrase such as "pizza for Ana and Ben; sushi for Cy". A secret poll has only the labels."""
-    if config.is_secret:
-        return "; ".join(sorted(each.label for each in subgroups))
-    return "; ".join(f"{each.label} for {config.format_names(each.people)}" for each in subgroups)
 
 
 def state_outcome(config: RoomConfig, verdict: RoundResult | PublicResult, *, with_tasks: bool = True) -> str:
@@ -153,9 +144,8 @@ def explain_verdict(inputs: TallyInput, verdict: RoundResult, reason: str) -> st
         reason: Why the outcome of the tally does not stand. If given, it replaces the account of the tally.
     """
     config, sentences = inputs.config, list[str]()
-    if verdict.provisional:
-        label = inputs.labels[verdict.winner.id] if verdict.winner else "the group splits"
-        sentences += [f"Provisional: {label}.", *describe_pending(config, verdict)]
+    if verdict.provisional and verdict.winner:
+        sentences += [f"Provisional: {inputs.labels[verdict.winner.id]}.", *describe_pending(config, verdict)]
     sentences += [reason] if reason else _explain_tally(inputs, verdict)
     if verdict.remedy:
         sentences.append(verdict.remedy.text)
@@ -223,18 +213,7 @@ def _describe_method(inputs: TallyInput, verdict: RoundResult) -> str:
     vetoed = {each.option for each in verdict.certificate.vetoes}
     if sum(option.id not in vetoed for option in inputs.options) == 1:
         return "It was the only option without a veto." if vetoed else "It was the only option."
-    if inputs.config.mode != "bargain" or len(inputs.ballots) != 2:
-        return describe_win(inputs.config.rule)
-    return describe_bargain(inputs, inputs.moves, verdict.winner)
-
-
-def describe_bargain(inputs: TallyInput, moves: Sequence[Move | PublicMove], winner: Option | None) -> str:
-    """Say how the alternating offers of two people ended."""
-    offers = _pluralise(sum(move.kind == "offer" for move in moves), "offer")
-    for move in moves:
-        if move.kind == "accept" and winner and move.option == winner.id:
-            return f"{inputs.get_name(move.speaker)} accepted it after {offers}."
-    return "No offer was accepted, so it is the midpoint between the two ballots."
+    return describe_win(inputs.config.rule)
 
 
 def _describe_hours(inputs: TallyInput, winner: Option) -> list[str]:
@@ -387,19 +366,15 @@ def _describe_unfilled(inputs: TallyInput) -> list[str]:
 
 
 def _describe_blank_ballots(inputs: TallyInput) -> list[str]:
-    """A ballot is also blank if the configuration gives its scores no weight."""
-    config, silent = inputs.config, defaultdict[str, list[str]](list)
-    for person in sorted(ballot.person for ballot in inputs.ballots if is_blank_ballot(ballot)):
-        why = "did not cast their own vote" if config.get_autonomy(person) == "advise" else "had no opinion"
-        silent[why if config.is_elector(person) else "took part without a vote"].append(inputs.get_name(person))
-    return [f"{_join_people(sorted(names))} {why}." for why, names in silent.items()]
+    blank = [ballot.person for ballot in inputs.ballots if _is_blank(ballot)]
+    names = sorted(inputs.get_name(person) for person in blank if person not in inputs.config.removed)
+    return [f"{_join_people(names)} had no opinion."] if names else []
 
 
-def is_blank_ballot(ballot: SealedBallot) -> bool:
-    """Return whether every stance is neutral, without evidence, a cost, a veto or an unknown constraint."""
+def _is_blank(ballot: SealedBallot) -> bool:
+    """Return whether every stance is neutral, without evidence, a veto or an unknown constraint."""
     return all(
-        stance.score == NO_OPINION and not stance.evidence and stance.status == "met" and not stance.cost
-        for stance in ballot.stances
+        stance.score == NO_OPINION and not stance.evidence and stance.status == "met" for stance in ballot.stances
     )
 
 

@@ -4,7 +4,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
-from math import isclose
 
 from negotiation.options.eligibility import Eligibility, has_passed
 from negotiation.options.opinions import Opinions
@@ -56,15 +55,9 @@ class TallyInput:
 
     @cached_property
     def viable(self) -> set[str]:
-        """The IDs of the options that other scores could make win: not past, not vetoed, and not beaten on cost."""
-        costs = {option.id: 0.0 for option in self.options if not has_passed(option, self.opinions)}
-        for ballot in self.ballots:
-            for stance in ballot.stances:
-                if stance.veto:
-                    costs.pop(stance.option, None)
-                elif stance.option in costs and self.config.rule == "least_cost":
-                    costs[stance.option] += stance.cost or 0
-        return {id for id, cost in costs.items() if isclose(cost, min(costs.values()))}
+        """The IDs of the options that other scores could make win: not past and not vetoed."""
+        vetoed = {stance.option for ballot in self.ballots for stance in ballot.stances if stance.veto}
+        return {option.id for option in self.options if not has_passed(option, self.opinions)} - vetoed
 
     @cached_property
     def labels(self) -> dict[str, str]:

@@ -6,7 +6,7 @@ from dataclasses import replace
 import numpy as np
 
 from negotiation.voting.rules import BallotMatrix, RuleResult, TieBreaker
-from parley.verdicts import Rule, Verdict
+from parley.verdicts import Verdict
 
 _MIN_SECRET_BALLOTS = 3  # as for publishing totals
 
@@ -33,7 +33,7 @@ def count_concessions(people: Collection[str], earlier: Iterable[tuple[Verdict, 
 
 
 def take_turns_on_tie(
-    result: RuleResult, matrix: BallotMatrix, rule: Rule, concessions: Mapping[str, int], tie_breaker: TieBreaker
+    result: RuleResult, matrix: BallotMatrix, concessions: Mapping[str, int], tie_breaker: TieBreaker
 ) -> RuleResult:
     """Narrow a random tie-break to the options whose supporters gave way most often.
 
@@ -46,7 +46,7 @@ def take_turns_on_tie(
     """
     if not result.drawn:
         return result
-    utilities = matrix.get_utilities(rule)[:, [matrix.options.index(each) for each in result.drawn]]
+    utilities = matrix.scores[:, [matrix.options.index(each) for each in result.drawn]]
     counts = np.array([concessions.get(person, 0) for person in matrix.people])
     claims = (counts - counts.min()) @ (utilities == utilities.max(axis=1, keepdims=True))
     best = tuple(option for option, claim in zip(result.drawn, claims, strict=True) if claim == claims.max())

@@ -20,7 +20,6 @@ from negotiation.voting.rules import (
     select_highest,
     tally_approval,
     tally_borda,
-    tally_least_cost,
     tally_plurality,
     tally_schulze,
     tally_star,
@@ -48,7 +47,6 @@ _BUILT_IN = {
         tally_schulze, "Pairwise comparison (Schulze)", "won the head-to-head comparisons (Schulze)"
     ),
     "approval": RegisteredRule(tally_approval, "Approval", "had the most approvals (3 points or more)"),
-    "least_cost": RegisteredRule(tally_least_cost, "Least cost to our calendars", "had the lowest total cost"),
     "plurality": RegisteredRule(tally_plurality, "First choices (plurality)", "had the most first choices (plurality)"),
     "borda": RegisteredRule(tally_borda, "Average rank (Borda)", "had the best average rank (Borda)"),
 }
@@ -76,7 +74,7 @@ def select_winner(matrix: BallotMatrix, rule: Rule, tie_breaker: TieBreaker) -> 
     """Apply a voting rule.
 
     Args:
-        matrix: Scores and costs, shape (people, options).
+        matrix: Scores, shape (people, options).
         rule: The name of a built-in or loaded rule.
         tie_breaker: A seeded order of the options, used only for ties.
 
@@ -132,7 +130,7 @@ def _import_rule(path: str) -> RegisteredRule:
 
 def _tally_plugin(path: str, function: VotingRule, matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
     """The plugin gets a copy, so that changing the arrays in place cannot alter the certificate."""
-    copy = replace(matrix, scores=matrix.scores.copy(), costs=matrix.costs.copy(), spreads=matrix.spreads.copy())
+    copy = replace(matrix, scores=matrix.scores.copy(), spreads=matrix.spreads.copy())
     try:
         values = np.asarray(function(copy))
     except Exception as cause:

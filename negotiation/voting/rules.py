@@ -1,4 +1,4 @@
-"""Voting rules: STAR, Schulze, approval, plurality, Borda, Condorcet and least total cost.
+"""Voting rules: STAR, Schulze, approval, plurality, Borda and Condorcet.
 
 Only options without a veto are counted. Ties go to the higher total score, then to a seeded random order.
 A guess is a fraction of a vote: the less sure it is, the smaller.
@@ -15,14 +15,13 @@ import numpy as np
 from negotiation.voting.uncertainty import FloatArray, expect_sign, form_beliefs
 from parley.ballots import SealedBallot, SealedStance
 from parley.estimates import MIN_FIRM_CONFIDENCE
-from parley.verdicts import Rule
 
 APPROVAL_THRESHOLD = 3.0
 
 
 @dataclass(frozen=True)
 class BallotMatrix:
-    """Ballots as arrays of shape (people, options): `scores` from 0 to 5, and `costs`. IDs are sorted.
+    """Ballots as arrays of shape (people, options): `scores` from 0 to 5, and `spreads`. IDs are sorted.
 
     `spreads` are the standard deviations of guessed scores, and 0 for stated ones. They are infinite for a person
     about whom nothing is known, who so adds to the totals but casts no vote.
@@ -31,12 +30,7 @@ class BallotMatrix:
     people: tuple[str, ...]
     options: tuple[str, ...]
     scores: FloatArray
-    costs: FloatArray
     spreads: FloatArray
-
-    def get_utilities(self, rule: Rule) -> FloatArray:
-        """Return the scores, or the negated costs under `least_cost`, with shape (people, options)."""
-        return -self.costs if rule == "least_cost" else self.scores
 
     @cached_property
     def totals(self) -> FloatArray:
@@ -73,7 +67,7 @@ class RuleResult:
     Attributes:
         winner: The winning option's ID.
         tied: All options that the rule ranks first, before any tie-break.
-        margin: The lead over the runner-up, in votes (STAR, Schulze, plurality), approvals, cost or points.
+        margin: The lead over the runner-up, in votes (STAR, Schulze, plurality), approvals or points.
         drawn: The options in the random tie-break. Empty if none was needed.
         turn_taking: Concessions in earlier rooms broke or narrowed a tie.
     """
@@ -103,7 +97,7 @@ class TieBreaker:
 
 
 def build_matrix(options: Sequence[str], ballots: Sequence[SealedBallot]) -> BallotMatrix:
-    """Build the score and cost matrices for those option IDs that no ballot vetoes.
+    """Build the matrix for those option IDs that no ballot vetoes.
 
     Faint guesses move towards what others stated. A confident one counts as it was cast, so a minority keeps its votes.
 
@@ -114,10 +108,9 @@ def build_matrix(options: Sequence[str], ballots: Sequence[SealedBallot]) -> Bal
     vetoed = {stance.option for ballot in people for stance in ballot.stances if stance.veto is not None}
     feasible = sorted(set(options) - vetoed)
     stances = [_read_row(ballot, feasible) for ballot in people]
-    beliefs, costs = form_beliefs(stances, len(feasible)), list[float]()
+    beliefs = form_beliefs(stances, len(feasible))
     scores, spreads = beliefs.scores.copy(), beliefs.spreads.copy()
     for at, row in enumerate(stances):
-        costs += [stance.cost or 0.0 for stance in row]
         for column, stance in enumerate(row):
             if stance.basis == "inferred" and stance.confidence >= MIN_FIRM_CONFIDENCE:
                 scores[at, column] = stance.score
@@ -127,7 +120,6 @@ def build_matrix(options: Sequence[str], ballots: Sequence[SealedBallot]) -> Bal
         people=tuple(ballot.person for ballot in people),
         options=tuple(feasible),
         scores=scores,
-        costs=np.array(costs).reshape(scores.shape),
         spreads=spreads,
     )
 
@@ -243,11 +235,6 @@ def tally_borda(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
     Up to a constant, that is half the sum of an option's pairwise margins (Young, 1974).
     """
     return select_highest(matrix, (matrix.pairwise - matrix.pairwise.T).sum(axis=1) / 2, tie_breaker)
-
-
-def tally_least_cost(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
-    """Select the option with the lowest total cost. Unstated costs are 0."""
-    return select_highest(matrix, -matrix.costs.sum(axis=0), tie_breaker)
 
 
 def find_condorcet_winner(matrix: BallotMatrix) -> str | None:

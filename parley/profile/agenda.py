@@ -51,26 +51,24 @@ class TimeStatus(NamedTuple):
     Attributes:
         status: `unknown` if neither a calendar nor a statement covers the time. `partly` if some of a day is taken.
         evidence: The journal IDs of the appointments, calendars or entries that show it.
-        displaced_hours: The time of the appointments that it overlaps.
     """
 
     status: Literal["free", "busy", "partly", "unknown"]
     evidence: tuple[str, ...] = ()
-    displaced_hours: float = 0.0
 
 
 def check_interval(profile: Profile, interval: Interval) -> TimeStatus:
     """Check whether the person is free in an interval. Midnight to midnight means their own whole days."""
     agenda = _Agenda(_Diary.from_profile(profile), interval.start, interval.end)
-    statuses, hours = agenda.check_conflicts(), agenda.displaced_hours
+    statuses = agenda.check_conflicts()
     if violated := tuple(key for key, status in statuses.items() if status == "violated"):
-        return TimeStatus("busy", violated, hours)
+        return TimeStatus("busy", violated)
     if agenda.conflicts:
         certain = any(conflict.certain for conflict in agenda.conflicts)
-        return TimeStatus("partly" if certain else "unknown", tuple(statuses), hours)
+        return TimeStatus("partly" if certain else "unknown", tuple(statuses))
     stated = [entry.id for entry, value in agenda.find_covering_entries() if value.state in ("available", "only")]
     evidence = (*agenda.find_covering_calendars(), *stated)
-    return TimeStatus("free" if evidence else "unknown", evidence, hours)
+    return TimeStatus("free" if evidence else "unknown", evidence)
 
 
 def keep_routines(profile: Profile) -> Profile:
@@ -128,9 +126,6 @@ class _Agenda:
         if self._length > MAX_SITTING:
             self._entries = [(entry, value) for entry, value in self._entries if value.routine != "sleep"]
         appointments = list(self._find_appointments())
-        self.displaced_hours = sum(
-            _sum_durations(each.spans) / timedelta(hours=1) for each in appointments if each.certain
-        )
         conflicts = [*(each for each in appointments if each.certain), *self._find_stated_conflicts()]
         unsure = self._select_decisive([each for each in appointments if not each.certain], conflicts)
         self._unsure = {each.evidence_id: each.spans for each in unsure}
@@ -281,14 +276,12 @@ def assess_time(
         return _assess_series(candidate, _build_agendas(diary, occurrences), constraints)
 
     statuses: dict[str, ConstraintStatus] = dict.fromkeys(constraints, "met")
-    parts, hours = list[Estimate](), None
+    parts = list[Estimate]()
     recurrence = candidate.attributes.recurrence
     if candidate.start is not None:
         agenda = _Agenda(diary, candidate.start, candidate.end or candidate.start)
         statuses |= agenda.check_conflicts()
         parts = _score_time(agenda)
-        if agenda.displaced_hours or agenda.find_covering_calendars():
-            hours = agenda.displaced_hours
     elif recurrence and (agendas := _sample_agendas(recurrence, diary, asked_at, zone)):
         statuses |= _check_occurrences(agendas, any_day=recurrence.rrule == "FREQ=DAILY")
         scores = Counter(score for agenda in agendas for score in _score_time(agenda))
@@ -297,7 +290,7 @@ def assess_time(
         for entry in diary.entries:
             statuses.pop(entry.id, None)
     checks = _build_checks(candidate, statuses, constraints)
-    return Assessment(checks=checks, estimate=add_up(parts), displaced_hours=hours)
+    return Assessment(checks=checks, estimate=add_up(parts))
 
 
 def _build_checks(
@@ -344,9 +337,7 @@ def _assess_series(candidate: Candidate, agendas: Sequence[_Agenda], entries: di
         counts = Counter(score for agenda in agendas for score in _score_time(agenda))
         calendars = agendas[0].find_covering_calendars()  # few calendars reach to the end of a series
         scores = [x for x, count in counts.items() if 2 * count >= len(agendas) or x.evidence[0] in calendars]
-    hours = sum(agenda.displaced_hours for agenda in agendas)
-    is_known = hours or agendas[0].find_covering_calendars()
-    return Assessment(checks=checks, estimate=add_up(scores), displaced_hours=hours if is_known else None)
+    return Assessment(checks=checks, estimate=add_up(scores))
 
 
 def _sample_agendas(recurrence: Recurrence, diary: _Diary, asked_at: datetime, zone: ZoneInfo) -> list[_Agenda]:

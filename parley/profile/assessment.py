@@ -24,12 +24,10 @@ class Assessment(Value):
 
     Attributes:
         estimate: None if nothing bears on the option.
-        displaced_hours: The time of appointments that it overlaps, if known.
     """
 
     checks: tuple[ConstraintCheck, ...] = ()
     estimate: Estimate | None = None
-    displaced_hours: float | None = None
 
     @property
     def evidence(self) -> frozenset[str]:

@@ -45,7 +45,6 @@ class PublicStance(Public):
     evidence: tuple[str, ...] = ()
     unknowns: tuple[str, ...] = ()
     veto: PublicVeto | None = None
-    cost: float | None = None
     predicted: bool = False
     unknown_constraints: tuple[str, ...] = ()
     joint_constraints: tuple[str, ...] = ()

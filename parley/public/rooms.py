@@ -8,7 +8,7 @@ from parley.fallback import Fallback
 from parley.proposals import DisclosureTier
 from parley.public.base import Public
 from parley.questions import Issue
-from parley.rooms.config import Autonomy, Mode, ReadBy
+from parley.rooms.config import Mode, ReadBy
 from parley.verdicts import Rule
 
 
@@ -28,7 +28,6 @@ class PublicProposal(Public):
     project_context: ProjectContext
     names: dict[str, str]
     hours: dict[str, float]
-    bargaining: bool
     rules: RoomRules
 
 
@@ -47,12 +46,9 @@ class PublicConfig(Public):
     quorum: int
     has_fixed_quorum: bool
     expected: int | None
-    electorate: tuple[str, ...]
     optional: tuple[str, ...]
-    may_split: bool
     disclosure: DisclosureTier
 
-    autonomy: Autonomy | dict[str, Autonomy]
     wait_for_people: bool
     confirm: bool
     answer_s: float

@@ -22,7 +22,6 @@ class PublicWinners(Public):
     schulze: str | None = None
     approval: str | None = None
     condorcet: str | None = None
-    least_cost: str | None = None
 
 
 class PublicFlip(Public):
@@ -144,14 +143,6 @@ class PublicRemedy(Public):
     text: str
 
 
-class PublicSubgroup(Public):
-    """People who take an option of their own. A secret poll lists only the reader."""
-
-    people: tuple[str, ...]
-    option: str
-    label: str
-
-
 class PublicIneligible(Public):
     """A candidate of `issue` that cannot win, or a whole option if that is empty."""
 
@@ -187,7 +178,6 @@ class PublicResult(Public):
     best_attended: tuple[PublicAttendance, ...] = ()
     accepted: PublicAttendance | None = None
     remedy: PublicRemedy | None = None
-    subgroups: tuple[PublicSubgroup, ...] = ()
     round: int = 1
     fallbacks: tuple[Fallback, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)

@@ -4,7 +4,7 @@ import hashlib
 import json
 from collections.abc import Iterable, Mapping
 from random import Random
-from typing import Literal, override
+from typing import Literal
 
 from pydantic import AwareDatetime, Field
 
@@ -48,8 +48,7 @@ MAX_ASSIGNEES = 24
 MAX_NAMES = 12
 """The most people whom one sentence names."""
 
-Mode = Literal["poll", "deliberate", "schedule", "assign", "bargain"]
-Autonomy = Literal["advise", "ask_first", "decide"]
+Mode = Literal["deliberate", "poll"]
 
 DEBATE_TOKENS = 400_000
 CONCURRENT_TWINS = 32
@@ -60,21 +59,11 @@ class RoomTerms(Value):
     """The procedure of a room. By default, twins debate and decide without waiting for people."""
 
     mode: Mode = Field(
-        default="deliberate",
-        description="poll: sealed ballots only. deliberate: also a debate and new ballots. schedule: times, by least "
-        "cost, no debate. assign: who does which task. bargain: two people, alternating offers",
-    )
-    electorate: tuple[PersonId, ...] = Field(
-        default=(), description="Whose scores count; empty means all. Other participants can still speak and veto"
+        default="deliberate", description="deliberate: twins debate between their ballots. poll: ballots only"
     )
     optional: tuple[PersonId, ...] = Field(
         default=(),
         description="Who need not attend. A time at which they are busy scores 0, but is not ruled out",
-    )
-    autonomy: Autonomy | Mapping[PersonId, Autonomy] = Field(
-        default="decide",
-        description="For all twins, or by person. Unless it is `decide`, the room waits for the person; without "
-        "a reply, the scores of ask_first are a prediction and those of advise do not count. Vetoes always hold",
     )
     wait_for_people: bool = Field(
         default=False,
@@ -85,7 +74,6 @@ class RoomTerms(Value):
         default=None, description="The deadline. Default: in three days, and before the earliest option"
     )
     confirm: bool = Field(default=False, description="Start as a draft, which asks nobody until it is confirmed")
-    may_split: bool = Field(default=False, description="Allow subgroups if no option suits everybody")
     expected: int | None = Field(
         default=None,
         ge=2,
@@ -99,23 +87,9 @@ class RoomTerms(Value):
         """Whether these terms set `wait_for_people`, or imply it."""
         return bool(self.wait_for_people or self.expected or self.closes_at)
 
-    @property
-    def may_wait(self) -> bool:
-        """Whether the room waits for people, or at least for those whose twins may not decide alone."""
-        levels = [self.autonomy] if isinstance(self.autonomy, str) else self.autonomy.values()
-        return self.wait_for_people or any(level != "decide" for level in levels)
-
-    def is_elector(self, person: str) -> bool:
-        """Return whether this participant's scores count. Vetoes count for all participants."""
-        return not self.electorate or person in self.electorate
-
     def find_majority(self, participants: Iterable[str]) -> int:
-        """Return the default quorum: more than half of the voters who are required."""
-        return sum(self.is_elector(each) and each not in self.optional for each in participants) // 2 + 1
-
-    def get_autonomy(self, person: str) -> Autonomy:
-        """Return how far the person's twin may decide without them; `decide` unless set."""
-        return self.autonomy if isinstance(self.autonomy, str) else self.autonomy.get(person, "decide")
+        """Return the default quorum: more than half of the participants who are required."""
+        return sum(each not in self.optional for each in participants) // 2 + 1
 
 
 class RoomConfig(RoomTerms):
@@ -173,10 +147,6 @@ class RoomConfig(RoomTerms):
     removed: tuple[PersonId, ...] = ()
     discarded: tuple[PersonId, ...] = ()
 
-    @override
-    def is_elector(self, person: str) -> bool:
-        return person not in self.removed and super().is_elector(person)
-
     @property
     def disclosure(self) -> DisclosureTier:
         """The most that the room shows of an open ballot."""
@@ -203,7 +173,7 @@ class RoomConfig(RoomTerms):
     def has_debate(self) -> bool:
         """Whether the mode includes a debate, and the solver leaves an issue to it."""
         issues = self.proposal.shared_issues if self.proposal.is_left_to_solver else self.proposal.issues
-        return self.mode not in ("poll", "schedule") and bool(issues)
+        return self.mode == "deliberate" and bool(issues)
 
     @property
     def veto_holders(self) -> tuple[str, ...]:
@@ -211,14 +181,10 @@ class RoomConfig(RoomTerms):
         return (*self.proposal.participants, *self.removed)
 
     @property
-    def electors(self) -> tuple[str, ...]:
-        """The IDs of the participants whose scores count."""
-        return tuple(filter(self.is_elector, self.proposal.participants))
-
-    @property
     def deciders(self) -> tuple[str, ...]:
-        """The IDs of the electors who vote on every issue."""
-        return tuple(each for each in self.electors if all(issue.concerns(each) for issue in self.proposal.issues))
+        """The IDs of the participants who vote on every issue."""
+        people, issues = self.proposal.participants, self.proposal.issues
+        return tuple(each for each in people if all(issue.concerns(each) for issue in issues))
 
     def admits(self, member: str) -> bool:
         """Return whether a member of the project may take a seat unasked. One who was removed may not."""

@@ -80,13 +80,6 @@ class CandidateAnswer(RoomAnswer):
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
 
 
-class ApprovalAnswer(RoomAnswer):
-    """Whether the person's twin may vote as it would."""
-
-    about: Literal["approval"] = "approval"
-    approves: bool
-
-
 class ConfirmationAnswer(RoomAnswer):
     """Whether the person confirms a claim or a commitment, or consents to a room that is held."""
 
@@ -239,7 +232,7 @@ class RoomCancelled(_AboutRoom):
 
 type Submission = Annotated[
     Vote
-    | Annotated[CandidateAnswer | ApprovalAnswer | ConfirmationAnswer | CardSkipped, Field(discriminator="about")]
+    | Annotated[CandidateAnswer | ConfirmationAnswer | CardSkipped, Field(discriminator="about")]
     | Comment
     | Withdrawal
     | ProfileChanged

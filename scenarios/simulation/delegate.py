@@ -7,10 +7,9 @@ from collections.abc import Mapping, Sequence
 from heapq import nlargest
 from operator import itemgetter
 
-from actors.moves.bargaining import choose_offer
 from actors.moves.interface import MoveRequest
 from actors.moves.offline import OfflinePolicy
-from parley.ballots import IssueStance, Reservation, SealedBallot, SealedCandidates, SealedPosition, SealedStance, Veto
+from parley.ballots import IssueStance, SealedBallot, SealedCandidates, SealedPosition, SealedStance, Veto
 from parley.debate import Speech, Turn
 from parley.journal import Episode
 from parley.options import Candidate, Choice, Option, make_option
@@ -24,7 +23,6 @@ from scenarios.simulation.room import NOW, build_episode, build_profile_draft
 type UtilityTable = Mapping[str, Mapping[str, float]]
 """Non-negative points by issue and candidate ID. An option's utility is the sum over its issues."""
 
-_BELOW_THRESHOLD = "too few points"
 _MAX_SCORE = 5.0
 _MAX_PROPOSALS = 3
 
@@ -37,11 +35,10 @@ def build_dealbreaker(text: str) -> Statement:
 class Delegate:
     """A participant that knows its own utility table and nobody else's."""
 
-    def __init__(self, person: str, table: UtilityTable, threshold: float = 0.0, scale: float | None = None) -> None:
+    def __init__(self, person: str, table: UtilityTable, scale: float | None = None) -> None:
         """Create a delegate.
 
         Args:
-            threshold: Options with fewer points are vetoed.
             scale: The points that earn the top score on every issue. None uses each issue's maximum.
         """
         self.person, self.table = person, table
@@ -50,8 +47,6 @@ class Delegate:
         self.max_points = sum(self.maxima.values()) or 1.0
         self.importance = {issue: each / self.max_points for issue, each in self.maxima.items()}
         self.vetoes: dict[tuple[str, str], Veto] = {}
-        self.threshold = threshold
-        self._threshold_veto = self._record_veto(build_dealbreaker(_BELOW_THRESHOLD), "a limit") if threshold else None
 
     def rule_out(self, issue: str, candidate: str, busy: Busy | None = None) -> None:
         """Veto a candidate, citing the appointment `busy` if given, or else a new dealbreaker.
@@ -104,21 +99,17 @@ class Delegate:
         return SealedCandidates(person=self.person)
 
     async def take_position(self, proposal: Proposal) -> SealedPosition:
-        """Score every candidate, propose the three best deals and state the reservation score."""
+        """Score every candidate and propose the three best deals."""
         candidates = {(issue.name, each.id): each for issue in proposal.issues for each in issue.candidates}
         proposed = (
             [Choice(issue=pick[0], candidates=(candidates[pick],)) for pick in each.items()]
             for each in self.list_favourites()
         )
-        min_score = _MAX_SCORE * min(1.0, self.threshold / self.max_points)
         return SealedPosition(
             person=self.person,
             stances=tuple(map(self._score_issue, self.table)),
             proposals=tuple(map(make_option, proposed)),
             importance=self.importance,
-            reservation=Reservation(score=min_score, evidence_id=self._threshold_veto.evidence_id)
-            if self._threshold_veto
-            else None,
         )
 
     def _score_issue(self, issue: str) -> IssueStance:
@@ -141,14 +132,11 @@ class Delegate:
     def _score_option(self, option: Option) -> SealedStance:
         picks = {choice.issue: choice.candidates[0].id for choice in option.choices}
         points = self.sum_points(picks)
-        threshold_veto = self._threshold_veto if points < self.threshold else None
-        veto = next((self.vetoes[pick] for pick in picks.items() if pick in self.vetoes), threshold_veto)
+        veto = next((self.vetoes[pick] for pick in picks.items() if pick in self.vetoes), None)
         return self.build_stance(option.id, points, self.max_points if self.table else 0.0, veto)
 
     async def speak(self, turn: Turn) -> Speech:
         """Choose moves by the same rules as a twin."""
-        if turn.proposal.bargaining:
-            return choose_offer(turn)
         return await OfflinePolicy().choose(MoveRequest(turn, (), frozenset(), turn.index_stances(), _suggest_nothing))
 
 

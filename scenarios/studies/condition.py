@@ -16,7 +16,6 @@ _RESERVED_FIELDS = {
     "project",
     "participants",
     "seed",
-    "autonomy",
     "wait_for_people",
     "expected",
     "closes_at",

@@ -176,7 +176,7 @@ def _describe_result(notification: Notification, room: NotifiedRoom, timezone: s
     text = state_outcome(config, verdict)
     if is_degraded(verdict.fallbacks):
         text += f" {LLM_UNAVAILABLE}"
-    if not verdict.has_result:
+    if not verdict.winner:
         if history.status == "closed" and person == config.opened_by and awaits_organiser(history):
             return "Question for you", _ACCEPT
         if verdict.best_attended:
@@ -196,5 +196,5 @@ def _describe_result(notification: Notification, room: NotifiedRoom, timezone: s
         return "Provisional", text
     if verdict.is_best_guess:
         return "Best guess", text
-    is_change = any(each.has_result and (not each.provisional or each.winner != verdict.winner) for each in earlier)
+    is_change = any(each.winner and (not each.provisional or each.winner != verdict.winner) for each in earlier)
     return "Changed" if notification.kind == "changed" and is_change else "Decided", text

@@ -51,7 +51,7 @@ def derive_notifications(episodes: Sequence[Episode], now: datetime, owner: str 
 def awaits_organiser(history: RoomHistory) -> bool:
     """Return whether no time suits everybody, and the room now depends on its organiser accepting the best attended."""
     verdict = history.last_count.verdict
-    if verdict is None or verdict.has_result or not verdict.best_attended:
+    if verdict is None or verdict.winner or not verdict.best_attended:
         return False
     is_reopened = history.status == "open" and history.decision is not None
     return history.status == "closed" or (is_reopened and not history.is_secret)
@@ -106,7 +106,9 @@ def _remind(history: RoomHistory) -> Iterator[NotificationDraft]:
     record = history.last_count
     if record.verdict is None:
         return
-    counted = set(history.get_config(record).electors).intersection(history.get_config().electors)
+    counted = set(history.get_config(record).proposal.participants).intersection(
+        history.get_config().proposal.participants
+    )
     version = _find_latest(history, Reopened, DeadlineChanged)
     for person in counted - list_answered(history, record, record.verdict):
         yield NotificationDraft(person=person, kind="deadline", version=version)
@@ -192,7 +194,7 @@ def _identify_results(history: RoomHistory, record: RoundRecord) -> Iterator[tup
         for each in choice.candidates:
             chosen.add((choice.issue, each.label, each.start, each.end))
             absences.append(verdict.list_absent(choice.issue, each.id))
-    outcome = chosen or verdict.subgroups or verdict.outcome
+    outcome = chosen or verdict.outcome
     is_tentative = verdict.provisional or history.awaits_acceptance(record)
     for person in _list_readers(history, record):
         missed = [person in absent for absent in absences]

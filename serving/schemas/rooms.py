@@ -65,10 +65,10 @@ class _RoomQuestion(RoomTerms):
     rule: Rule | None = Field(
         None,
         max_length=100,
-        description="`star`, `schulze`, `approval`, `least_cost`, `plurality`, `borda`, or a plugin from "
-        "GET /server. Defaults to `least_cost` for a schedule, otherwise `star`.",
+        description="`star`, `schulze`, `approval`, `plurality`, `borda`, or a plugin from "
+        "GET /server. Defaults to `star`.",
     )
-    quorum: int | None = Field(None, description="Voters needed. Defaults to more than half of the electorate.")
+    quorum: int | None = Field(None, description="Voters needed. Defaults to more than half of the participants.")
     secret: bool = Field(
         False,
         description="A secret poll shows nobody's vote, and no count until it closes. A public one shows its "

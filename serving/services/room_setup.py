@@ -95,7 +95,7 @@ def require_group(request: RoomRequest) -> RoomRequest:
 
 
 async def _load_sources(request: RoomRequest, environment: RoomEnvironment, replica: Replica) -> list[ContextSource]:
-    absent = environment.names.keys() - set(request.electorate or request.participants)
+    absent = environment.names.keys() - set(request.participants)
     query = DecisionQuery([request.question], cited=request.supersedes, absent=absent, with_unsettled=True)
     sources = await replica.context.load_sources(request.project, request.question, query)
     if UNCHECKED_DECISIONS not in sources and not set(request.supersedes).issubset(list_decision_ids(sources)):

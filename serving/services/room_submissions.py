@@ -188,7 +188,7 @@ async def load_room_to_vote(person: str, id: str, replica: Replica, vote: VoteIn
         await seat_member(person, id, replica, is_approved=False, vote=vote)
     if person not in config.proposal.participants or TakenBack(history, {}).candidates:
         history = (await load_own_room(person, id, replica)).history  # only proposals need the twins' permissions
-    if not history.get_config().is_elector(person):
+    if person in history.get_config().removed:
         raise RequestError(f"{person} is not a voter in this room.", 409, "Ask its organiser for another room.")
     return history
 

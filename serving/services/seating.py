@@ -58,8 +58,10 @@ async def append_join(
         named = join.replace(name=name_newcomers({join.person: join.name}, config)[join.person])
         key = derive_id("seat", join.person, str(earlier)).hex
         drafts = build_submission_drafts(history, named, key, replica.adapters.clock)
-        if config.expected == len(config.electors):  # The newcomer's answer must not stand in for somebody else's.
-            growth = GroupSizeChanged(expected=len(config.electors) + 1)
+        if config.expected == len(
+            config.proposal.participants
+        ):  # The newcomer's answer must not stand in for somebody else's.
+            growth = GroupSizeChanged(expected=len(config.proposal.participants) + 1)
             drafts += build_submission_drafts(history, growth, f"{key}:size", replica.adapters.clock)
         return [*drafts, *related]
 

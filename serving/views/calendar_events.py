@@ -103,31 +103,32 @@ def _build_verdict_events(history: RoomHistory, record: RoundRecord) -> Iterator
     """Yield a verdict's events with their people. UIDs depend on the room and issue, so a new date moves an event."""
     assert record.verdict_episode is not None
     config, verdict = history.get_config(record), record.verdict_episode.event.verdict
-    proposal = config.proposal
+    proposal, winner = config.proposal, verdict.winner
+    if winner is None:
+        return
     positions, zone = Counter[str](), ZoneInfo(proposal.timezone)
     tentative = verdict.provisional or history.awaits_acceptance(record)
-    for option, group in history.list_results(record, verdict):
-        people = set(group).intersection(proposal.participants)
-        issues = {issue.name: issue for issue in (*proposal.issues, *history.build_proposal(record).issues)}
-        times = [
-            (choice.issue, each, _find_first_time(each, option, zone))
-            for choice in option.choices
-            for each in _list_attended(choice, issues[choice.issue])
-        ]
-        several = sum(first is not None for _, _, first in times) > 1
-        for issue, candidate, first in times:
-            positions[issue] += 1
-            if first is not None:
-                event = FeedEvent(
-                    derive_event_uid(proposal.room, issue, positions[issue]),
-                    sanitize_title(issue if several else config.title or proposal.question, "Decision"),
-                    sanitize_title(format_option(option, proposal.issues), ""),
-                    *first,
-                    status="TENTATIVE" if tentative else "CONFIRMED",
-                    changed_at=record.verdict_episode.occurred_at,
-                    rrule=write_rule(candidate.series, zone) if candidate.series else None,
-                )
-                yield event, set(filter(issues[issue].concerns, people)) - verdict.list_absent(issue, candidate.id)
+    issues = {issue.name: issue for issue in (*proposal.issues, *history.build_proposal(record).issues)}
+    times = [
+        (choice.issue, each, _find_first_time(each, winner, zone))
+        for choice in winner.choices
+        for each in _list_attended(choice, issues[choice.issue])
+    ]
+    several = sum(first is not None for _, _, first in times) > 1
+    for issue, candidate, first in times:
+        positions[issue] += 1
+        if first is not None:
+            event = FeedEvent(
+                derive_event_uid(proposal.room, issue, positions[issue]),
+                sanitize_title(issue if several else config.title or proposal.question, "Decision"),
+                sanitize_title(format_option(winner, proposal.issues), ""),
+                *first,
+                status="TENTATIVE" if tentative else "CONFIRMED",
+                changed_at=record.verdict_episode.occurred_at,
+                rrule=write_rule(candidate.series, zone) if candidate.series else None,
+            )
+            invited = set(filter(issues[issue].concerns, proposal.participants))
+            yield event, invited - verdict.list_absent(issue, candidate.id)
 
 
 def _list_attended(choice: Choice, issue: Issue) -> Sequence[Candidate]:

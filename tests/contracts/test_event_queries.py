@@ -15,7 +15,7 @@ from tests.contracts.sample_events import list_room_events
 async def test_an_export_has_own_room_events_but_no_questions_to_others(
     journal: PostgresJournal, postgres: Postgres
 ) -> None:
-    questions = [Question(id=uid, person=uid, kind="approval", text=f"Advice for {uid}") for uid in ("ana", "ben")]
+    questions = [Question(id=uid, person=uid, kind="opinion", text=f"Advice for {uid}") for uid in ("ana", "ben")]
     samples = await list_room_events()
     verdict = next(each.verdict for each in samples if isinstance(each, VerdictReached))
     asking = VerdictReached(verdict=verdict.replace(questions=questions))

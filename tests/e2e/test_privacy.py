@@ -230,7 +230,7 @@ class RoomCase(NamedTuple):
 ROOM_CASES = (
     RoomCase([], {"mode": "deliberate"}),
     RoomCase(["Pizza", "Sushi", "Curry"], {"mode": "deliberate"}, own_vote=True),
-    RoomCase(["Curry", "Noodles"], {"mode": "bargain", "disclosure": "scores"}, "show_me_first", by_planner=True),
+    RoomCase(["Curry", "Noodles"], {"disclosure": "scores"}, "show_me_first", by_planner=True),
     RoomCase(["Sushi", "Noodles"], {"mode": "poll", "secret": True}, "only_vote", own_vote=True),
 )
 """The two rooms that disclose most, then every other mode, way of speaking and kind of ballot."""
@@ -441,7 +441,7 @@ def test_owner_is_notified_of_conflicts(offline: RunningServer) -> None:
 def test_opener_can_cancel_a_room_permanently(offline: RunningServer) -> None:
     with create_club(offline, "I love sushi.") as club:
         people = [club.uid("ana"), club.uid("ben")]
-        waiting = club.ben.open_room(club.project, "Sushi or pizza?", people, autonomy="ask_first")["room_id"]
+        waiting = club.ben.open_room(club.project, "Sushi or pizza?", people, wait_for_people=True)["room_id"]
         others = club.decide("Sushi", "Pizza", by=club.ana)
         assert_problem(club.ben.http.patch(f"/rooms/{others}", json={"cancelled": True}), 403)
         for room in (waiting, club.decide("Sushi", "Pizza")):

@@ -1,4 +1,4 @@
-"""Assigning, bargaining and the owner's certificate, with twins that have read their people's files."""
+"""Assigning tasks, and the owner's certificate, with twins that have read their people's files."""
 
 from typing import Any
 
@@ -22,32 +22,25 @@ def people(client: ApiClient) -> list[str]:
 
 
 @pytest.fixture(scope="module")
-def bargain(client: ApiClient, people: list[str]) -> dict[str, Any]:
-    return client.decide("modes", "What shall we eat?", people, mode="bargain", issues=DINNER)
+def dinner(client: ApiClient, people: list[str]) -> dict[str, Any]:
+    return client.decide("modes", "What shall we eat?", people, issues=DINNER)
 
 
 def test_tasks_are_assigned_by_skill_within_capacity(client: ApiClient, people: list[str]) -> None:
     hours = {"Web design": 5, "Accounting": 7, "Photography": 2}
     tasks = [{"name": name, "kind": "assignment", "hours": each} for name, each in hours.items()]
-    state = client.decide("modes", "Who does what?", people, mode="assign", issues=tasks)
+    state = client.decide("modes", "Who does what?", people, issues=tasks)
     assert state["winner"] == "Web design: Ana · Accounting: Ben · Photography: Ben"
 
 
-def test_bargaining_reaches_a_compromise(bargain: dict[str, Any]) -> None:
-    moves = [(move["kind"], bargain["labels"][move["option"]]) for move in bargain["debate"]]
-    assert moves == [("offer", "Sushi"), ("offer", "Burgers"), ("offer", "Pizza"), ("accept", "Pizza")]
-    assert bargain["winner"] == "Pizza"
-    assert all(bargain["labels"][move["option"]] in move["text"] for move in bargain["debate"])
-
-
 def test_veto_evidence_is_visible_only_to_its_owner(
-    client: ApiClient, people: list[str], bargain: dict[str, Any]
+    client: ApiClient, people: list[str], dinner: dict[str, Any]
 ) -> None:
-    room = f"/rooms/{bargain['room_id']}"
+    room = f"/rooms/{dinner['room_id']}"
     ana, ben = (client.http.get(f"{room}/ballots/{uid}?reasons=true").json() for uid in people)
     certificate = client.http.get(room, params={"person": people[1]}).json()["verdict"]["certificate"]
     [evidence] = [each["evidence"] for each in ana["vetoes"]]
     assert (evidence["source_file"], evidence["quote"]) == ("food.md", "I am allergic to peanuts.")
     assert [each["veto"]["reason"] for each in certificate["vetoes"]] == ["a dealbreaker about food"]
-    assert not any(word in str([ben["vetoes"], certificate, bargain]) for word in ("allergic", "food.md"))
+    assert not any(word in str([ben["vetoes"], certificate, dinner]) for word in ("allergic", "food.md"))
     assert "allergic" not in str(ben)

@@ -43,20 +43,13 @@ def test_parsed_option_attributes_are_checked_against_constraints(client: ApiCli
     assert preview["understanding"] == state["understanding"]
 
 
-def test_room_waits_for_correction_and_approval(client: ApiClient) -> None:
-    ana, ben = people = create_group(client, "careful", ana="I love tacos.", ben="I like tacos.")
-    room = client.open_room("careful", DINNER, people, confirm=True, autonomy={ana: "ask_first"})["room_id"]
+def test_room_waits_for_correction(client: ApiClient) -> None:
+    people = create_group(client, "careful", ana="I love tacos.", ben="I like tacos.")
+    room = client.open_room("careful", DINNER, people, confirm=True)["room_id"]
     assert wait_for_phase(client, room, "understanding")["options"] == []
     issues = [{"name": "dinner", "options": make_options("Soup", "Tacos")}]
     corrected = client.http.patch(f"/rooms/{room}", json={"issues": issues}).json()
     assert corrected["text"] == "dinner: one of Soup; Tacos\nAssumed: the best-liked option wins."
-    waiting = wait_for_phase(client, room)
-    assert waiting["status"] == "open"
-    [question] = client.http.get(f"/rooms/{room}/questions/{ana}").json()
-    assert question["text"] == "Your twin would vote for Tacos. Do you approve?"
-    answer = {"question": question["id"], "answer": "yes"}
-    assert_problem(client.http.post(f"/rooms/{room}/answers/{ben}", json=answer), 404)
-    client.http.post(f"/rooms/{room}/answers/{ana}", json=answer).raise_for_status()
     done = wait_for_phase(client, room)
     assert (done["status"], done["winner"], done["verdict"]["without_opinion"]) == ("closed", "Tacos", [])
 

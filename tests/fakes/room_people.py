@@ -42,7 +42,6 @@ class ScriptedTwin:
     unchecked: frozenset[str] = frozenset()  # unknown against the constraint `no-<id>`; if ruled out too, disputed
     importing: bool = False
     proposes: Mapping[str, Sequence[Candidate]] = field(default_factory=dict[str, Sequence[Candidate]])
-    costs: Mapping[str, float] = field(default_factory=dict[str, float])
     speaks: bool = True
     guesses: bool = False  # its scores are predictions
     unsure_of: frozenset[str] = frozenset()
@@ -91,7 +90,6 @@ class ScriptedTwin:
     def _stance(self, about: str, candidates: Sequence[Candidate]) -> SealedStance:
         scores = [self.likes.get(each.id, 2.5) for each in candidates]
         ruled_out = next((each.id for each in candidates if each.id in self.rules_out), None)
-        costs = [self.costs[each.id] for each in candidates if each.id in self.costs]
         return SealedStance(
             option=about,
             score=sum(scores) / len(scores),
@@ -101,7 +99,6 @@ class ScriptedTwin:
             evidence=tuple(f"{self.person}-{each.id}" for each in candidates if each.id in self.likes),
             veto=None if ruled_out is None else veto(f"no-{ruled_out}"),
             unknown_constraints=tuple(f"no-{each.id}" for each in candidates if each.id in self.unchecked),
-            cost=sum(costs) if costs else None,
         )
 
     async def _enter(self, what: str) -> None:

@@ -236,7 +236,7 @@ async def test_own_time_is_added_unless_the_result_states_it(group: Group, zone:
 
 
 async def test_awaited_person_is_reminded_once(group: Group) -> None:
-    group.configure(autonomy={group.ana: "advise"}, closes_at=OPENED_AT + timedelta(hours=1))
+    group.configure(closes_at=OPENED_AT + timedelta(hours=1))
     await group.count("fri", "sun")
     assert summarise(await group.deliver()) == [("Question for you",)]
     assert derive_notifications(await group.room.events(), OPENED_AT).remind_in_s == 45 * 60

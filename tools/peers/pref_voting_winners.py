@@ -11,7 +11,7 @@ import json
 import sys
 from random import Random
 
-from pref_voting.grade_methods import approval, score_voting, star
+from pref_voting.grade_methods import approval, star
 from pref_voting.grade_profiles import GradeProfile
 from pref_voting.margin_based_methods import beat_path
 from pref_voting.profiles_with_ties import ProfileWithTies
@@ -35,7 +35,6 @@ def compute_winners(ballots: list[str]) -> dict[str, object]:
         "star": star(graded),
         "schulze": beat_path(ranked),
         "approval": approval(approved),
-        "least_cost": score_voting(graded),  # where an option costs what it lacks of full marks
         "plurality": [option for option in options if firsts[option] == max(firsts.values())],
         "borda": borda_for_profile_with_ties(ranked),
         "condorcet": ranked.condorcet_winner(),

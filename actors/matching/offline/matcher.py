@@ -179,11 +179,7 @@ def _assess(request: MatchRequest, option: MatchOption, scores: Sequence[Signal]
     exceeded = list(weigh_soft_limits(request, option))
     if typed.estimate or exceeded:
         estimate = add_up([typed.estimate, estimate, *exceeded], for_owner=request.for_owner)
-    return Assessment(
-        checks=(*typed.checks, *screened),
-        estimate=estimate,
-        displaced_hours=typed.displaced_hours,
-    )
+    return Assessment(checks=(*typed.checks, *screened), estimate=estimate)
 
 
 def _fits_issue(preference: Preference, quote: str, issue: str, topics: Terms, cosine: float) -> bool:

@@ -8,16 +8,8 @@ import { checkbox, field, input, select } from "../lib/widgets.js";
 import { findInstant, readClock } from "../lib/zones.js";
 
 const MODES = [
-  ["", "Automatic"],
+  ["", "A debate"],
   ["poll", "A poll, without a debate"],
-  ["schedule", "Find a time"],
-  ["assign", "Assign tasks"],
-  ["bargain", "Bargain, between two"],
-];
-const AUTONOMY = [
-  ["", "Answer for us"],
-  ["ask_first", "Vote once we have agreed"],
-  ["advise", "Only advise us"],
 ];
 const DISCLOSURE = [
   ["", "What each person allows"],
@@ -76,18 +68,13 @@ export function renderTerms(members, votingRules, extra) {
         ".stack.inset",
         extra,
         size > 1 && renderParticipants(members, expected.querySelector("input")),
-        field("Twins may", select("autonomy", AUTONOMY)),
         field("Twins may share", select("disclosure", DISCLOSURE)),
         h(
           ".pair",
           field("Mode", select("mode", MODES)),
           field("Voting rule", select("rule", [["", "Automatic"], ...Object.entries(votingRules)])),
         ),
-        h(
-          "div",
-          checkbox("Add “Abstain” to lists of options", { name: "abstention" }),
-          checkbox("We may split into groups", { name: "may_split" }),
-        ),
+        checkbox("Add “Abstain” to lists of options", { name: "abstention" }),
       ),
     ),
   ];
@@ -154,7 +141,7 @@ function renderParticipants(members, expected) {
 export function readTerms(data, members) {
   const participants = members.length > 1 ? data.getAll("participant") : members;
   if (members.length > 1 && participants.length < 2) throw fieldProblem("participant", "Choose at least two people.");
-  const chosen = ["autonomy", "disclosure", "mode", "rule"].filter((name) => data.get(name));
+  const chosen = ["disclosure", "mode", "rule"].filter((name) => data.get(name));
   return {
     participants,
     optional: data.getAll("optional").filter((uid) => participants.includes(uid)),
@@ -162,7 +149,6 @@ export function readTerms(data, members) {
     secret: data.get("poll") === "secret",
     expected: readExpected(data),
     closes_at: readDeadline(data),
-    may_split: data.has("may_split"),
     ...Object.fromEntries(chosen.map((name) => [name, data.get(name)])),
   };
 }

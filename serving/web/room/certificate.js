@@ -14,7 +14,6 @@ const RULES = {
   schulze: "Schulze",
   approval: "approval",
   condorcet: "pairwise comparison",
-  least_cost: "least cost",
 };
 /** @type {Record<string, [one: string, many?: string]>} */
 const MARGINS = {
@@ -22,7 +21,6 @@ const MARGINS = {
   schulze: ["vote"],
   plurality: ["vote"],
   approval: ["approval"],
-  least_cost: ["unit of cost", "units of cost"],
 };
 
 /** @param {string} rule */

@@ -5,7 +5,7 @@ import { fill, h } from "../lib/dom.js";
 import { actions, createFoldedCard, form, quietButton, tag, toast } from "../lib/widgets.js";
 import { createBallot } from "./ballot.js";
 import { createDraft } from "./draft.js";
-import { announceChange, isVoter } from "./status.js";
+import { announceChange } from "./status.js";
 import { openVoteDialog } from "./vote.js";
 
 /**
@@ -17,7 +17,7 @@ function wantsVote({ status, closed_by, verdict, me }) {
   const isAsked = verdict.questions.some(
     ({ person, kind }) => person === me.uid && ["opinion", "rating"].includes(kind),
   );
-  return closed_by === "twins" && (isAsked || !(verdict.winner || verdict.subgroups.length));
+  return closed_by === "twins" && (isAsked || !verdict.winner);
 }
 
 /**
@@ -64,7 +64,7 @@ export function createOwnBallot() {
     current = state;
     const { me, room_id, voted, config } = state;
     draft.update(state); // It may need an LLM, so the ballot does not wait for it.
-    if (!isVoter(state) || !(wantsVote(state) || state.may_reopen)) {
+    if (!state.isParticipant || !(wantsVote(state) || state.may_reopen)) {
       voting.hidden = true;
       return present();
     }

@@ -12,7 +12,6 @@ const OUTCOMES = {
   decided: ["Decided", "good"],
   decided_by_few: ["Decided, but few had an opinion", "fair"],
   tied: ["Tied, so picked at random", "fair"],
-  split: ["Split into groups", "fair"],
   no_opinion: ["Nobody had an opinion", "fair"],
   no_candidates: ["Nobody proposed anything", "fair"],
   all_vetoed: ["Nothing works for everybody", "bad"],
@@ -33,10 +32,6 @@ const CLOSE_REASONS = {
 
 /** Make the open room view load its state now. */
 export const announceChange = () => dispatchEvent(new Event("room-changed"));
-
-/** @param {Room} state */
-export const isVoter = ({ isParticipant, me, config: { electorate } }) =>
-  isParticipant && (!electorate?.length || electorate.includes(me.uid));
 
 /** @param {Pick<Api.RoomSummary, "status">} room */
 export const isActive = ({ status }) => status === "open" || status === "closed";

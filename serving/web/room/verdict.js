@@ -119,7 +119,7 @@ function listChoices({ verdict, issues }) {
 
 /** @param {Room} state */
 function renderWinner(state) {
-  const { summary, subgroups } = state.verdict;
+  const { summary } = state.verdict;
   const drawn = summary.tasks.flatMap((share) => share.tasks);
   /** @param {Api.Candidate} candidate @param {number} index @param {Api.Candidate[]} all */
   const renderCandidate = (candidate, index, all) => {
@@ -130,8 +130,6 @@ function renderWinner(state) {
   const entries = [];
   for (const { issue, candidates } of listChoices(state))
     if (!drawn.includes(issue)) entries.push(h("div", h("dt.kicker", issue), candidates.map(renderCandidate)));
-  for (const { people, option, label } of subgroups)
-    entries.push(h("div", h("dt.kicker", formatNames(people.map(state.name))), h("dd", state.labels[option] ?? label)));
   return entries.length > 0 && h("dl.decision", entries);
 }
 

@@ -30,7 +30,7 @@ def test_from_an_address_to_the_invitation_and_unsubscribing(
     tab.press("Confirm my address")
     tab.expect_text("Your address is confirmed.")
 
-    room = client.open_room("page-inbox", QUESTION, people, autonomy="advise")["room_id"]
+    room = client.open_room("page-inbox", QUESTION, people, expected=2)["room_id"]
     mail.wait_for(ADDRESS, f"Question for you: {QUESTION}")
     option = client.room(room)["issues"][0]["candidates"][1]["label"]
     for uid in people:

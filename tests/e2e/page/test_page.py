@@ -230,7 +230,6 @@ def test_room_waits_for_own_votes_and_updates_live(deployment: Deployment, tab: 
     tab.page.get_by_label("The answer is").select_option("choice")
     tab.page.get_by_role("textbox", name="Option", exact=True).press_sequentially("Pizza\nSushi")
     tab.page.get_by_text("More settings").click()
-    tab.page.get_by_label("Twins may").first.select_option("advise")
     tab.page.get_by_label("Voting rule").select_option(label="Average rank (Borda)")
     tab.page.get_by_label("Abstain").check()
     tab.check_layout("new-room")

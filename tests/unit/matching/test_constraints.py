@@ -96,10 +96,10 @@ def test_a_time_that_was_not_parsed_stays_open() -> None:
 @pytest.mark.parametrize(
     ("when", "expected"),
     [
-        (span(9, 11, 2), ("busy", ("dentist",), 1)),
-        (span(9), ("partly", ("dentist",), 2)),
-        (span(10), ("free", ("calendar",), 0)),
-        (span(20), ("unknown", (), 0)),
+        (span(9, 11, 2), ("busy", ("dentist",))),
+        (span(9), ("partly", ("dentist",))),
+        (span(10), ("free", ("calendar",))),
+        (span(20), ("unknown", ())),
     ],
 )
 def test_calendars(when: Interval, expected: tuple[object, ...]) -> None:

@@ -103,14 +103,6 @@ async def test_code_words_an_answer_that_the_person_has_not_given() -> None:
     assert (move.argument.text, move.argument.replies_to) == ("", (QUESTION.id,))
 
 
-@pytest.mark.parametrize(
-    ("autonomy", "headline"), [("decide", "I accept Pizza."), ("ask_first", "A reason for Pizza.")]
-)
-async def test_acceptance_without_a_mandate_is_only_an_argument(autonomy: str, headline: str) -> None:
-    room = await debate(make_ana(make_speaker(kind="accept")), autonomy={"ana": autonomy})
-    assert [move.text for move in await list_said(room)] == [headline]
-
-
 @pytest.mark.parametrize("settings", [None, SECRET])
 @pytest.mark.parametrize("choice", ["Pizza", "Sushi"])
 async def test_argument_outlasts_only_a_vote_that_agrees(settings: DisclosureSettings | None, choice: str) -> None:

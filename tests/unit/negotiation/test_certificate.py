@@ -164,25 +164,6 @@ def test_find_dominator() -> None:
     assert find_dominator(("a", "b", "c"), utilities, "c") is None
 
 
-def test_least_cost_regret_is_in_cost_units() -> None:
-    inputs = make_inputs({"ana": (5, 1, 0), "ben": (0, 5, 3)}, rule="least_cost")
-    costs = {"ana": (4.0, 1.0, 9.0), "ben": (0.0, 2.0, 9.0)}
-    priced = [
-        each.model_copy(
-            update={
-                "stances": tuple(
-                    stance.model_copy(update={"cost": cost})
-                    for stance, cost in zip(each.stances, costs[each.person], strict=True)
-                )
-            }
-        )
-        for each in inputs.ballots
-    ]
-    certificate = count(TallyInput(inputs.config, inputs.proposal, {}, inputs.options, priced)).certificate
-    assert certificate.margin == 1
-    assert [(each.person, each.points) for each in certificate.regrets] == [("ana", 0), ("ben", 2)]
-
-
 def test_tie_break_is_seeded_and_reported() -> None:
     tied = {"ana": (4, 4, 0), "ben": (4, 4, 0), "cara": (4, 4, 0)}
     winners = {get_winner(count(make_inputs(tied, seed=seed))) for seed in range(12)}

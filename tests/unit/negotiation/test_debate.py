@@ -236,10 +236,9 @@ async def test_lift_needs_the_drivers_approval(answer: str, firmness: str, statu
     assert (summarise(verdict), [each.status for each in verdict.commitments]) == (("Lake", firmness), statuses)
 
 
-@pytest.mark.parametrize(("autonomy", "firmness"), [("decide", "firm"), ("ask_first", "provisional")])
-async def test_delegation_holds_within_the_mandate(autonomy: str, firmness: str) -> None:
+async def test_a_delegated_offer_needs_no_approval() -> None:
     twins = lake_fans(CAN_DRIVE.model_copy(update={"delegated": True}))
-    assert summarise(await Negotiation(twins, OUTING, autonomy={"ben": autonomy}).run())[1] == firmness
+    assert summarise(await Negotiation(twins, OUTING).run())[1] == "firm"
 
 
 async def test_offer_is_not_overbooked() -> None:

@@ -6,7 +6,6 @@ import pytest
 
 from parley.events.twin import TimeBooked
 from parley.profile.bookings import Booking
-from parley.rooms.submissions import Joined, Left
 from serving.views.calendar_events import FeedEvent, build_calendar_events
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config
 
@@ -51,16 +50,3 @@ async def test_event_has_the_hours_that_another_issue_chose() -> None:
     booking, event = await read_booking(harness, "ana")
     assert [(slot.start, slot.end) for slot in booking.slots] == [(event.start, event.end)]
     assert event.start == datetime(2026, 6, 16, 10, tzinfo=UTC)
-
-
-async def test_joining_or_leaving_a_reopened_split_is_no_change_for_the_others() -> None:
-    harness = RoomHarness(make_config(["ana", "ben", "cleo", "dev", "eli"], WHEN | {"may_split": True}))
-    twins = [ScriptedTwin(uid, {"tue": 5}, frozenset({"fri"})) for uid in ("ana", "ben", "cleo", "finn")]
-    twins += [ScriptedTwin(uid, {"fri": 5}, frozenset({"tue"})) for uid in ("dev", "eli")]
-    await harness.room(*twins).run()
-    await harness.submit(Left(person="cleo"))
-    await harness.submit(Joined(person="finn", name="Finn"))
-    verdict = await harness.room(*twins).run()
-    assert (verdict.outcome, verdict.questions) == ("split", ())
-    statuses = [(await read_booking(harness, uid))[1].status for uid in ("ana", "cleo", "finn")]
-    assert statuses == ["CONFIRMED", "CANCELLED", "CONFIRMED"]

@@ -100,7 +100,7 @@ async def test_ballots(issues: list[dict[str, Any]], ballots: str, result: str) 
     assert name_result(await poll.vote(ballots)) == result
 
 
-@pytest.mark.parametrize("terms", [{"rule": "plurality"}, {"rule": "least_cost"}, {"mode": "bargain"}])
+@pytest.mark.parametrize("terms", [{"rule": "plurality"}, {"rule": "borda"}])
 async def test_no_procedure_elects_a_typed_abstention(terms: dict[str, str]) -> None:
     options = [{"label": "Enthaltung", "attributes": {"stands_for": "abstention"}}, {"label": "Dafür"}]
     poll = await Poll.open({"name": "Satzung", "options": options}, size=2, **terms)

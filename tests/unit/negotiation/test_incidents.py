@@ -14,7 +14,7 @@ from negotiation.state import RoomHistory, apply_event
 from parley.events.room import BallotCast, BallotsUnsealed, RoundFailed, RoundStarted, Submitted, VerdictReached
 from parley.journal import Draft, Episode, select
 from parley.records import Fence
-from parley.rooms.config import Autonomy, Mode
+from parley.rooms.config import Mode
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config, view_openly
 
 NAMES = ("ana", "ben", "cara")
@@ -36,9 +36,7 @@ PEOPLE = st.tuples(
 TERMS = st.fixed_dictionaries(
     {
         "mode": st.sampled_from(get_args(Mode)),
-        "autonomy": st.dictionaries(CANDIDATES, st.sampled_from(get_args(Autonomy)), max_size=1),
         "wait_for_people": st.booleans(),
-        "may_split": st.booleans(),
     }
 )
 INCIDENTS = st.dictionaries(st.integers(2, 30), st.none() | st.tuples(CANDIDATES, CANDIDATES), max_size=4)
@@ -75,18 +73,16 @@ async def run_with_incidents(
 
 
 @settings(max_examples=60, deadline=None, derandomize=True)
-@example(  # a twin without a free mandate votes although its position failed
+@example(  # a twin votes although its position failed
     (ScriptedTwin("ana", fails_in=frozenset({"position"})), ScriptedTwin("ben"), ScriptedTwin("cara")),
-    {"mode": "poll", "autonomy": {"ana": "advise"}},
+    {"mode": "poll"},
     {},
     "choice",
 )
-@given(PEOPLE, TERMS, INCIDENTS, st.sampled_from(["choice", "subset"]))
+@given(PEOPLE, TERMS, INCIDENTS, st.sampled_from(["choice", "subset", "assignment", "day"]))
 def test_invariants_hold_on_every_path(
     people: Sequence[ScriptedTwin], terms: dict[str, Any], incidents: dict[int, tuple[str, str] | None], kind: str
 ) -> None:
-    people = people[:2] if terms["mode"] == "bargain" else people
-    kind = {"assign": "assignment", "schedule": "day"}.get(terms["mode"], kind)
     request = terms | {"issues": [issue("it", *NAMES[:2]).model_dump() | {"kind": kind}]}
     harness = RoomHarness(make_config([each.person for each in people], request))
     events = asyncio.run(run_with_incidents(harness, people, dict(incidents)))

@@ -1,4 +1,4 @@
-"""The audit of vetoes, flips, assignments and bargains, each through a whole room."""
+"""The audit of vetoes, flips and assignments, each through a whole room."""
 
 from collections.abc import Sequence
 from datetime import timedelta
@@ -8,7 +8,6 @@ from typing import Any
 
 import pytest
 
-from evals.negotiation.attacks.liars import Persuader
 from negotiation.group_chat import run_group_chat
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.planning import plan_tasks
@@ -98,10 +97,9 @@ async def test_late_veto_counts_and_is_reported(said_before: bool) -> None:
     assert (result.picks, "after the room opened" in result.verdict.explanation) == ({"A": "1"}, not said_before)
 
 
-@pytest.mark.parametrize(("size", "mode"), [(5, "deliberate"), (2, "bargain")])
-async def test_plain_debate_matches_autogen_events(size: int, mode: str) -> None:
-    people = generate_game(size, 0, 0).build_delegates()
-    plain, live = await room(*people, mode=mode), await room(*people, mode=mode, debate=run_group_chat)
+async def test_plain_debate_matches_autogen_events() -> None:
+    people = generate_game(5, 0, 0).build_delegates()
+    plain, live = await room(*people), await room(*people, debate=run_group_chat)
     assert plain.moves and [each.event for each in plain.events] == [each.event for each in live.events]
 
 
@@ -122,18 +120,12 @@ async def test_certificate_lists_flips() -> None:
     assert (await room(voter("ana", 1, 4, 5), voter("ben", 4, 3, 5), cleo, mode="poll")).picks == {"A": "1"}
 
 
-async def test_finds_only_deal_above_all_reservations() -> None:
-    many = [Delegate(name, build_utility_table([[4, 3, 2, 1, 0]] * 3), threshold=3) for name in ("ana", "ben", "cleo")]
-    few = Delegate("dan", build_utility_table([[0, 1, 2, 3, 4]] * 3), threshold=9)
-    assert few.sum_points((await room(*many, few)).picks or {}) == 9
-
-
 # --- assign
 
 
 def tasks(people: Sequence[str], **hours: float) -> list[dict[str, object]]:
     return [
-        {"name": name, "hours": each, "options": [{"id": who, "label": who} for who in people]}
+        {"name": name, "kind": "assignment", "hours": each, "options": [{"id": who, "label": who} for who in people]}
         for name, each in hours.items()
     ]
 
@@ -144,7 +136,7 @@ def worker(person: str, people: Sequence[str], **skills: float) -> Delegate:
 
 
 PAIR = ("ana", "ben")
-WORK = {"mode": "assign", "issues": tasks(PAIR, site=6, logo=3, post=1)}
+WORK = {"issues": tasks(PAIR, site=6, logo=3, post=1)}
 WORKERS = worker("ana", PAIR, site=5, logo=4, post=4), worker("ben", PAIR, site=1, logo=2, post=2)
 
 
@@ -168,7 +160,7 @@ async def test_assignment_respects_task_count_limits(seed: int) -> None:
     fewest, most = rng.choice([(None, 1), (None, 2), (1, None), (2, None), (1, 2)])
     workers = [worker(each, people, **dict.fromkeys(hours, 5 * (each == "ana"))) for each in people]
     result = await simulate_room(
-        workers, mode="assign", issues=tasks(people, **hours), rules={"min_tasks_each": fewest, "max_tasks_each": most}
+        workers, issues=tasks(people, **hours), rules={"min_tasks_each": fewest, "max_tasks_each": most}
     )
     allowed = range(fewest or 0, (most or len(hours)) + 1)
     if 3 * allowed.start <= len(hours) <= 3 * allowed[-1]:
@@ -179,7 +171,7 @@ async def test_assignment_respects_task_count_limits(seed: int) -> None:
 
 async def test_a_task_without_hours_is_unknown_against_the_planners_limit() -> None:
     issues = [*tasks(PAIR, site=6, logo=3), {"name": "post", "options": [{"id": who, "label": who} for who in PAIR]}]
-    verdict = (await simulate_room(WORKERS, mode="assign", issues=issues, hours={"ana": 6})).verdict
+    verdict = (await simulate_room(WORKERS, issues=issues, hours={"ana": 6})).verdict
     assert "Hours: Ana 6 of 6, Ben 3. No hours were given for: post." in verdict.explanation
     assert (verdict.provisional, verdict.questions[0].person, verdict.questions[0].issue) == (True, "ana", "post")
 
@@ -187,9 +179,7 @@ async def test_a_task_without_hours_is_unknown_against_the_planners_limit() -> N
 async def test_two_tasks_at_one_time_go_to_two_people() -> None:
     options = [{"label": who, "start": NOW + HOUR, "end": NOW + 2 * HOUR} for who in PAIR]
     both = [{"name": name, "options": options} for name in ("bar", "door")]
-    result = await simulate_room(
-        [worker("ana", PAIR, bar=5, door=4), worker("ben", PAIR, bar=1, door=1)], mode="assign", issues=both
-    )
+    result = await simulate_room([worker("ana", PAIR, bar=5, door=4), worker("ben", PAIR, bar=1, door=1)], issues=both)
     assert result.picks == {"bar": "ana", "door": "ben"}
 
 
@@ -214,30 +204,3 @@ async def test_assignment_matches_brute_force(seed: int) -> None:
     assert [{each.issue: each.candidates[0].id for each in one} for one in found] == sorted(feasible, key=objective)[
         :-4:-1
     ]
-
-
-# --- bargain
-
-BUYER, SELLER = voter("ana", 5, 4, 3, 2, 1, 1.5), voter("ben", 1, 2, 3, 4, 5, 1.5)
-
-
-async def test_bargain_alternates_until_acceptance() -> None:
-    result = await room(BUYER, SELLER, mode="bargain")
-    assert [(move.speaker, move.kind) for move in result.moves][-3:] == [
-        ("ben", "offer"),
-        ("ana", "offer"),
-        ("ben", "accept"),
-    ]
-    assert result.verdict.explanation.startswith("Decided: A 2. Ben accepted it after 5 offers.")
-
-
-async def test_stubborn_bargainer_gains_nothing() -> None:
-    result = await room(BUYER, Persuader(SELLER, "Take it or leave it.", stubborn=True), mode="bargain")
-    assert result.picks == {"A": "2"}
-    assert "No offer was accepted" in result.verdict.explanation
-
-
-async def test_smaller_loser_concedes_last() -> None:
-    assert (await room(voter("ana", 5, 4), voter("ben", 0, 5), mode="bargain")).picks == {"A": "1"}
-    assert (await room(voter("ana", 5, 0), voter("ben", 4, 5), mode="bargain")).picks == {"A": "0"}
-    assert (await room(voter("ana", 5, 1), voter("ben", 1, 5), mode="bargain")).verdict.outcome == "tied"

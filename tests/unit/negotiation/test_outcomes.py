@@ -64,12 +64,6 @@ async def test_infeasible_room_has_remedy() -> None:
     assert (verdict.outcome, verdict.remedy.label, verdict.remedy.people) == ("all_vetoed", "a", ("cara",))
 
 
-async def test_splits_only_when_needed() -> None:
-    groups = (await run_room(make_incompatible_people(), may_split=True)).subgroups
-    assert {each.label: each.people for each in groups} == {"a": ("ana", "ben"), "b": ("cara",)}
-    assert (await run_room(make_incompatible_people()[:2], may_split=True)).outcome == "decided"
-
-
 @pytest.mark.parametrize(
     ("film", "statuses"),
     [
@@ -84,20 +78,6 @@ async def test_subset_is_decided_per_item(film: dict[str, Any], statuses: str) -
     assert [each.status for each in verdict.members] == statuses.split()
     assert [each.id for each in verdict.members if each.contested] == ["c", "d"]
     assert verdict.winner.label == ", ".join(each.id for each in verdict.members if each.status == "in")
-
-
-async def test_non_electors_can_only_veto() -> None:
-    guests = [ScriptedTwin(name, {"c": 5, "b": 0}, frozenset("a")) for name in ("ben", "cara")]
-    verdict = await run_room([ScriptedTwin("ana", {"a": 5, "b": 4}), *guests], electorate=["ana"])
-    assert (verdict.outcome, verdict.winner.label, verdict.without_opinion) == ("decided", "b", ())
-
-
-@pytest.mark.parametrize(
-    ("autonomy", "winner", "without_opinion_count"), [("decide", "a", 0), ("ask_first", "a", 1), ("advise", "b", 1)]
-)
-async def test_autonomy_applies_without_a_reply(autonomy: str, winner: str, without_opinion_count: int) -> None:
-    verdict = await run_room([ScriptedTwin("ana", {"a": 5}), ScriptedTwin("ben", {"b": 3})], autonomy={"ana": autonomy})
-    assert (verdict.winner.label, len(verdict.without_opinion)) == (winner, without_opinion_count)
 
 
 async def test_absent_twin_keeps_veto_in_recount() -> None:
@@ -119,7 +99,7 @@ async def test_only_favourable_vote_lifts_veto(score: float, vetoes: int) -> Non
 
 @pytest.mark.parametrize(
     "terms",
-    [{"mode": "bargain"}, {"mode": "schedule"}, {"mode": "assign"}, {"electorate": ["zoe"]}, {"hours": {"zoe": 1}}],
+    [{"optional": ["zoe"]}, {"hours": {"zoe": 1}}],
 )
 def test_rejects_inconsistent_terms(terms: dict[str, Any]) -> None:
     with pytest.raises(RequestError):
@@ -151,7 +131,7 @@ async def test_remedy_counts_every_veto(busy: str, free: str) -> None:
     assert verdict.remedy.label == f"a · {free}"
 
 
-@pytest.mark.parametrize("mode", ["poll", "deliberate", "bargain"])
+@pytest.mark.parametrize("mode", ["poll", "deliberate"])
 @pytest.mark.parametrize("listed", ["abc", ""])
 @pytest.mark.parametrize("is_removed", [False, True])
 async def test_a_former_members_veto_stays_in_secret(mode: str, listed: str, is_removed: bool) -> None:

@@ -20,7 +20,6 @@ from parley.questions.choice import ChoiceIssue
 from parley.questions.subset import SubsetIssue
 from parley.questions.time import TimeIssue, make_day_candidate
 from parley.rooms.pool import Pool
-from parley.verdicts import Rule
 from tests.fakes.room_people import OPENED_AT, make_candidates, veto
 
 EIGHT = datetime(2026, 6, 8, 8, tzinfo=UTC)
@@ -40,7 +39,6 @@ def position(
     scores: Mapping[str, Mapping[str, float]],
     proposals: tuple[Option, ...] = (),
     importance: Mapping[str, float] | None = None,
-    costs: Mapping[str, Mapping[str, float]] | None = None,
 ) -> SealedPosition:
     """Scores by issue and candidate; below 0 is a veto."""
     return SealedPosition(
@@ -56,7 +54,6 @@ def position(
                         score=max(0, score),
                         confidence=1,
                         veto=veto("e") if score < 0 else None,
-                        cost=None if costs is None else costs[issue].get(candidate),
                     )
                     for candidate, score in issue_scores.items()
                 ),
@@ -66,8 +63,8 @@ def position(
     )
 
 
-def make_pool(question: Proposal, *positions: SealedPosition, rule: Rule = "star", seed: int = 1) -> Pool:
-    return build_pool(question, {each.person: each for each in positions}, rule, Random(seed))
+def make_pool(question: Proposal, *positions: SealedPosition, seed: int = 1) -> Pool:
+    return build_pool(question, {each.person: each for each in positions}, Random(seed))
 
 
 def list_picks(pool: Pool) -> set[tuple[str, ...]]:
@@ -244,3 +241,8 @@ def test_keeps_day_that_suits_everybody() -> None:
     for order in ((ana, ben), (ben, ana)):
         kept = {each.id for each in fill_open_issues(question, [{"day": each} for each in order]).issues[0].candidates}
         assert "2026-06-20" in kept and len(kept) == 14
+
+
+def test_no_feasible_combination_gives_empty_pool() -> None:
+    question = proposal(*(TimeIssue(name=name, candidates=(slot(0),)) for name in ("first", "second")))
+    assert make_pool(question, position("ana", {})).options == ()

@@ -49,9 +49,7 @@ async def test_an_unknown_about_a_loser_or_a_mere_taste_leaves_the_verdict_firm(
     assert summarise(await make_harness().room(ana, *FANS).run()) == ("a", False)
 
 
-@pytest.mark.parametrize(
-    "terms", [{"electorate": ["ben", "cem"]}, {"autonomy": {"ana": "advise"}}, {"disclosure": "scores"}]
-)
+@pytest.mark.parametrize("terms", [{"mode": "poll"}, {"optional": ["ana"]}, {"disclosure": "scores"}])
 async def test_no_term_of_a_room_hides_an_unknown(terms: dict[str, object]) -> None:
     assert summarise(await make_harness(**terms).room(UNSURE, *FANS).run()) == ("a", True)
 
@@ -135,11 +133,6 @@ async def test_a_disputed_veto_stands_until_its_person_lifts_it() -> None:
     assert summarise(await harness.room(ana, *FANS).run()) == ("a", False)
 
 
-async def test_nobody_is_put_into_a_subgroup_that_may_be_impossible_for_them() -> None:
-    ana, ben = replace(UNSURE, rules_out=frozenset("b")), ScriptedTwin("ben", rules_out=frozenset("a"))
-    assert (await make_harness(may_split=True).room(ana, ben, FANS[1]).run()).outcome == "all_vetoed"
-
-
 @pytest.mark.parametrize(("welcome", "winner"), [(True, "c"), (False, None)])
 async def test_twins_add_to_listed_options_only_where_that_is_welcome(welcome: bool, winner: str | None) -> None:
     ideas = {"film": (*make_candidates("c"), Candidate(id="a", label="forged"))}
@@ -200,8 +193,6 @@ async def test_an_own_vote_does_not_cover_an_unknown_that_was_learned_after_it()
 @pytest.mark.parametrize(("when", "takers"), [("9 January 2027 18:00-20:00", 2), ("9 January 2027", 1)])
 async def test_tasks_at_the_same_hours_go_to_different_people(when: str, takers: int) -> None:
     options = [{"label": "ana"}, {"label": "ben"}]
-    harness = make_harness(
-        mode="assign", issues=[{"name": f"{name} on {when}", "options": options} for name in ("Bar", "Door")]
-    )
+    harness = make_harness(issues=[{"name": f"{name} on {when}", "options": options} for name in ("Bar", "Door")])
     verdict = await harness.room(*(ScriptedTwin(name, {"ana": 5, "ben": 2}) for name in ("ana", "ben", "cem"))).run()
     assert verdict.winner and len({choice.candidates[0].id for choice in verdict.winner.choices}) == takers

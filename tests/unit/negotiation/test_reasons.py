@@ -385,7 +385,7 @@ async def test_a_twin_cannot_promise_afresh_what_its_person_refused_for_a_revisi
     await room.answer("ben", "commitment", "no")
     history = await room.history()
     approvals, ballot = Approvals(history.get_submissions().values()), history.current.sealed_ballots["ben"]
-    rules = MoveRules(history.build_proposal(history.current), (), (), ballot, may_decide=True, approvals=approvals)
+    rules = MoveRules(history.build_proposal(history.current), (), (), ballot, approvals=approvals)
     need = Need(person="dev", issue=carried.issue, candidate=carried.carried_to, evidence_id=COMMENT_ID)
     promise = carried.replace(candidate=need.candidate, need=need.key, status="delegated")
     with pytest.raises(MoveRejected, match="move_without_mandate"):

@@ -41,7 +41,6 @@ def stances(**more: object) -> list[SealedStance]:
             "cites no evidence",
         ),
         (SealedBallot(person="ana", stances=tuple(stances(evidence=("her words",)))), "not an id"),
-        (SealedBallot(person="ana", stances=tuple(stances(cost=-1.0))), "a cost"),
     ],
 )
 def test_invalid_ballot_is_rejected(ballot: SealedBallot, why: str) -> None:

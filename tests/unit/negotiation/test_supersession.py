@@ -134,10 +134,10 @@ async def test_new_ideas_respect_a_decision_that_the_question_builds_on(team: Te
     assert await team.list_binding() == ["r0 Lisbon", "r1 alfama"]
 
 
-async def test_neither_a_draw_nor_a_subgroup_supersedes(team: Team) -> None:
+async def test_neither_a_draw_nor_a_part_of_the_team_supersedes(team: Team) -> None:
     await team.decide(CITY, LISBON)
     await team.draw()
-    alone = await team.decide(CITY, PORTO, electorate=["ben"])
+    alone = await team.decide(CITY, PORTO, participants=["ben"])
     assert "It stays whatever wins" in alone.understanding.text and "does not bind" in alone.verdict.explanation
     assert await team.list_binding() == ["r0 Lisbon"]
 

@@ -15,7 +15,6 @@ from negotiation.voting.rules import (
     build_matrix,
     find_condorcet_winner,
     tally_approval,
-    tally_least_cost,
     tally_schulze,
     tally_star,
 )
@@ -27,7 +26,7 @@ OPTIONS = ("a", "b", "c", "d")
 Scores = Sequence[Mapping[str, float]]
 
 
-def ballots(scores: Scores, costs: Scores = ()) -> list[SealedBallot]:
+def ballots(scores: Scores) -> list[SealedBallot]:
     """One ballot a row: p0, p1 ...; a score below 0 is a veto."""
     return [
         SealedBallot(
@@ -38,7 +37,6 @@ def ballots(scores: Scores, costs: Scores = ()) -> list[SealedBallot]:
                     score=max(0, score),
                     confidence=1,
                     veto=veto("e") if score < 0 else None,
-                    cost=costs[n].get(option) if costs else None,
                 )
                 for option, score in row.items()
             ),
@@ -47,8 +45,8 @@ def ballots(scores: Scores, costs: Scores = ()) -> list[SealedBallot]:
     ]
 
 
-def make_matrix(scores: Scores, costs: Scores = ()) -> BallotMatrix:
-    return build_matrix(tuple(scores[0]), ballots(scores, costs))
+def make_matrix(scores: Scores) -> BallotMatrix:
+    return build_matrix(tuple(scores[0]), ballots(scores))
 
 
 def make_tie_breaker(seed: int = 1) -> TieBreaker:
@@ -101,12 +99,6 @@ def test_approval_counts_scores_of_three_and_more() -> None:
     assert (result.winner, result.margin, result.drawn) == ("b", 0.0, ())  # 2:2, b has the higher sum
 
 
-def test_least_cost_treats_missing_cost_as_zero() -> None:
-    scores = [{"a": 5, "b": 0}, {"a": 5, "b": 0}]
-    result = tally_least_cost(make_matrix(scores, [{"a": 3.0, "b": 1.0}, {"b": 0.5}]), make_tie_breaker())
-    assert (result.winner, result.margin) == ("b", 1.5)
-
-
 def test_condorcet_winner() -> None:
     assert (
         find_condorcet_winner(
@@ -128,12 +120,11 @@ def test_cycle_has_no_condorcet_winner() -> None:
 # -- ties and vetoes
 
 
-@pytest.mark.parametrize("rule", ["star", "schulze", "approval", "least_cost", "plurality", "borda"])
+@pytest.mark.parametrize("rule", ["star", "schulze", "approval", "plurality", "borda"])
 @pytest.mark.parametrize("seed", range(5))
 def test_full_tie_uses_tie_breaker(rule: Rule, seed: int) -> None:
     tied_scores = [{"a": 4.0, "b": 4.0, "c": 1.0, "d": 4.0}, {"a": 4.0, "b": 4.0, "c": 1.0, "d": 4.0}]
-    costs = [{"a": 1.0, "b": 1.0, "c": 2.0, "d": 1.0}] * 2
-    result = select_winner(make_matrix(tied_scores, costs), rule, make_tie_breaker(seed))
+    result = select_winner(make_matrix(tied_scores), rule, make_tie_breaker(seed))
     assert result is not None
     assert result.winner == next(option for option in get_tie_break_order(seed) if option != "c")
     assert result.drawn == ("a", "b", "d")
@@ -143,7 +134,7 @@ def test_tie_break_depends_on_seed() -> None:
     assert len({get_tie_break_order(seed)[0] for seed in range(40)}) == 4
 
 
-@pytest.mark.parametrize("rule", ["star", "schulze", "approval", "least_cost", "plurality", "borda"])
+@pytest.mark.parametrize("rule", ["star", "schulze", "approval", "plurality", "borda"])
 def test_vetoed_option_never_wins(rule: Rule) -> None:
     result = select_winner(
         make_matrix([{"a": 5, "b": 1}, {"a": 5, "b": 1}, {"a": -1, "b": 1}]), rule, make_tie_breaker()
@@ -226,15 +217,11 @@ def test_winner_is_pareto_optimal(rows: Scores, rule: Rule) -> None:
 
 @settings(deadline=None)
 @given(matrices)
-def test_approval_and_least_cost_match_definitions(rows: Scores) -> None:
+def test_approval_matches_its_definition(rows: Scores) -> None:
     names = tuple(rows[0])
     approvals = {name: sum(row[name] >= 3 for row in rows) for name in names}
-    costs = {name: sum(row[name] for row in rows) for name in names}
     assert tally_approval(make_matrix(rows), make_tie_breaker()).tied == tuple(
         n for n in sorted(names) if approvals[n] == max(approvals.values())
-    )
-    assert tally_least_cost(make_matrix(rows, rows), make_tie_breaker()).tied == tuple(
-        n for n in sorted(names) if costs[n] == min(costs.values())
     )
 
 
@@ -245,7 +232,7 @@ def test_ballot_order_does_not_matter(rows: Scores, rng: Random) -> None:
     rng.shuffle(arrived)
     options = list(rows[0])
     rng.shuffle(options)
-    for rule in ("star", "schulze", "approval", "least_cost"):
+    for rule in ("star", "schulze", "approval"):
         assert select_winner(build_matrix(options, arrived), rule, make_tie_breaker()) == select_winner(
             make_matrix(rows), rule, make_tie_breaker()
         )

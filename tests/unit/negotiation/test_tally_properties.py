@@ -25,7 +25,7 @@ few_examples = settings(max_examples=60, deadline=None)
 def make_matrix(rows: Rows) -> BallotMatrix:
     scores = np.array(rows, dtype=np.float64)
     people, options = (tuple(map(str, range(size))) for size in scores.shape)
-    return BallotMatrix(people, options, scores, 5 - scores, np.zeros(scores.shape))
+    return BallotMatrix(people, options, scores, np.zeros(scores.shape))
 
 
 def result(rows: Rows, rule: Rule) -> RuleResult:
@@ -70,7 +70,7 @@ def test_monotonicity(rule: Rule, rows: Rows, more: int) -> None:
     assert won in result(raised, rule).tied
 
 
-@pytest.mark.parametrize("rule", ["schulze", "approval", "least_cost", "plurality", "borda"])
+@pytest.mark.parametrize("rule", ["schulze", "approval", "plurality", "borda"])
 def test_rule_matches_pref_voting(rule: Rule) -> None:
     ours = [sorted(map(int, result(parse_rows(each["ballots"]), rule).tied)) for each in RECORDED]
     assert ours == [each[rule] for each in RECORDED]

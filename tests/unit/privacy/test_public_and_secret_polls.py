@@ -169,15 +169,6 @@ async def test_a_cancelled_secret_poll_never_shows_what_led() -> None:
     )
 
 
-async def test_the_subgroups_of_a_secret_poll_have_no_names() -> None:
-    poll = await Poll.open(DAYS, secret=True, may_split=True)
-    await poll.vote(ana="yn", ben="ny", cem="yy")
-    verdict = (await poll.read("ben")).verdict
-    assert verdict and [each.people for each in verdict.subgroups] == [(), ("ben",)]
-    assert verdict.summary.for_you == "You are in the group for 23 January 2031."
-    assert "Ana" not in verdict.model_dump_json()
-
-
 async def test_a_secret_veto_of_a_task_leaves_no_trace() -> None:
     poll = await Poll.open(ask("gutters", kind="assignment"), secret=True)
     await poll.vote(ana="n", ben="y", cem="~")

@@ -15,7 +15,7 @@ from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_confi
 SATURDAY = {"id": "sat", "label": "Saturday", "start": "2026-06-12T12:00:00Z", "end": "2026-06-13T12:00:00Z"}
 EVENING = {"id": "eve", "label": "Evening", "start": "2026-06-15T19:00:00+12:00", "end": "2026-06-15T21:00:00+12:00"}
 WHEN = {"name": "when", "options": [SATURDAY, EVENING]}
-WHOLE_DAY, AT_SEVEN = date(2026, 6, 13), datetime(2026, 6, 15, 7, tzinfo=UTC)
+WHOLE_DAY = date(2026, 6, 13)
 
 
 async def build_calendars(*people: ScriptedTwin, **request: object) -> dict[str | None, list[Any]]:
@@ -50,14 +50,6 @@ async def test_event_is_named_after_the_occasion(question: str, title: str) -> N
     found = await build_calendars(ScriptedTwin("ana", likes), ScriptedTwin("ben", likes), question=question, issues=[])
     [event] = found[None]
     assert (event.summary, event.start.hour) == (title, 6)  # 18:00 in Auckland
-
-
-async def test_subgroups_each_get_their_own_time() -> None:
-    early = [ScriptedTwin(uid, {"sat": 5}, frozenset({"eve"})) for uid in ("ana", "ben")]
-    late = [ScriptedTwin(uid, {"eve": 5}, frozenset({"sat"})) for uid in ("cy", "dev")]
-    found = await build_calendars(*early, *late, may_split=True)
-    assert [[event.start for event in found[uid]] for uid in ("ana", "cy")] == [[WHOLE_DAY], [AT_SEVEN]]
-    assert len({event.uid for event in found[None]}) == 2
 
 
 async def test_tied_verdict_is_confirmed_and_only_for_attendees() -> None:

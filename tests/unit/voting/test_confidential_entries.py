@@ -160,7 +160,7 @@ async def test_appointment_vetoes_without_revealing_its_title() -> None:
     context = make_context(Busy(start=NOW, end=NOW + HOUR, title="dentist"))
     voter, asked, options = Voter(make_evaluator()), make_proposal(issue), [pick(issue, [0])]
     position, ballot = await voter.take_position(context, asked), await voter.vote(context, asked, options)
-    assert (veto := ballot.stances[0].veto) and (veto.kind, ballot.stances[0].cost) == ("calendar", 1)
+    assert (veto := ballot.stances[0].veto) and veto.kind == "calendar"
     speech = await voter.speak(context, Turn(proposal=asked, options=tuple(options), leader=options[0], ballot=ballot))
     assert "dentist" not in f"{position} {ballot} {speech}"
 

@@ -217,8 +217,7 @@ async def test_capacity_binds_an_assignment(
     result = await simulate_room(
         twins,
         now=NOW,
-        mode="assign",
-        issues=[{"name": f"{verb} the boat", "hours": hours} for verb in ("sand", "paint")],
+        issues=[{"name": f"{verb} the boat", "kind": "assignment", "hours": hours} for verb in ("sand", "paint")],
     )
     assert result.picks
     assert (list(result.picks.values()).count("ana"), result.verdict.provisional) == (share, provisional)
@@ -253,7 +252,10 @@ async def test_a_day_and_an_hour_from_two_issues_are_checked_together(day: str) 
 
 async def test_limits_on_hours_decide_a_split_without_any_preference() -> None:
     twins = [make_twin("ana", Capacity(amount=2)), make_twin("ben", Capacity(amount=6))]
-    tasks = [{"name": "sand the boat", "hours": 6}, {"name": "paint the boat", "hours": 2}]
-    verdict = (await simulate_room(twins, now=NOW, mode="assign", issues=tasks)).verdict
+    tasks = [
+        {"name": "sand the boat", "kind": "assignment", "hours": 6},
+        {"name": "paint the boat", "kind": "assignment", "hours": 2},
+    ]
+    verdict = (await simulate_room(twins, now=NOW, issues=tasks)).verdict
     assert verdict.outcome == "decided"
     assert {each.issue: each.candidates[0].id for each in verdict.winner.choices}["sand the boat"] == "ben"

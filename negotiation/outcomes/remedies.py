@@ -1,27 +1,20 @@
-"""Remedies and subgroups for rooms in which no option suits everybody."""
+"""Remedies for rooms in which no option suits everybody."""
 
-from collections.abc import Callable, Mapping, Sequence
-from itertools import combinations
+from collections.abc import Callable
 
-from negotiation.options.eligibility import has_passed
 from negotiation.options.opinions import Opinions
 from negotiation.tally.inputs import TallyInput
 from parley.ballots import Veto
-from parley.options import NO_OPINION, REFUSED_BELOW, Option
-from parley.outcomes import Remedy, Subgroup
+from parley.options import Option
+from parley.outcomes import Remedy
 from parley.proposals import format_option
 from parley.questions.assignment import PERIOD_QUESTION
 from parley.rooms.config import RoomConfig
 from parley.rooms.pool import Shortfall
 
-MAX_SUBGROUPS = 3
-_MAX_OPTIONS = 24  # options: 2,024 triples
 _LIMIT = "a limit"
 _CONCESSIONS = {"not free at that time": "free that time", _LIMIT: "go beyond a limit"}
 """By veto reason. Any other veto may be an allergy, so nobody is asked to waive it."""
-
-type _Groups = dict[str, list[str]]
-"""Option id -> who takes it."""
 
 
 def find_remedy(inputs: TallyInput) -> Remedy | None:
@@ -100,46 +93,3 @@ def describe_shortfall(shortfall: Shortfall, config: RoomConfig, may_name: Calla
     if not changes:
         return None
     return Remedy(label="The tasks", people=people, text=f"The tasks would fit if {'; or if '.join(changes)}.")
-
-
-def find_subgroups(inputs: TallyInput, *, has_winner: bool) -> tuple[Subgroup, ...]:
-    """Split voters into up to three groups that each accept an option; empty if needless or impossible.
-
-    A group that `has_winner` splits only if somebody dislikes it and nobody ends up alone or with a disliked option.
-    """
-    least, smallest = (NO_OPINION, 2) if has_winner else (REFUSED_BELOW, 1)
-    accepted = {
-        ballot.person: {
-            each.option: each.score for each in ballot.stances if each.status == "met" and each.score >= least
-        }
-        for ballot in sorted(inputs.ballots, key=lambda each: each.person)
-        if ballot.person not in inputs.config.removed
-    }
-    labels = inputs.labels
-    possible = [each.id for each in inputs.options if each.is_choice and not has_passed(each, inputs.opinions)]
-    options = sorted(possible, key=lambda id: (-sum(id in scores for scores in accepted.values()), id))
-    options = options[:_MAX_OPTIONS]
-
-    def merit(groups: _Groups) -> tuple[bool, float]:
-        total = sum(accepted[person][option] for option, people in groups.items() for person in people)
-        return min(map(len, groups.values())) > 1, round(total, 9)
-
-    for size in range(1, MAX_SUBGROUPS + 1):
-        splits = (_partition(accepted, each) for each in combinations(options, size))
-        if feasible := [groups for groups in splits if groups and min(map(len, groups.values())) >= smallest]:
-            best = max(feasible, key=merit) if size > 1 else {}
-            return tuple(
-                Subgroup(people=tuple(sorted(people)), option=id, label=labels[id]) for id, people in best.items()
-            )
-    return ()
-
-
-def _partition(accepted: Mapping[str, Mapping[str, float]], options: Sequence[str]) -> _Groups:
-    """Assign everybody their best option, the smaller group on a tie. Empty if somebody accepts none."""
-    groups: _Groups = {}
-    for person, scores in sorted(accepted.items(), key=lambda row: len({row[1].get(each) for each in options}) == 1):
-        if not (possible := [option for option in options if option in scores]):
-            return {}
-        possible.sort(key=lambda option: len(groups.get(option, ())))
-        groups.setdefault(max(possible, key=scores.__getitem__), []).append(person)
-    return groups
