@@ -105,10 +105,6 @@ class PeopleLookup(Protocol):
         """Return the IDs of the projects that the person is a member of."""
         ...
 
-    async def get_trusted_projects(self, person: str) -> frozenset[str]:
-        """Return the IDs of the projects whose rooms may use the person's private tastes."""
-        ...
-
 
 @dataclass(frozen=True)
 class TwinDependencies:

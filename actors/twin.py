@@ -579,7 +579,7 @@ class Twin:
         """Return what the person allows now, for each of several ballots with these evidence IDs."""
         await self._catch_up()
         policy = await self._load_policy(project)
-        return [policy.resolve_permissions(each, is_sent=True) for each in evidence]
+        return [policy.resolve_permissions(each) for each in evidence]
 
     async def brief(self, project: str, topic: str, period: Period | None = None) -> MemberBrief:
         """Return what the person discloses on a topic, after journaling it."""
@@ -624,7 +624,6 @@ class Twin:
         return DisclosurePolicy(
             self._fold,
             project,
-            trusted=project in await self._dependencies.people.get_trusted_projects(self.principal.uid),
             is_guest=project not in await self._dependencies.people.get_memberships(self.principal.uid),
             proposal=proposal,
             conversation=await self._retrieval.shared.search_messages(proposal) if proposal else (),

@@ -267,20 +267,6 @@ SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, pay
 WHERE stream = 'project/' || %(project)s AND kind = 'note_added'
 ORDER BY version;
 
--- name: list_verdicts
-SELECT v.id::text, v.verdict,
-       ARRAY(SELECT DISTINCT b.payload -> 'ballot' ->> 'person' FROM event b
-             WHERE b.stream = e.stream AND b.kind = 'ballot' AND b.payload -> 'ballot' -> 'secret' = 'true')
-FROM event e,
-     LATERAL (SELECT id, payload -> 'verdict' AS verdict FROM event
-              WHERE stream = e.stream AND kind = 'verdict' AND payload ->> 'closed_by' IS NOT NULL
-              ORDER BY version DESC LIMIT 1) v
-WHERE e.kind = 'opened' AND e.payload -> 'config' -> 'proposal' ->> 'project' = %(project)s AND e.stream <> 'room/' || %(room)s
-  AND v.verdict ->> 'winner' IS NOT NULL
-  AND (e.payload #>> '{config,proposal,issues,0,plan}' IS NULL OR v.verdict #>> '{winner,choices,0,candidates,0,id}' = 'yes')
-  AND e.recorded_at <= ALL(SELECT recorded_at FROM event WHERE stream = 'room/' || %(room)s AND kind = 'opened')
-ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s;
-
 -- Oldest first. Under a fixed clock (PARLEY_NOW), only the database's transaction IDs give that order.
 -- name: deciding_streams
 SELECT stream, version FROM (
@@ -468,16 +454,6 @@ SELECT uid, name, aliases, timezone FROM person
 WHERE %(uids)s::text[] IS NULL OR uid = ANY(%(uids)s)
 ORDER BY uid;
 
--- name: remove_trusted_project
-DELETE FROM trusted_project WHERE person = %(person)s AND project = %(project)s;
-
--- name: add_trusted_project
-INSERT INTO trusted_project (person, project, transaction_id) VALUES (%(person)s, %(project)s, %(transaction_id)s)
-ON CONFLICT DO NOTHING;
-
--- name: trusted_projects
-SELECT n, project FROM unnest(%(person)s::text[]) WITH ORDINALITY AS call (person, n) JOIN trusted_project USING (person);
-
 -- name: memberships
 SELECT n, project FROM unnest(%(person)s::text[]) WITH ORDINALITY AS call (person, n) JOIN project_member USING (person);
 
@@ -520,7 +496,6 @@ FROM project_member WHERE project = %(id)s
 ON CONFLICT DO NOTHING;
 
 -- name: leave_project
-WITH withdrawn AS (DELETE FROM trusted_project WHERE project = %(id)s AND person = %(person)s)
 DELETE FROM project_member WHERE project = %(id)s AND person = %(person)s;
 
 -- name: leave_as_guest

@@ -49,7 +49,7 @@ def derive_change_id(person: str, change: ChangeOfMind) -> str:
 
 def _list_open_changes(visibility: Visibility) -> Iterator[tuple[str, ChangeOfMind]]:
     """To name the fact hints at the reason, so that must be nameable. After a vote by hand, the twin's view is moot."""
-    if visibility.config.disclosure != "reasons" or not visibility.record.is_unsealed:
+    if visibility.config.is_secret or not visibility.record.is_unsealed:
         return
     voters = {vote.person for vote in visibility.submissions.select(Vote)}
     for person, position in sorted(visibility.record.positions.items()):

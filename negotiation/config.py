@@ -4,7 +4,6 @@ import re
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from math import ceil
-from typing import Literal
 from zoneinfo import ZoneInfo
 
 from pydantic import Field
@@ -70,7 +69,6 @@ class RoomRequest(RoomTerms):
     quorum: int | None = None
     deadline_s: float | None = None
     secret: bool = False
-    disclosure: Literal["reasons", "scores"] = "reasons"
 
 
 class RoomEnvironment(Value):
@@ -167,7 +165,7 @@ def _make_proposal(
         names=dict(parse_request.participants),
         hours={**(parsed.hours if has_tasks else {}), **request.hours},
         optional=request.optional,
-        disclosure="totals" if request.secret else request.disclosure,
+        is_secret=request.secret,
         rules=_merge_rules(parsed.rules, request.rules),
     )
     if request.topics is None:

@@ -275,7 +275,7 @@ class VotingRound:
             counted = self._mandates[person].apply_to_ballot(ballot, opinions, pool.options)
             stored = SealedBallot(
                 person=person,
-                stances=tuple(admit_stance(each, self._config.disclosure, names) for each in counted.stances),
+                stances=tuple(admit_stance(each, names, is_secret=self._config.is_secret) for each in counted.stances),
                 predicted=counted.predicted,
                 own=counted.own,
                 members=tuple(each for each in position.stances if each.issue in sets),

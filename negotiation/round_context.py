@@ -1,7 +1,7 @@
 """Journal what a room takes from its project, so that a resumed room reads nothing twice."""
 
 import asyncio
-from collections.abc import AsyncGenerator, Mapping, Sequence
+from collections.abc import AsyncGenerator, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, replace
 from typing import Protocol
@@ -14,7 +14,7 @@ from negotiation.journal import RoomJournal, RoundSuperseded
 from negotiation.tally.inputs import TallyInput
 from parley.context import UNCHECKED_DECISIONS, ContextSource, DecisionSource, Precedent, ProjectContext
 from parley.context_checks import list_violations
-from parley.events.room import ConcessionsCounted, ContextRead, Submitted
+from parley.events.room import ContextRead, Submitted
 from parley.fallback import is_degraded
 from parley.proposals import Proposal
 from parley.rooms.config import RoomConfig
@@ -42,10 +42,6 @@ class ProjectRecords(Protocol):
         """Return only those decisions, or `UNCHECKED_DECISIONS`."""
         ...
 
-    async def count_concessions(self, proposal: Proposal) -> Mapping[str, int]:
-        """Return in how many earlier rooms each participant gave way. Empty if there are no such rooms."""
-        ...
-
 
 @dataclass(frozen=True)
 class RoundContext:
@@ -56,7 +52,7 @@ class RoundContext:
 
     async def load(self) -> None:
         """Read the context again if it has changed, unless a twin has already answered in this round."""
-        journal, history = self.journal, self.journal.history
+        history = self.journal.history
         record = history.current
         if self.project is None or record.candidates or record.positions or record.pool or record.versions:
             return
@@ -71,10 +67,6 @@ class RoundContext:
                 each for each in proposal.project_context.precedents if each.is_confirmed or context.lacks_decisions
             ]
             await self._write(_update_precedents(context, kept, sources))
-        if not (history.completed_rounds or history.concessions) and (
-            counts := await self.project.count_concessions(proposal)
-        ):
-            await journal.write(ConcessionsCounted(rooms=dict(counts)))
 
     @asynccontextmanager
     async def check_decisions(self, verdict: Verdict) -> AsyncGenerator[None]:
@@ -143,10 +135,10 @@ class RoundContext:
         return verdict.replace(fallbacks=(*verdict.fallbacks, advised.fallback)) if advised.fallback else verdict
 
     def complete(self, inputs: TallyInput) -> TallyInput:
-        """Add what the context has ruled out, and who gave way in earlier rooms."""
+        """Add what the context has ruled out."""
         history, has_rules = self.journal.history, inputs.proposal.project_context.rules
         excluded = list_violations(history.merge_candidates(history.current)) if has_rules else []
-        return replace(inputs, excluded=excluded, concessions=history.concessions)
+        return replace(inputs, excluded=excluded)
 
     async def _write(self, context: ProjectContext) -> None:
         if context != self.journal.history.get_context():

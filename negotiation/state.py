@@ -34,7 +34,6 @@ from parley.events.room import (
     BallotsUnsealed,
     CandidatesParsed,
     CandidatesProposed,
-    ConcessionsCounted,
     ContextRead,
     DebateEnded,
     MoveMade,
@@ -196,7 +195,6 @@ class RoomHistory:
         last: The latest event.
         status: Where the room is in its lifecycle.
         open_since: When it last became open. None while it is a draft.
-        concessions: In how many earlier rooms each participant gave way. Never publish it.
         said_at: The stream version at which each move and comment was first made, by its ID.
     """
 
@@ -208,7 +206,6 @@ class RoomHistory:
         self.status: RoomStatus = "draft"
         self.open_since: datetime | None = None
         self.consents = ConsentLog()
-        self.concessions: dict[str, int] = {}
         self.said_at: dict[str, int] = {}
         self._included: dict[int, Submissions] = {}  # both caches are by the number of submissions
         self._configs: dict[int, RoomConfig] = {}
@@ -501,8 +498,6 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
             history.opening = config
         case ContextRead(context=context):
             record.context = context
-        case ConcessionsCounted(rooms=rooms):
-            history.concessions = rooms
         case CandidatesProposed(proposed=proposed):
             record.candidates[proposed.person] = proposed
         case SlateDrafted():

@@ -1,7 +1,7 @@
 """Build what a room stores from what twins send.
 
-Nothing is repaired in anybody's favour: an invalid ballot is an absence. The room applies its own disclosure tier on
-top of each person's settings, and stores no quotations.
+Nothing is repaired in anybody's favour: an invalid ballot is an absence. The room stores no quotations, and a
+secret poll no reasons.
 """
 
 import re
@@ -11,7 +11,7 @@ from parley.ballots import IssueStance, SealedBallot, SealedCandidates, SealedPo
 from parley.disclosure import UNNAMED_REASON
 from parley.errors import VoteError
 from parley.options import Candidate, Option
-from parley.proposals import DisclosureTier, Proposal
+from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.text.words import WORD
 
@@ -29,7 +29,7 @@ def admit_position(
     Args:
         position: What the twin sent.
         person: Whose twin was asked.
-        proposal: What it was asked, with the room's disclosure tier.
+        proposal: What it was asked.
         labels: The texts that may be quoted.
 
     Raises:
@@ -42,7 +42,7 @@ def admit_position(
     for sent in position.stances:
         if sent.issue in issues:
             known = _keep_known_stances(sent.stances, issues[sent.issue])
-            stances = tuple(admit_stance(each, proposal.disclosure, labels) for each in known)
+            stances = tuple(admit_stance(each, labels, is_secret=proposal.is_secret) for each in known)
             admitted[sent.issue] = IssueStance(issue=sent.issue, stances=stances)
     return SealedPosition(
         person=person,
@@ -55,7 +55,7 @@ def admit_position(
         needs_period=position.needs_period,
         named_limits=tuple(filter(is_evidence_id, position.named_limits)),
         objections=position.objections,
-        quotes=position.quotes if proposal.disclosure == "reasons" else (),
+        quotes=() if proposal.is_secret else position.quotes,
         changes=tuple(each for each in position.changes if all(map(is_evidence_id, each.terms + each.reasons))),
         max_tasks=position.max_tasks,
         importing=position.importing,
@@ -149,16 +149,16 @@ def sanitize_line(text: str, names: Collection[str] = ()) -> str | None:
     return line
 
 
-def admit_stance(stance: SealedStance, tier: DisclosureTier, labels: Collection[str] = ()) -> SealedStance:
+def admit_stance(stance: SealedStance, labels: Collection[str] = (), *, is_secret: bool = False) -> SealedStance:
     """Return a stance with only the text that the room may store. A veto without an evidence ID is dropped.
 
     Args:
         stance: The stance as the twin sent it.
-        tier: `reasons` keeps short lines without quotations; other tiers keep only generic text.
         labels: The texts that may be quoted.
+        is_secret: A secret poll keeps only generic text. Any other room keeps short lines without quotations.
     """
     reasons, unknowns = (), _GENERIC_UNKNOWN[: len(stance.unknowns)]
-    if tier == "reasons":
+    if not is_secret:
         reasons, unknowns = _keep_lines(stance.reasons, labels), _keep_lines(stance.unknowns, labels)
     veto = stance.veto if stance.veto and is_evidence_id(stance.veto.evidence_id) else None
     return SealedStance(
@@ -170,19 +170,19 @@ def admit_stance(stance: SealedStance, tier: DisclosureTier, labels: Collection[
         grounds=tuple(each for each in stance.grounds if each.text in reasons),
         evidence=stance.evidence,
         unknowns=unknowns,
-        veto=veto and _admit_veto(veto, tier, labels),
+        veto=veto and _admit_veto(veto, labels, is_secret=is_secret),
         predicted=stance.predicted,
         unknown_constraints=stance.unknown_constraints,
         joint_constraints=stance.joint_constraints,
         has_stated_part=stance.has_stated_part,
         has_clash=stance.has_clash,
         refuses=stance.refuses,
-        struck=stance.struck and _admit_veto(stance.struck, tier, labels),
+        struck=stance.struck and _admit_veto(stance.struck, labels, is_secret=is_secret),
     )
 
 
-def _admit_veto(veto: Veto, tier: DisclosureTier, labels: Collection[str]) -> Veto:
-    line = sanitize_line(veto.reason, labels) if tier == "reasons" else None
+def _admit_veto(veto: Veto, labels: Collection[str], *, is_secret: bool) -> Veto:
+    line = None if is_secret else sanitize_line(veto.reason, labels)
     reason = line or _GENERIC_VETO[veto.kind]
     return Veto(
         kind=veto.kind,

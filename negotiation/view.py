@@ -540,7 +540,7 @@ def _publish_to_everybody(episode: Episode) -> frames.RoomFrame | None:
             return frames.FailureFrame(at=at, code=code, error=error)
         case events.ActionRecorded(status=status, note=note, person=person):
             return frames.ActionFrame(at=at, status=status, note=note, person=person)
-        case events.ContextRead() | events.ConcessionsCounted() | events.TurnTaken():
+        case events.ContextRead() | events.TurnTaken():
             return frames.Frame(at=at)
         case _:
             return None

@@ -20,7 +20,6 @@ from parley.ballots import (
     Veto,
 )
 from parley.estimates import Ground
-from parley.profile.base import DisclosureCategory
 from parley.records import Value
 from parley.terms import Term
 
@@ -28,8 +27,8 @@ DisclosureLevel = Literal["named", "counts", "unused"]
 """`named`: the twin may give the entry as a reason and propose from it. `counts`: it affects scores and vetoes, but is
 never named. `unused`: the twin votes as if it did not know it."""
 
-EntryChoice = Literal[DisclosureLevel, "quoted"]
-"""An exception for one entry. `named` releases its value, and `quoted` also the person's sentence and reason."""
+EntryChoice = Literal["quoted", "counts"]
+"""An entry that its person has ticked, so that their twin may repeat it, or unticked, so that it is never named."""
 
 SpeakingMode = Literal["speak_for_me", "show_me_first", "only_vote"]
 """How a twin represents its person in a project. `show_me_first` holds until they choose."""
@@ -45,56 +44,24 @@ class DisclosureSettings(Value):
 
     Attributes:
         mode: None until they choose.
-        entries: Exceptions by journal ID, which take precedence over the mode and `categories`.
-        categories: Restrictions from before there were modes. They can be lifted, but no longer set.
-        once_allowed: What they allowed back then. Until they choose, rooms go on showing what was disclosed under it.
+        entries: What they have ticked or unticked, by journal ID. It takes precedence over their list.
     """
 
     mode: SpeakingMode | None = None
     entries: dict[str, EntryChoice] = Field(default_factory=dict)
-    categories: dict[DisclosureCategory, DisclosureLevel] = Field(default_factory=dict)
-    once_allowed: tuple[DisclosureCategory | Literal["open_ballot"], ...] = ()
-
-    def get_level(self, entry_id: str) -> DisclosureLevel | None:
-        """Return the level that the person chose for this very entry, if any."""
-        choice = self.entries.get(entry_id)
-        return "named" if choice == "quoted" else choice
 
 
 class DisclosureChange(Value):
-    """A change to `DisclosureSettings`. None ends the exception for an entry, or the restriction of a category.
-
-    Only older journals have `open_ballot`, or a level for a category. What those allowed has lapsed, because a mode
-    allows more. `unused` holds until it is lifted, and `counts` until the person chooses `speak_for_me`.
-    """
+    """A change to `DisclosureSettings`. None ends the choice for an entry."""
 
     project: str
     mode: SpeakingMode | None = None
     entries: dict[str, EntryChoice | None] = Field(default_factory=dict)
-    categories: dict[DisclosureCategory, DisclosureLevel | None] = Field(default_factory=dict)
-    open_ballot: bool | None = None
 
     def apply(self, settings: DisclosureSettings) -> DisclosureSettings:
         """Return the settings after this change."""
-        kept = {id: level for id, level in settings.entries.items() if id not in self.entries}
-        lasting = ("unused",) if self.mode == "speak_for_me" else ("unused", "counts")
-        categories = settings.categories | self.categories
-        return DisclosureSettings(
-            mode=self.mode or settings.mode,
-            entries=kept | {id: level for id, level in self.entries.items() if level is not None},
-            categories={name: level for name, level in categories.items() if level and level in lasting},
-            once_allowed=self._list_once_allowed(settings),
-        )
-
-    def _list_once_allowed(self, settings: DisclosureSettings) -> list[DisclosureCategory | Literal["open_ballot"]]:
-        if self.mode or settings.mode:
-            return []
-        allowed = dict.fromkeys(settings.once_allowed, True)
-        for category, level in self.categories.items():
-            allowed[category] = level == "named"
-        if self.open_ballot is not None:
-            allowed["open_ballot"] = self.open_ballot
-        return [name for name, is_allowed in allowed.items() if is_allowed]
+        entries = {id: choice for id, choice in (settings.entries | self.entries).items() if choice}
+        return DisclosureSettings(mode=self.mode or settings.mode, entries=entries)
 
 
 Screening = Literal["harmless", "sensitive_wording", "sensitive"]

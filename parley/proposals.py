@@ -1,7 +1,6 @@
 """What a room decides. A proposal has issues, each issue has candidates, and an option chooses among them."""
 
 from collections.abc import Iterable
-from typing import Literal
 
 from pydantic import AwareDatetime, Field
 
@@ -18,10 +17,6 @@ from parley.records import Value
 from parley.schedule import Period
 from parley.terms import ChangeOfMind, Claim, Commitment, Term
 
-DisclosureTier = Literal["reasons", "scores", "totals"]
-"""The most that a room shows of an open ballot: also its reasons, only its scores or, in a secret poll, nothing."""
-
-
 _MAX_COMPARED_TASKS = 8
 
 
@@ -37,7 +32,7 @@ class Proposal(Value):
         has_fixed_topics: The opener gave the topics, so later options add none.
         names: Display names by person ID.
         hours: The most hours of tasks that each person may be assigned.
-        disclosure: The most that the room shows of an open ballot.
+        is_secret: It is put to a secret poll.
         opened_by: The signed-in person who opened the room.
         optional: The participants who need not attend.
         proposed: The labels that other twins have already proposed for open issues.
@@ -65,7 +60,7 @@ class Proposal(Value):
     names: dict[PersonId, str] = Field(default_factory=dict)
     hours: dict[PersonId, float] = Field(default_factory=dict)
     rules: RoomRules = RoomRules()
-    disclosure: DisclosureTier = "reasons"
+    is_secret: bool = False
     opened_by: PersonId | None = None
     optional: tuple[PersonId, ...] = ()
     proposed: tuple[str, ...] = ()
@@ -75,11 +70,6 @@ class Proposal(Value):
     commitments: tuple[Commitment, ...] = ()
     comments: tuple[Comment, ...] = ()
     withdrawals: tuple[Withdrawal, ...] = ()
-
-    @property
-    def is_secret(self) -> bool:
-        """Whether it is put to a secret poll."""
-        return self.disclosure == "totals"
 
     @property
     def background(self) -> tuple[str, ...]:

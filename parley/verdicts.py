@@ -1,7 +1,5 @@
 """The result of a round, and the certificate with which it can be verified."""
 
-from typing import Literal
-
 from pydantic import Field
 
 from parley.ballots import Absence, Veto
@@ -26,32 +24,6 @@ from parley.terms import Claim, Commitment
 
 Rule = str
 """The name of a voting rule, such as `star`. Plugins can add to the built-in ones."""
-
-
-class Winners(Value):
-    """The ID of the winning option under each reference rule, or None if the rule has no winner."""
-
-    star: str | None = None
-    schulze: str | None = None
-    approval: str | None = None
-    condorcet: str | None = None
-
-
-class Flip(Value):
-    """A change that makes `option` win: `people` swap its score with the winner's, abstain or lift a veto."""
-
-    by: Literal["swap", "absence", "veto"]
-    people: tuple[PersonId, ...]
-    option: str
-    text: str
-
-
-class Regret(Value):
-    """The gap, in points or cost units, between a person's best feasible option and the winner."""
-
-    person: PersonId
-    points: float
-    own_best: str | None
 
 
 class VetoedPart(Value):
@@ -87,39 +59,25 @@ class Certificate(Value):
     """The figures with which anybody can verify a verdict.
 
     Attributes:
-        contested: The voting rules select different winners.
-        margin: The lead over the runner-up, in votes, approvals or cost.
         quorum: The number of ballots required.
         present: The number of ballots cast.
-        pareto: The winner is Pareto optimal. None without a winner.
-        dominated_by: An option that nobody scores lower than the winner and somebody scores higher.
         seed: The room's random seed.
         tied: The options in a random tie-break. Empty if there was none.
-        turn_taking: A tie was broken in favour of the people who gave way in earlier rooms. They are never named.
         config_hash: The hash of the room's configuration.
         predicted_share: The share of ballots that are predicted, from 0 to 1.
-        flips: Small changes that would give another winner.
         struck: Vetoes that were ignored because the person's memory does not support them.
     """
 
     rule: Rule
-    winners: Winners
-    contested: bool
-    margin: float
     vetoes: tuple[VetoRecord, ...]
     absences: tuple[Absence, ...]
     quorum: int
     present: int
-    pareto: bool | None
-    dominated_by: str | None
-    regrets: tuple[Regret, ...]
     seed: int
     tied: tuple[str, ...]
     config_hash: str
     predicted_share: float
     predictions: tuple[Prediction, ...] = ()
-    turn_taking: bool = False
-    flips: tuple[Flip, ...] = ()
     struck: tuple[VetoRecord, ...] = ()
 
 

@@ -7,12 +7,10 @@ from collections.abc import Sequence
 from actors.chat.project_context import search_shared_documents
 from memory.journal.project_context import ContextStore, ProjectNote
 from negotiation.context.reader import ContextReader
-from negotiation.tally.turn_taking import count_concessions
 from parley.context import UNCHECKED_DECISIONS, ContextSource
 from parley.errors import RetrievalError
 from parley.events.project import PassageShared, PassagesReplaced, SentencesWithheld
 from parley.identity import project_address
-from parley.proposals import Proposal
 from parley.rooms.config import RoomConfig
 from serving.composition import Adapters
 from serving.decision_log import find_first_version
@@ -20,7 +18,6 @@ from serving.decision_sources import DecisionQuery, list_search_texts, select_so
 
 log = logging.getLogger(__name__)
 
-_MAX_EARLIER_ROOMS = 20
 _MAX_PASSAGES = 8
 
 
@@ -62,11 +59,6 @@ class ProjectContextService:
     async def load_decisions(self, config: RoomConfig) -> Sequence[ContextSource]:
         """Return only those decisions, or `UNCHECKED_DECISIONS`."""
         return await self._search_decisions(config.proposal.project, await self._build_query(config))
-
-    async def count_concessions(self, proposal: Proposal) -> dict[str, int]:
-        """Return in how many of the latest rooms each participant gave way. Empty if there are none."""
-        earlier = await self.store.list_verdicts(proposal.project, proposal.room, _MAX_EARLIER_ROOMS)
-        return count_concessions(proposal.participants, earlier) if earlier else {}
 
     async def _build_query(self, config: RoomConfig) -> DecisionQuery:
         proposal, known = config.proposal, config.proposal.project_context

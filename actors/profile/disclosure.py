@@ -24,6 +24,7 @@ from parley.disclosure import (
     DisclosureChange,
     DisclosureLevel,
     DisclosureSettings,
+    EntryChoice,
     Permissions,
     Screening,
     SpeakingMode,
@@ -32,7 +33,6 @@ from parley.events.twin import ConsentChanged
 from parley.identity import twin_address
 from parley.journal import Draft
 from parley.profile.account import ValueStatement
-from parley.profile.base import DisclosureCategory
 from parley.profile.claims import identify_claim, list_outdated
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.tastes import Leaning
@@ -49,7 +49,6 @@ class DisclosurePolicy:
     Args:
         fold: The person's journal.
         project: The project's ID.
-        trusted: Private tastes and opinions count in this project. Private constraints always do.
         is_guest: The person is no member of the project.
         settings: Used instead of the stored settings.
         proposal: The question of the room in which the twin votes, if any.
@@ -65,14 +64,13 @@ class DisclosurePolicy:
         fold: ProfileFold,
         project: str,
         *,
-        trusted: bool = False,
         is_guest: bool = False,
         settings: DisclosureSettings | None = None,
         proposal: Proposal | None = None,
         posts: Sequence[Source] = (),
         conversation: Sequence[Evidence] = (),
     ) -> None:
-        self._fold, self.project, self._trusted, self._proposal = fold, project, trusted, proposal
+        self._fold, self.project, self._proposal = fold, project, proposal
         self.is_guest, self._posts = is_guest, posts
         self.conversation = () if is_guest else conversation
         self._comments = [each for each in proposal.comments if each.person == fold.person] if proposal else []
@@ -108,15 +106,14 @@ class DisclosurePolicy:
         busy = (
             list_competing(profile.busy, self._fold.state.bookings, self._proposal) if self._proposal else profile.busy
         )
-        uses_calendar = self._get_category_level("time") != "unused"
         return Profile(
             person=profile.person,
             name=profile.name,
             timezone=profile.timezone,
             position=profile.position,
             entries=self._select_for_room([entry for entry in profile.entries if entry.id not in unused]),
-            busy=busy if uses_calendar else (),
-            calendars=profile.calendars if uses_calendar else (),
+            busy=busy,
+            calendars=profile.calendars,
             decisions={id: each for id, each in profile.decisions.items() if self.find_level(id) != "unused"},
             corrected=profile.corrected,
             account=self._select_account(),
@@ -132,24 +129,11 @@ class DisclosurePolicy:
         return tuple(self._fold.state.occasions.select(entries, self._proposal.room, self._proposal.asked_at))
 
     def _select_account(self) -> tuple[ValueStatement, ...]:
-        """What an LLM wrote counts only if this project switches off nothing that it may have read.
-
-        Quoted reasons are left out: they count through their entries and choices.
-        """
-        if not self.uses_passages:
-            return ()
-        hides_entry = any(not (entry.private or self._is_switched_off(entry)) for entry in self.unused)
-        hides_any = hides_entry or "unused" in self.settings.entries.values()
-        origins = ("person",) if hides_any else ("person", "llm")
-        return tuple(each for each in self.whole.account if each.origin in origins)
+        """Quoted reasons are left out: they count through their entries and choices."""
+        return tuple(each for each in self.whole.account if each.origin in ("person", "llm"))
 
     def _is_switched_off(self, entry: ProfileEntry) -> bool:
         return any(is_repetition(entry, other) for other in self._switched_off)
-
-    @property
-    def uses_passages(self) -> bool:
-        """Whether passages of the person's files may influence scores."""
-        return self._get_category_level("notes") != "unused"
 
     def find_level(self, evidence_id: str) -> DisclosureLevel:
         """Return the level of an entry, a choice, an appointment or a passage. What was forgotten is `unused`."""
@@ -158,17 +142,12 @@ class DisclosurePolicy:
         if entry := self._entries.get(evidence_id):
             return self._find_entry_level(entry)
         if evidence_id in self._calendar:
-            return self.settings.categories.get("time", "named" if self.mode == "speak_for_me" else "counts")
+            return "named" if self.mode == "speak_for_me" else "counts"
         if evidence_id in self._fold.statements:  # it quotes a credential
             return "unused"
-        if decision := self.whole.decisions.get(evidence_id):
-            if chosen := self.settings.get_level(evidence_id):
-                return chosen
-            if decision.is_secret:
-                return "unused"
-            if decision.private and not (self._trusted or decision.answer):
-                return "unused"
-            return "counts" if decision.answer else self._get_category_level("notes")
+        decision = self.whole.decisions.get(evidence_id)
+        if decision and (decision.is_secret or (decision.private and not decision.answer)):
+            return "unused"
         return "counts"
 
     def list_nameable(self) -> frozenset[str]:
@@ -227,8 +206,7 @@ class DisclosurePolicy:
         return is_ticked or self._is_posted(entry) or has_harmless_wording(entry, screening)
 
     def _may_quote_post(self, post: Source) -> bool:
-        """A post has no category, so the restriction of any category covers it."""
-        if self.mode == "only_vote" or self.settings.categories or not post.text:
+        if self.mode == "only_vote" or not post.text:
             return False
         return self._states_only_allowed(post.text)
 
@@ -272,8 +250,7 @@ class DisclosurePolicy:
 
     def is_draftable(self, entry: ProfileEntry) -> bool:
         """Return whether a draft may state an entry. Its sensitivity may be unknown, because the person reads it."""
-        exception = self.find_choice(entry) or self.settings.categories.get(entry.value.disclosure)
-        is_allowed = exception in (None, "named") and not self._is_unused(entry)
+        is_allowed = self.find_choice(entry) != "counts" and not self._is_unused(entry)
         return is_allowed and self.find_sensitivity(entry) != "sensitive"
 
     def list_draftable(self) -> list[ProfileEntry]:
@@ -298,20 +275,13 @@ class DisclosurePolicy:
         draftable = {entry.id for entry in self.whole.current if sent and self.is_draftable(entry)}
         return {each.id: each for each in sent if each.id in draftable}
 
-    def resolve_permissions(self, evidence: Iterable[str], *, is_sent: bool = False) -> Permissions:
+    def resolve_permissions(self, evidence: Iterable[str]) -> Permissions:
         """Return what may be disclosed of a ballot that rests on this evidence.
 
         An open ballot is kept secret if its scores would give away something that is sensitive or no longer used.
-
-        Args:
-            is_sent: A room already has it, so what the person allowed before there were modes still counts.
         """
         levels: dict[str, DisclosureLevel] = {id: self.find_level(id) for id in evidence}
         entries = [self._entries[id] for id in levels if id in self._entries]
-        once_allowed = self.settings.once_allowed if is_sent else ()
-        for entry in entries:
-            if entry.value.disclosure in once_allowed and self.follows_mode(entry) and not entry.private:
-                levels[entry.id] = "named"
         unnamed = (each for each in entries if levels[each.id] == "counts")
         is_revealing = "unused" in levels.values() or any(
             shows_in_scores(each, self._get_screening(each)) for each in unnamed
@@ -324,7 +294,7 @@ class DisclosurePolicy:
         unquotable = [_quote_entry(each, self.whole.timezone) for each in by_value]
         values = {fingerprint_sentence(each.value.describe(self.whole.timezone)) for each in named}
         return Permissions(
-            open_ballot=(self.mode == "speak_for_me" or "open_ballot" in once_allowed) and not is_revealing,
+            open_ballot=self.mode == "speak_for_me" and not is_revealing,
             named=frozenset(id for id, level in levels.items() if level == "named"),
             releasable=frozenset(id for id, level in levels.items() if self._is_releasable(id, level)),
             lapsed=frozenset(id for id, level in levels.items() if level == "counts" and self._has_lapsed(id)),
@@ -336,7 +306,7 @@ class DisclosurePolicy:
 
     def _has_lapsed(self, id: str) -> bool:
         """Whether something was replaced or removed at its source, or was found unrelated after it had been used."""
-        if self.settings.get_level(id) in ("counts", "unused") or id in self._calendar:
+        if self.settings.entries.get(id) == "counts" or id in self._calendar:
             return False
         entry = self._entries.get(id)
         if entry is None:
@@ -351,14 +321,14 @@ class DisclosurePolicy:
     def preview_speaking(self, ticked: Iterable[str] = ()) -> "DisclosurePolicy":
         """Return the rules that would hold if the person chose `speak_for_me` and ticked the entries with these IDs."""
         change = DisclosureChange(project=self.project, mode="speak_for_me", entries=dict.fromkeys(ticked, "quoted"))
-        return DisclosurePolicy(self._fold, self.project, trusted=self._trusted, settings=change.apply(self.settings))
+        return DisclosurePolicy(self._fold, self.project, settings=change.apply(self.settings))
 
     def find_sensitivity(self, entry: ProfileEntry) -> Sensitivity:
         """Return whether an entry's value is known to be harmless or sensitive."""
         return judge_sensitivity(entry, self._get_screening(entry))
 
     def follows_mode(self, entry: ProfileEntry) -> bool:
-        """Return whether the mode decides about an entry, because it is in use, not posted and no exception."""
+        """Return whether the mode decides about an entry, which is in use, and not posted, ticked or unticked."""
         return not (self.find_choice(entry) or self._is_posted(entry) or self._is_unused(entry))
 
     def awaits_screening(self, entry: ProfileEntry) -> bool:
@@ -373,17 +343,15 @@ class DisclosurePolicy:
             return "counts"
         if entry.is_term and entry.id in self._released:
             return "named"
-        restriction = self.settings.categories.get(entry.value.disclosure)
-        return self.find_choice(entry) or restriction or ("named" if self._is_covered(entry) else "counts")
+        choice = self.find_choice(entry)
+        is_named = choice == "quoted" if choice else self._is_covered(entry)
+        return "named" if is_named else "counts"
 
     def _is_unused(self, entry: ProfileEntry) -> bool:
+        """A private limit counts. Other private entries do not, unless their person has ticked or unticked them."""
         if self._is_switched_off(entry):
             return True
-        chosen = self.find_choice(entry)
-        if chosen:
-            return chosen == "unused"
-        may_count = not entry.private or self._trusted or entry.value.is_hard or entry.value.is_soft_limit
-        return not may_count or self._get_category_level(entry.value.disclosure) == "unused"
+        return entry.private and not (entry.value.is_hard or entry.value.is_soft_limit or self.find_choice(entry))
 
     def _is_covered(self, entry: ProfileEntry) -> bool:
         if self._is_posted(entry):
@@ -400,22 +368,18 @@ class DisclosurePolicy:
     def _get_screening(self, entry: ProfileEntry) -> Screening | None:
         return self._fold.state.screenings.get(entry.id)
 
-    def find_choice(self, entry: ProfileEntry) -> DisclosureLevel | None:
-        """Return the exception that the person made for an entry, if any.
+    def find_choice(self, entry: ProfileEntry) -> EntryChoice | None:
+        """Return whether the person has ticked or unticked an entry.
 
-        A restriction carries over to later entries about the same thing. Permission only carries to repetitions.
+        Unticking carries over to later entries about the same thing. A tick only carries to repetitions.
         """
-        if chosen := self.settings.get_level(entry.id):
-            return chosen
-        if (other := self._chosen_by_key.get(entry.value.key)) is None:
+        if entry.id in self.settings.entries:
+            return self.settings.entries[entry.id]
+        other = self._chosen_by_key.get(entry.value.key)
+        if other is None or entry.private:
             return None
-        level = self.settings.get_level(other)
-        if entry.private:
-            return "unused" if level == "unused" else None
-        return level if level != "named" or is_repetition(entry, self._entries[other]) else None
-
-    def _get_category_level(self, category: DisclosureCategory) -> DisclosureLevel:
-        return self.settings.categories.get(category, "counts")
+        choice = self.settings.entries[other]
+        return choice if choice == "counts" or is_repetition(entry, self._entries[other]) else None
 
 
 def build_consent_drafts(fold: ProfileFold, change: DisclosureChange, key: str, at: datetime) -> list[Draft]:
@@ -423,7 +387,7 @@ def build_consent_drafts(fold: ProfileFold, change: DisclosureChange, key: str, 
 
     Args:
         fold: The person's folded journal.
-        change: The new mode or exceptions for one project.
+        change: The new mode or choices for one project.
         key: The idempotency key of the events.
 
     Raises:
@@ -431,10 +395,10 @@ def build_consent_drafts(fold: ProfileFold, change: DisclosureChange, key: str, 
     """
     profile = fold.profile
     changes = [change.replace(entries={})]
-    for id, level in change.entries.items():
-        entry = None if id in profile.decisions else find_entry(profile, id)
-        same = find_repetitions(profile, entry) if entry and level not in ("named", "quoted") else [id]
-        changes += (DisclosureChange(project=change.project, entries={each: level}) for each in same)
+    for id, choice in change.entries.items():
+        entry = find_entry(profile, id)
+        same = [id] if choice == "quoted" else find_repetitions(profile, entry)
+        changes += (DisclosureChange(project=change.project, entries={each: choice}) for each in same)
     return [
         Draft(
             stream=twin_address(fold.person),

@@ -519,7 +519,7 @@ class ProfileFold:
     def _revoke_consent(self, entry_id: str) -> None:
         """Making an entry private overrides what the person allowed for it before."""
         for project, settings in self.state.disclosure.items():
-            if settings.get_level(entry_id) in ("named", "counts"):
+            if entry_id in settings.entries:
                 self.state.disclosure[project] = DisclosureChange(project=project, entries={entry_id: None}).apply(
                     settings
                 )

@@ -16,7 +16,7 @@ class EntryDisclosure(Value):
 
     Attributes:
         level: The level that applies now.
-        chosen: The person made an exception for this entry.
+        chosen: The person has ticked or unticked it.
         sensitive: It can only be ticked by itself.
         listed: With `speak_for_me`, the twin may repeat it.
         words: Exactly what it may repeat then or, if the entry is not listed, once it is set to `quoted`.
@@ -31,7 +31,7 @@ class EntryDisclosure(Value):
 
 
 class DisclosureOverview(Value):
-    """A person's settings for one project, and what follows from them for each current entry and choice.
+    """A person's settings for one project, and what follows from them for each current entry.
 
     Attributes:
         unknown: The sentences whose sensitivity no LLM has judged. Setting their IDs to `quoted` releases them.
@@ -43,7 +43,7 @@ class DisclosureOverview(Value):
 
 
 def build_overview(policy: DisclosurePolicy, names: Sequence[str]) -> DisclosureOverview:
-    """List each current entry, then each choice. What mentions one of the members' `names` is not offered in bulk."""
+    """List each current entry. What mentions one of the members' `names` is not offered in bulk."""
     speaking, rows = policy.preview_speaking(), list[EntryDisclosure]()
     for entry in policy.whole.current:
         is_listed = speaking.find_level(entry.id) == "named"
@@ -56,10 +56,6 @@ def build_overview(policy: DisclosurePolicy, names: Sequence[str]) -> Disclosure
             words=speaking.find_words(entry, if_ticked=not is_listed),
         )
         rows.append(row)
-    for id, decision in policy.whole.decisions.items():
-        if decision.valid_until is None:
-            is_chosen = id in policy.settings.entries
-            rows.append(EntryDisclosure(id=id, level=policy.find_level(id), chosen=is_chosen, sensitive=True))
     unknown = _list_unknown(speaking, policy.whole.current, names)
     return DisclosureOverview(settings=policy.settings, entries=tuple(rows), unknown=unknown)
 

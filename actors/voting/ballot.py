@@ -154,7 +154,7 @@ class Voter:
     async def _build_move_request(self, policy: DisclosurePolicy, turn: Turn) -> MoveRequest:
         """The stances come from the journaled position, so a restarted twin matches nothing again."""
         proposal = turn.proposal
-        nameable = policy.list_nameable() if proposal.disclosure == "reasons" else frozenset[str]()
+        nameable = frozenset[str]() if proposal.is_secret else policy.list_nameable()
         evaluator = replace(self._evaluator.restrict(policy), nameable=nameable)
 
         async def suggest(issue: Issue) -> Sequence[Candidate]:
@@ -168,7 +168,7 @@ class Voter:
     async def _gather_material(
         self, policy: DisclosurePolicy, proposal: Proposal, stances: Mapping[Target, SealedStance]
     ) -> Material:
-        if proposal.disclosure != "reasons":
+        if proposal.is_secret:
             return Material()
         sources = policy.list_sources(without=find_ruled_out(policy.profile, proposal, stances))
         return await gather_material(sources, proposal, stances, self._similarity)
@@ -260,11 +260,10 @@ def _list_named_limits(policy: DisclosurePolicy, evaluation: Evaluation) -> tupl
 
 
 def _narrow(permissions: Permissions, proposal: Proposal) -> Permissions:
-    """Apply the room's own setting, which can only take permissions away."""
-    return Permissions(
-        open_ballot=permissions.open_ballot and not proposal.is_secret,
-        named=permissions.named if proposal.disclosure == "reasons" else frozenset(),
-    )
+    """A secret poll shows no ballot, and names nothing."""
+    if proposal.is_secret:
+        return Permissions()
+    return Permissions(open_ballot=permissions.open_ballot, named=permissions.named)
 
 
 def _build_record(

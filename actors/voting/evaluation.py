@@ -149,10 +149,8 @@ class Evaluator:
 
     def restrict(self, policy: DisclosurePolicy) -> "Evaluator":
         """Return an evaluator that reads only the passages and notes which count under a project's policy."""
-        namespace = self.load_namespace if policy.uses_passages else None
         return replace(
             self,
-            load_namespace=namespace,
             unused=policy.unused,
             is_guest=policy.is_guest,
             conversation=policy.conversation,

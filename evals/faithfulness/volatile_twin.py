@@ -111,7 +111,7 @@ class _EmptyStores:
     async def load(self, *_: object) -> None:
         return None
 
-    get_trusted_projects = search_entities = search
+    search_entities = search
     put_facts = retract = save = publish = load
 
 

@@ -40,7 +40,6 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "dead_letter": PersonalRows(),
     "source_connection": PersonalRows(secrets=("secret", "cursor")),
     "names_found": PersonalRows(exported=False),
-    "trusted_project": PersonalRows(),
     "invitation": PersonalRows(),
     "invitation_link": PersonalRows(secrets=("secret",)),
     "link_seat": PersonalRows(),

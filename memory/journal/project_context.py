@@ -1,9 +1,6 @@
-"""Reads a project's context entries, earlier verdicts and open rooms from the journal."""
+"""Reads a project's context entries and open rooms from the journal."""
 
-import logging
-from typing import NamedTuple
-
-from pydantic import Field, ValidationError
+from pydantic import Field
 
 from memory.journal.rows import parse_episode
 from memory.postgres import Postgres
@@ -11,9 +8,6 @@ from parley.context import ContextValue
 from parley.events.project import NoteAdded
 from parley.journal import select
 from parley.records import Value
-from parley.verdicts import Verdict
-
-log = logging.getLogger(__name__)
 
 
 class ProjectNote(Value):
@@ -24,13 +18,6 @@ class ProjectNote(Value):
     value: ContextValue | None = Field(default=None, description="Null for free text.")
     superseded_by: str | None = Field(default=None, description="The ID of the entry that replaced it.")
     is_description: bool = Field(default=False, description="It is the project's description, which binds nothing.")
-
-
-class StoredVerdict(NamedTuple):
-    """A room's latest verdict, and the people with a secret ballot."""
-
-    verdict: Verdict
-    secret: list[str]
 
 
 class ContextStore:
@@ -62,17 +49,6 @@ class ContextStore:
         """Return what the project is about, or "" if nobody has said."""
         entries = await self.list_entries(project)
         return next((each.text for each in reversed(entries) if each.is_description), "")
-
-    async def list_verdicts(self, project: str, before_room: str, limit: int) -> list[StoredVerdict]:
-        """List the latest verdicts with a winner, oldest first, leaving out `before_room` and later rooms."""
-        rows = await self._postgres.fetch_all("list_verdicts", project=project, room=before_room, limit=limit)
-        decisions: list[StoredVerdict] = []
-        for id, verdict, secret in reversed(rows):
-            try:
-                decisions.append(StoredVerdict(Verdict.model_validate(verdict), secret))
-            except ValidationError:  # It must not stop the project's later rooms.
-                log.warning("Event %s is not a valid verdict; it is left out", id)
-        return decisions
 
     async def list_open_rooms(self, project: str, limit: int) -> list[str]:
         """List the addresses of the rooms that are running or have no firm result, newest first."""

@@ -86,21 +86,6 @@ class Registry:
         """List everyone, or those of `uids` who exist, ordered by ID."""
         return [_parse_person(*row) for row in await self._postgres.fetch_all("people", uids=uids)]
 
-    async def set_trust(self, person: str, project: str, transaction_id: str, *, trusted: bool) -> None:
-        """Set whether a project's rooms may use the person's private entries.
-
-        Raises:
-            RequestError: 404 for an unknown person or project.
-        """
-        statement = "add_trusted_project" if trusted else "remove_trusted_project"
-        await self._postgres.execute(statement, person=person, project=project, transaction_id=transaction_id)
-
-    async def get_trusted_projects(self, person: str) -> frozenset[str]:
-        """Return the projects whose rooms may use the person's private tastes."""
-        return frozenset(
-            project for (project,) in await self._postgres.fetch_batched("trusted_projects", person=person)
-        )
-
     async def put_project(self, project: Project, transaction_id: str) -> list[str]:
         """Create or update a project, and add its members without invitations.
 

@@ -232,14 +232,6 @@ CREATE TABLE names_found (
     transaction_id text NOT NULL
 );
 
--- The projects whose rooms may use a person's confidential entries.
-CREATE TABLE trusted_project (
-    person         text NOT NULL REFERENCES person (uid),
-    project        text NOT NULL REFERENCES project (id),
-    transaction_id text NOT NULL,
-    PRIMARY KEY (person, project)
-);
-
 -- Open invitations. Any uid may be invited, so that inviting does not reveal who exists.
 CREATE TABLE invitation (
     project        text NOT NULL REFERENCES project (id),

@@ -73,12 +73,12 @@ class MoveRules:
         return labelled
 
     def _admit_argument(self, move: Move) -> Argument | None:
-        """A twin argues only in a room that shows reasons. It cites its person, or says that it has no answer."""
+        """No twin argues in a secret poll. It cites its person, or says that it has no answer."""
         argument = move.argument
         if argument is None or self.ballot is None:
             return argument
         has_no_answer = move.kind == "answer" and argument.replies_to and not argument.text
-        return argument if self.proposal.disclosure == "reasons" and (argument.citations or has_no_answer) else None
+        return argument if not self.proposal.is_secret and (argument.citations or has_no_answer) else None
 
     def _check_content(self, move: Move, earlier: Sequence[Move]) -> Move:
         if move.kind in ("propose", "amend", "offer") and move.choices and not move.term:

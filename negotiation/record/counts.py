@@ -49,7 +49,7 @@ def describe_vote(proceedings: Proceedings, unsent_drafts: int) -> RecordPoint:
 
 def _describe_count(proceedings: Proceedings) -> list[str]:
     verdict, chosen, how = proceedings.verdict, proceedings.chosen, proceedings.explanation.vote
-    is_ordinary = not (verdict.accepted or verdict.outcome == "tied" or verdict.certificate.turn_taking)
+    is_ordinary = not (verdict.accepted or verdict.outcome == "tied")
     if is_ordinary and len(chosen) == 1 and chosen[0].candidate.text:  # `how` ignores what a proposal replaced
         by_hand = set(proceedings.view.visibility.public_voters)
         is_rated_in_person = by_hand.issuperset(chosen[0].scores)  # or else some may not have read it

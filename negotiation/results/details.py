@@ -13,15 +13,12 @@ from parley.public.ballots import (
 )
 from parley.public.verdicts import (
     PublicCertificate,
-    PublicFlip,
     PublicMember,
     PublicPendingCheck,
     PublicPrediction,
     PublicQuestion,
     PublicQuestionPart,
-    PublicRegret,
     PublicVetoRecord,
-    PublicWinners,
 )
 from parley.verdicts import Certificate, VetoRecord
 
@@ -88,20 +85,12 @@ def publish_certificate(visibility: Visibility, certificate: Certificate) -> Pub
         present=certificate.present,
         seed=certificate.seed,
         config_hash=certificate.config_hash,
-        turn_taking=certificate.turn_taking,
         # Of the visible ballots:
         vetoes=tuple(_publish_vetoes(visibility, certificate.vetoes)),
         struck=tuple(_publish_vetoes(visibility, certificate.struck)),
-        regrets=PublicRegret.pick_each(x for x in certificate.regrets if x.person not in hidden),
         predictions=PublicPrediction.pick_each(x for x in certificate.predictions if x.person not in hidden),
         predicted_share=predicted_share,
         # What follows from every ballot:
-        winners=PublicWinners() if hidden else PublicWinners.pick(certificate.winners),
-        contested=certificate.contested and not hidden,
-        margin=None if hidden else certificate.margin,
-        pareto=None if hidden else certificate.pareto,
-        dominated_by=None if hidden else certificate.dominated_by,
-        flips=() if hidden else PublicFlip.pick_each(certificate.flips),
         tied=() if visibility.total_step is None else certificate.tied,
     )
 

@@ -12,7 +12,6 @@ from negotiation.results.votes import PublicVotes
 from negotiation.results.wording import format_by_issue, join_all, join_some, quote_briefly
 from negotiation.tally.explanation import (
     SEARCH_STOPPED,
-    TURN_TAKING,
     describe_pending,
     name_doubts,
 )
@@ -289,8 +288,6 @@ def _describe_procedure(inputs: TallyInput, verdict: PublicResult) -> str:
     """Explain a winner that no plain vote chose, or return ""."""
     if verdict.accepted:
         return "No time suits everybody, so the organiser accepted the best attended."
-    if verdict.certificate.turn_taking:
-        return TURN_TAKING
     if verdict.outcome == "tied":
         return "The votes do not separate the best options."
     return inputs.proposal.counting_note
@@ -317,21 +314,4 @@ def _describe_vote(inputs: TallyInput, verdict: PublicResult, votes: PublicVotes
         return "It is the only option left."
     by_rule = _PLAIN_RULES.get(config.rule) or describe_win(config.rule)
     by_count = "" if verdict.provisional else compare_support(inputs, votes, winner, possible)
-    return by_count or _describe_favourites(inputs, verdict) or by_rule
-
-
-def _describe_favourites(inputs: TallyInput, verdict: PublicResult) -> str:
-    """Say whose first choice the winner is. Empty unless every ballot is visible."""
-    config = inputs.config
-    if verdict.secret_ballots:
-        return ""
-    voters = set(config.proposal.participants).difference(verdict.without_opinion)
-    satisfied = [each.person for each in verdict.certificate.regrets if each.person in voters and not each.points]
-    if not satisfied:
-        return "It is a compromise between people's first choices."
-    if len(satisfied) == len(config.proposal.participants):
-        return "Nobody prefers another of the possible options."
-    names = join_some([*map(inputs.get_name, satisfied)])
-    if verdict.ineligible or verdict.certificate.vetoes:
-        return f"Of the options left, it is the best for {names}."
-    return f"It is the favourite of {names}."
+    return by_count or by_rule

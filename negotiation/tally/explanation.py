@@ -36,7 +36,6 @@ HEADLINES: dict[Outcome, str] = {
 _CONTEXT_PENDING = "The project's context may rule it out; whoever asked can confirm it."
 LLM_UNAVAILABLE = "The LLM was unavailable for this count, so twins may have missed what people want or need."
 SEARCH_STOPPED = "The search reached its limit before it found a plan. There may still be one."
-TURN_TAKING = "A tie was broken in favour of those who gave way in earlier rooms."
 PENDING_SENTENCES: dict[PendingReason, str] = {
     "constraint": "It may not be possible for {}.",
     "import": "The files of {} had not been read at the time of the count.",
@@ -88,8 +87,6 @@ def explain_published(inputs: TallyInput, verdict: PublicResult, headline: str, 
         ruled_out: A sentence on the vetoes of hidden ballots, or "".
     """
     sentences = [headline, *describe_pending(inputs.config, verdict), *verdict.earlier_decisions]
-    if verdict.certificate.turn_taking:
-        sentences.append(TURN_TAKING)
     sentences += describe_checks(verdict.context)
     if winner := verdict.winner:
         sentences += [
@@ -194,18 +191,12 @@ def _explain_decision(inputs: TallyInput, verdict: RoundResult, winner: Option) 
         *_describe_unknowns(inputs, winner.id),
     ]
     sentences += [*_describe_vetoes(inputs, verdict), *_describe_audit(inputs, verdict), *_describe_predictions(inputs)]
-    if certificate.contested:
-        sentences.append(f"Other voting rules would choose differently ({_describe_other_winners(verdict, labels)}).")
-    if certificate.dominated_by is not None:
-        sentences.append(f"{labels[certificate.dominated_by]} would have been as good for all and better for somebody.")
     if not inputs.exact:
         sentences.append("There were too many combinations to search all: a better one may exist.")
     return sentences
 
 
 def _describe_method(inputs: TallyInput, verdict: RoundResult) -> str:
-    if verdict.certificate.turn_taking:
-        return TURN_TAKING
     if inputs.proposal.plan:
         return "The plan was counted item by item."
     if inputs.proposal.counting_note and not inputs.proposal.tasks:
@@ -260,17 +251,6 @@ def _describe_unknowns(inputs: TallyInput, winner: str) -> list[str]:
             people[stance.unknowns[0]].append(ballot.person)
     parts = [f"{inputs.config.format_names(asked)} ({unknown})" for unknown, asked in people.items()]
     return [f"Still to be asked: {', '.join(parts)}."] if parts else []
-
-
-def _describe_other_winners(verdict: RoundResult, labels: dict[str, str]) -> str:
-    winners, winner = verdict.certificate.winners, verdict.winner
-    named = [
-        ("STAR", winners.star),
-        ("Schulze", winners.schulze),
-        ("approval", winners.approval),
-        ("head to head", winners.condorcet),
-    ]
-    return "; ".join(f"{rule}: {labels[each]}" for rule, each in named if each and winner and each != winner.id)
 
 
 def _explain_no_candidates(inputs: TallyInput, verdict: RoundResult) -> list[str]:

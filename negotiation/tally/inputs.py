@@ -25,7 +25,6 @@ class TallyInput:
         ballots: Each voter's final ballot.
         exact: The search for options finished within its limit.
         excluded: Why the project's context removed candidates before the vote.
-        concessions: In how many earlier rooms each person gave way.
         now: The moment of the count. By default, when the question was asked.
         tasks: What the search for a task plan assumed, or why there is none.
     """
@@ -39,7 +38,6 @@ class TallyInput:
     exact: bool = True
     moves: Sequence[Move] = ()
     excluded: Sequence[ContextCheck] = ()
-    concessions: Mapping[str, int] = field(default_factory=dict[str, int])
     now: datetime | None = None
     tasks: TaskReport = field(default_factory=TaskReport)
 

@@ -79,7 +79,7 @@ def select_winner(matrix: BallotMatrix, rule: Rule, tie_breaker: TieBreaker) -> 
         tie_breaker: A seeded order of the options, used only for ties.
 
     Returns:
-        The winner and its margin, or None if there are no voters or no options.
+        The winner and any tie, or None if there are no voters or no options.
 
     Raises:
         RequestError: The rule is unknown (422).

@@ -1,11 +1,11 @@
-"""Voting rules: STAR, Schulze, approval, plurality, Borda and Condorcet.
+"""Voting rules: STAR, Schulze, approval, plurality and Borda.
 
 Only options without a veto are counted. Ties go to the higher total score, then to a seeded random order.
 A guess is a fraction of a vote: the less sure it is, the smaller.
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import cached_property
 from itertools import combinations, product
 from random import Random
@@ -67,16 +67,12 @@ class RuleResult:
     Attributes:
         winner: The winning option's ID.
         tied: All options that the rule ranks first, before any tie-break.
-        margin: The lead over the runner-up, in votes (STAR, Schulze, plurality), approvals or points.
         drawn: The options in the random tie-break. Empty if none was needed.
-        turn_taking: Concessions in earlier rooms broke or narrowed a tie.
     """
 
     winner: str
     tied: tuple[str, ...]
-    margin: float
     drawn: tuple[str, ...] = ()
-    turn_taking: bool = False
 
 
 class TieBreaker:
@@ -124,14 +120,6 @@ def build_matrix(options: Sequence[str], ballots: Sequence[SealedBallot]) -> Bal
     )
 
 
-def restore_scores(matrix: BallotMatrix, ballots: Sequence[SealedBallot]) -> BallotMatrix:
-    """Return the matrix of these ballots with the scores as they were cast. A moved guess would reveal the others."""
-    rows = {}
-    for ballot in ballots:
-        rows[ballot.person] = [stance.score for stance in _read_row(ballot, matrix.options)]
-    return replace(matrix, scores=np.array([rows[person] for person in matrix.people]))
-
-
 def _read_row(ballot: SealedBallot, options: Sequence[str]) -> list[SealedStance]:
     given = {stance.option: stance for stance in ballot.stances}
     if missing := [option for option in options if option not in given]:
@@ -146,15 +134,14 @@ def tally_star(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
     the runoff, the higher total in the runoff, and then the most five-star scores. `tie_breaker` settles the rest.
     """
     if len(matrix.options) == 1:
-        return RuleResult(matrix.options[0], matrix.options, float(len(matrix.people)))
+        return RuleResult(matrix.options[0], matrix.options)
     pairs = _list_finalist_pairs(matrix)
     ordered = sorted(pairs, key=lambda pair: sorted(tie_breaker.get_rank(matrix.options[at]) for at in pair))
-    winner, margin = _hold_runoff(matrix, ordered[0], tie_breaker)
+    winner = tie_breaker.choose([matrix.options[at] for at in _list_runoff_winners(matrix, ordered[0])])
     possible = {option for pair in pairs for option in _list_runoff_winners(matrix, pair)}
     tied = tuple(sorted(matrix.options[at] for at in possible))
-    name = matrix.options[winner]
     # Report a tie-break only if it could have changed the winner.
-    return RuleResult(name, tied if margin == 0.0 else (name,), margin, tied if len(tied) > 1 else ())
+    return RuleResult(winner, tied, tied if len(tied) > 1 else ())
 
 
 def _list_finalist_pairs(matrix: BallotMatrix) -> list[tuple[int, int]]:
@@ -184,25 +171,12 @@ def _list_runoff_winners(matrix: BallotMatrix, pair: tuple[int, int]) -> tuple[i
     return tuple(at for at in pair if ranks[at] == max(ranks.values()))
 
 
-def _hold_runoff(matrix: BallotMatrix, pair: tuple[int, int], tie_breaker: TieBreaker) -> tuple[int, float]:
-    """Return the winner's index and its margin in votes."""
-    pairwise = matrix.pairwise
-    winner = min(_list_runoff_winners(matrix, pair), key=lambda at: tie_breaker.get_rank(matrix.options[at]))
-    return winner, float(abs(pairwise[pair] - pairwise[pair[::-1]]))
-
-
 def tally_schulze(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
-    """Apply the Schulze method (Schulze, 2011): select by the strongest paths of pairwise margins.
-
-    The reported margin is the winner's lead in its closest pairwise contest.
-    """
+    """Apply the Schulze method (Schulze, 2011): select by the strongest paths of pairwise margins."""
     leads = matrix.pairwise - matrix.pairwise.T
     strength = _find_strongest_paths(leads)
     best = [int(at) for at in np.flatnonzero((strength >= strength.T).all(axis=1))]
-    winner = _break_tie(matrix, best, tie_breaker)
-    at = matrix.options.index(winner.winner)
-    rivals = [float(leads[at, other]) for other in range(len(leads)) if other != at]
-    return RuleResult(winner.winner, winner.tied, min(rivals, default=float(len(matrix.people))), winner.drawn)
+    return _break_tie(matrix, best, tie_breaker)
 
 
 def _find_strongest_paths(leads: FloatArray) -> FloatArray:
@@ -237,24 +211,11 @@ def tally_borda(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
     return select_highest(matrix, (matrix.pairwise - matrix.pairwise.T).sum(axis=1) / 2, tie_breaker)
 
 
-def find_condorcet_winner(matrix: BallotMatrix) -> str | None:
-    """Return the ID of the option that beats every other head to head, or None."""
-    leads = matrix.pairwise - matrix.pairwise.T
-    for at, option in enumerate(matrix.options):
-        if all(leads[at, other] > 0 for other in range(len(matrix.options)) if other != at):
-            return option if matrix.people else None
-    return None
-
-
 def select_highest(matrix: BallotMatrix, values: FloatArray, tie_breaker: TieBreaker) -> RuleResult:
     """Select by `values`, shape (options,), which are rounded so that summation order cannot break a tie."""
     values = values.round(9)
     best: list[int] = np.flatnonzero(values == values.max()).tolist()
-    result = _break_tie(matrix, best, tie_breaker)
-    at = matrix.options.index(result.winner)
-    rivals = [float(values[other]) for other in range(len(values)) if other != at]
-    margin = float(values[at]) - max(rivals) if rivals else 0.0
-    return RuleResult(result.winner, result.tied, margin, result.drawn)
+    return _break_tie(matrix, best, tie_breaker)
 
 
 def _break_tie(matrix: BallotMatrix, tied: Sequence[int], tie_breaker: TieBreaker) -> RuleResult:
@@ -263,4 +224,4 @@ def _break_tie(matrix: BallotMatrix, tied: Sequence[int], tie_breaker: TieBreake
     names = tuple(matrix.options[at] for at in tied)
     top = max(totals[at] for at in tied)
     remaining = tuple(matrix.options[at] for at in tied if totals[at] == top)
-    return RuleResult(tie_breaker.choose(remaining), names, 0.0, remaining if len(remaining) > 1 else ())
+    return RuleResult(tie_breaker.choose(remaining), names, remaining if len(remaining) > 1 else ())

@@ -527,12 +527,11 @@ class Diet(Model):
 
 
 class DisclosureOut(Model):
-    """A person's settings for a project, and each entry's level. If `trusted`, private tastes count there."""
+    """A person's settings for a project, and each entry's level."""
 
     settings: parley.disclosure.DisclosureSettings
     entries: list[EntryDisclosure]
     unknown: list[parley.arguments.Source]
-    trusted: bool
     fallback: parley.fallback.Fallback | None = None
     """Why the LLM has not judged the list."""
 
@@ -588,7 +587,7 @@ class EntryChoice(Model):
 class EntryDisclosure(Model):
     """How one entry is treated in one project.
 
-    Attributes:     level: The level that applies now.     chosen: The person made an exception for this entry.
+    Attributes:     level: The level that applies now.     chosen: The person has ticked or unticked it.
     sensitive: It can only be ticked by itself.     listed: With `speak_for_me`, the twin may repeat it.
     words: Exactly what it may repeat then or, if the entry is not listed, once it is set to `quoted`.
     """
@@ -1744,17 +1743,13 @@ class PublicConfig(Model):
     names: dict[str, str]
     opened_by: str | None
     open_to_members: bool
-    mode: Literal["poll", "deliberate", "schedule", "assign", "bargain"]
+    mode: Literal["deliberate", "poll"]
     rule: str
     seed: int
     quorum: int
     has_fixed_quorum: bool
     expected: int | None
-    electorate: list[str]
     optional: list[str]
-    may_split: bool
-    disclosure: Literal["reasons", "scores", "totals"]
-    autonomy: Literal["advise", "ask_first", "decide"] | dict[str, Literal["advise", "ask_first", "decide"]]
     wait_for_people: bool
     confirm: bool
     answer_s: float
@@ -1800,7 +1795,6 @@ class PublicProposal(Model):
     project_context: parley.context.ProjectContext
     names: dict[str, str]
     hours: dict[str, float]
-    bargaining: bool
     rules: parley.attributes.RoomRules
 
 
@@ -2134,7 +2128,6 @@ class RoomSummary(Model):
             "decided",
             "decided_by_few",
             "tied",
-            "split",
             "no_opinion",
             "no_candidates",
             "all_vetoed",
@@ -2160,7 +2153,6 @@ class RoundSummary(Model):
         "decided",
         "decided_by_few",
         "tied",
-        "split",
         "no_opinion",
         "no_candidates",
         "all_vetoed",

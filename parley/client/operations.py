@@ -568,15 +568,11 @@ class Operations:
         participants: Sequence[str],
         project: str,
         idempotency_key: str | None = NOT_GIVEN,
-        mode: Literal["poll", "deliberate", "schedule", "assign", "bargain"] = NOT_GIVEN,
-        electorate: Sequence[str] = NOT_GIVEN,
+        mode: Literal["deliberate", "poll"] = NOT_GIVEN,
         optional: Sequence[str] = NOT_GIVEN,
-        autonomy: Literal["advise", "ask_first", "decide"]
-        | Mapping[str, Literal["advise", "ask_first", "decide"]] = NOT_GIVEN,
         wait_for_people: bool = NOT_GIVEN,
         closes_at: datetime | None = NOT_GIVEN,
         confirm: bool = NOT_GIVEN,
-        may_split: bool = NOT_GIVEN,
         expected: int | None = NOT_GIVEN,
         issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
         goal: Literal["take", "give_up"] | None = NOT_GIVEN,
@@ -585,7 +581,6 @@ class Operations:
         rule: str | None = NOT_GIVEN,
         quorum: int | None = NOT_GIVEN,
         secret: bool = NOT_GIVEN,
-        disclosure: Literal["reasons", "scores"] = NOT_GIVEN,
         hours: Mapping[str, float] = NOT_GIVEN,
         period: parley.schedule.Period | None = NOT_GIVEN,
         rules: parley.attributes.RoomRules | None = NOT_GIVEN,
@@ -603,15 +598,11 @@ class Operations:
         *,
         question: str,
         participants: Sequence[str],
-        mode: Literal["poll", "deliberate", "schedule", "assign", "bargain"] = NOT_GIVEN,
-        electorate: Sequence[str] = NOT_GIVEN,
+        mode: Literal["deliberate", "poll"] = NOT_GIVEN,
         optional: Sequence[str] = NOT_GIVEN,
-        autonomy: Literal["advise", "ask_first", "decide"]
-        | Mapping[str, Literal["advise", "ask_first", "decide"]] = NOT_GIVEN,
         wait_for_people: bool = NOT_GIVEN,
         closes_at: datetime | None = NOT_GIVEN,
         confirm: bool = NOT_GIVEN,
-        may_split: bool = NOT_GIVEN,
         expected: int | None = NOT_GIVEN,
         issues: Sequence[models.IssueRequest] | None = NOT_GIVEN,
         goal: Literal["take", "give_up"] | None = NOT_GIVEN,
@@ -620,7 +611,6 @@ class Operations:
         rule: str | None = NOT_GIVEN,
         quorum: int | None = NOT_GIVEN,
         secret: bool = NOT_GIVEN,
-        disclosure: Literal["reasons", "scores"] = NOT_GIVEN,
         hours: Mapping[str, float] = NOT_GIVEN,
         period: parley.schedule.Period | None = NOT_GIVEN,
         rules: parley.attributes.RoomRules | None = NOT_GIVEN,
@@ -874,11 +864,9 @@ class Operations:
         id: str,
         *,
         mode: Literal["speak_for_me", "show_me_first", "only_vote"] | None = NOT_GIVEN,
-        entries: Mapping[str, Literal["named", "counts", "unused", "quoted"] | None] = NOT_GIVEN,
-        trusted: bool | None = NOT_GIVEN,
-        lift_categories: bool = NOT_GIVEN,
+        entries: Mapping[str, Literal["quoted", "counts"] | None] = NOT_GIVEN,
     ) -> models.DisclosureOut:
-        """Choose how your twin represents you in a project, or make exceptions for single entries.
+        """Choose how your twin represents you in a project, or tick and untick single entries.
 
         `speak_for_me` opens your ballot, and lets members, planners and a room's guests read what is relevant
         and not sensitive, including later entries. `show_me_first` holds until you choose. Withdrawing a

@@ -37,13 +37,6 @@ class ContextRead(Event):
     context: ProjectContext
 
 
-class ConcessionsCounted(Event):
-    """In how many earlier `rooms` each participant gave way. It derives from secret ballots: never publish it."""
-
-    kind: Literal["concessions"] = "concessions"
-    rooms: dict[str, int]
-
-
 class CandidatesProposed(Event):
     """A twin's candidates for the open issues."""
 
@@ -239,7 +232,6 @@ class RoundStarted(Event):
 RoomEvent = (
     RoomOpened
     | ContextRead
-    | ConcessionsCounted
     | CandidatesProposed
     | SlateDrafted
     | CandidatesParsed

@@ -15,7 +15,7 @@ from parley.records import Value
 from parley.text.quotation import quote_text
 
 DisclosureCategory = Literal["food", "access", "time", "money", "work", "tastes", "opinions", "notes"]
-"""`notes` is everything else: facts, earlier choices, and passages of the person's files."""
+"""`notes` is everything else, such as facts."""
 
 ConstraintTopic = Literal["food", "access", "time", "money", "travel", "other"]
 PrivateMatter = Literal["health", "money", "beliefs", "law", "other"]
@@ -89,7 +89,7 @@ class BaseValue(Value):
 
     @property
     def disclosure(self) -> DisclosureCategory:
-        """The category of the person's disclosure settings that applies to it."""
+        """What it is about, which is all that a room may learn of a veto."""
         return self._disclosure
 
     @abstractmethod

@@ -5,7 +5,6 @@ from datetime import datetime
 from parley.attributes import RoomRules
 from parley.context import ProjectContext
 from parley.fallback import Fallback
-from parley.proposals import DisclosureTier
 from parley.public.base import Public
 from parley.questions import Issue
 from parley.rooms.config import Mode, ReadBy
@@ -47,7 +46,6 @@ class PublicConfig(Public):
     has_fixed_quorum: bool
     expected: int | None
     optional: tuple[str, ...]
-    disclosure: DisclosureTier
 
     wait_for_people: bool
     confirm: bool

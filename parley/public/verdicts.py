@@ -15,32 +15,6 @@ from parley.public.moves import PublicClaim, PublicCommitment
 from parley.verdicts import Rule
 
 
-class PublicWinners(Public):
-    """The ID of the winning option under each reference rule, if it has one."""
-
-    star: str | None = None
-    schulze: str | None = None
-    approval: str | None = None
-    condorcet: str | None = None
-
-
-class PublicFlip(Public):
-    """A change that makes `option` win: `people` swap its score with the winner's, abstain or lift a veto."""
-
-    by: Literal["swap", "absence", "veto"]
-    people: tuple[str, ...]
-    option: str
-    text: str
-
-
-class PublicRegret(Public):
-    """The gap, in points or cost units, between a person's best feasible option and the winner."""
-
-    person: str
-    points: float
-    own_best: str | None
-
-
 class PublicPrediction(Public):
     """A predicted score (0-5) that was tallied, with the twin's confidence (0-1)."""
 
@@ -63,33 +37,21 @@ class PublicCertificate(Public):
     """The figures with which a reader can verify a verdict. Those that follow from hidden ballots are empty.
 
     Attributes:
-        contested: The voting rules select different winners.
-        margin: The lead over the runner-up, in votes, approvals or cost.
         present: The number of ballots cast, of which `quorum` are required.
-        pareto: The winner is Pareto optimal. Otherwise it is `dominated_by` an option.
         tied: The options in a random tie-break.
-        turn_taking: A tie was broken in favour of the people who gave way in earlier rooms.
         struck: Vetoes that failed the audit.
     """
 
     rule: Rule
-    winners: PublicWinners
-    contested: bool
-    margin: float | None
     vetoes: tuple[PublicVetoRecord, ...]
     absences: tuple[PublicAbsence, ...]
     quorum: int
     present: int
-    pareto: bool | None
-    dominated_by: str | None
-    regrets: tuple[PublicRegret, ...]
     seed: int
     tied: tuple[str, ...]
     config_hash: str
     predicted_share: float
     predictions: tuple[PublicPrediction, ...] = ()
-    turn_taking: bool = False
-    flips: tuple[PublicFlip, ...] = ()
     struck: tuple[PublicVetoRecord, ...] = ()
 
 

@@ -11,7 +11,7 @@ from pydantic import AwareDatetime, Field
 from parley.fallback import Fallback
 from parley.identity import PersonId
 from parley.options import Goal
-from parley.proposals import DisclosureTier, Proposal
+from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.request import IssueRequest, PlanRequest
 from parley.records import Value
@@ -146,11 +146,6 @@ class RoomConfig(RoomTerms):
     redacted_from: str | None = None
     removed: tuple[PersonId, ...] = ()
     discarded: tuple[PersonId, ...] = ()
-
-    @property
-    def disclosure(self) -> DisclosureTier:
-        """The most that the room shows of an open ballot."""
-        return self.proposal.disclosure
 
     @property
     def is_secret(self) -> bool:

@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import Annotated, Literal
 
-from pydantic import ConfigDict, Field, model_validator
+from pydantic import ConfigDict, Field
 
 from actors.profile.overview import DisclosureOverview
 from negotiation.people.ballot_form import BallotSection
@@ -22,26 +22,13 @@ class DisclosureIn(Schema):
     model_config = ConfigDict(json_schema_extra={"examples": [{"mode": "speak_for_me"}]})
     mode: SpeakingMode | None = Field(None, description="How your twin represents you. We recommend `speak_for_me`.")
     entries: dict[Annotated[str, Field(max_length=64)], EntryChoice | None] = Field(
-        {}, max_length=2_000, description="Exceptions by entry ID: `counts` unticks, `quoted` ticks, null ends one."
+        {}, max_length=2_000, description="By entry ID: `quoted` ticks, `counts` unticks, and null ends either."
     )
-    trusted: bool | None = Field(None, description="Your private tastes count here, unnamed, as constraints do.")
-    lift_categories: bool = Field(False, description="End the earlier restrictions in `settings.categories`.")
-
-    @model_validator(mode="before")
-    @classmethod
-    def _explain_replaced_fields(cls, body: object) -> object:
-        if isinstance(body, dict) and ("open_ballot" in body or "categories" in body):
-            raise ValueError(
-                "`mode` has replaced `open_ballot` and `categories`: send speak_for_me, show_me_first or only_vote, "
-                "and any exceptions in `entries`"
-            )
-        return body
 
 
 class DisclosureOut(DisclosureOverview):
-    """A person's settings for a project, and each entry's level. If `trusted`, private tastes count there."""
+    """A person's settings for a project, and each entry's level."""
 
-    trusted: bool
     fallback: Fallback | None = Field(default=None, description="Why the LLM has not judged the list.")
 
 

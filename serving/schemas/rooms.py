@@ -74,9 +74,6 @@ class _RoomQuestion(RoomTerms):
         description="A secret poll shows nobody's vote, and no count until it closes. A public one shows its "
         "participants the votes that were cast by hand.",
     )
-    disclosure: Literal["reasons", "scores"] = Field(
-        "reasons", description="Narrows what people allow their twins to show. scores: no reasons are shown."
-    )
     hours: dict[PersonId, Annotated[float, Field(ge=0, le=10_000)]] = Field(
         {}, description="The maximum hours that each person has for tasks."
     )

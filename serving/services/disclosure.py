@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
-from typing import Annotated, get_args
+from typing import Annotated
 
 from pydantic import Field
 
@@ -19,7 +19,6 @@ from parley.fallback import Fallback
 from parley.identity import new_transaction, room_address, sanitize_title, twin_address
 from parley.journal import Draft, Episode
 from parley.options import Option
-from parley.profile.base import DisclosureCategory
 from parley.profile.entries import Profile
 from parley.proposals import Proposal, format_option
 from parley.records import Evidence
@@ -44,7 +43,6 @@ from serving.views.advice import describe_certainty
 from serving.views.changes_of_mind import report_changes
 from serving.views.profile_view import cite_statement, load_evidence
 from serving.views.room_view import RoomView
-from serving.workers.hosts import build_recount_scheduler
 
 _MAX_CHECKED_ROOMS = 10
 _UNDESCRIBED = "A post or comment of yours, an appointment, or something since removed"
@@ -68,26 +66,17 @@ async def get_disclosure(
 
 @operation(is_self("uid"))
 async def change_disclosure(replica: Replica, access: Access, uid: Uid, id: Uid, body: DisclosureIn) -> DisclosureOut:
-    """Choose how your twin represents you in a project, or make exceptions for single entries.
+    """Choose how your twin represents you in a project, or tick and untick single entries.
 
     `speak_for_me` opens your ballot, and lets members, planners and a room's guests read what is relevant and not
     sensitive, including later entries. `show_me_first` holds until you choose. Withdrawing a permission also hides
     the information in earlier rooms.
     """
     await replica.adapters.registry.get_person(uid)
-    names_entry = any(each in ("named", "quoted") for each in body.entries.values())
-    if body.mode == "speak_for_me" or body.trusted or body.lift_categories or names_entry:
+    if body.mode == "speak_for_me" or "quoted" in body.entries.values():
         await require_member_or_guest(replica, uid, id)  # Somebody who has left may only restrict.
-    fallback = None
-    if body.model_fields_set != {"trusted"}:
-        lifted = get_args(DisclosureCategory) if body.lift_categories else ()
-        change = DisclosureChange(project=id, mode=body.mode, entries=body.entries, categories=dict.fromkeys(lifted))
-        fallback = await replica.twin(uid).call(Twin.change_disclosure, change, new_transaction())
-    if body.trusted is not None:
-        adapters, transaction = replica.adapters, new_transaction()
-        await adapters.registry.set_trust(uid, id, transaction, trusted=body.trusted)
-        scheduler = build_recount_scheduler(adapters, replica.directory)
-        await scheduler.review(uid, transaction)
+    change = DisclosureChange(project=id, mode=body.mode, entries=body.entries)
+    fallback = await replica.twin(uid).call(Twin.change_disclosure, change, new_transaction())
     return await _present_disclosure(replica, uid, id, fallback)
 
 
@@ -102,9 +91,7 @@ async def _present_disclosure(replica: Replica, uid: str, project: str, fallback
         others = [each for each in (await registry.get_project(project)).members if each != uid]
         names = [each.name for each in await registry.list_people(others)]
     overview = await replica.twin(uid).call(Twin.get_disclosure, project, names)
-    return DisclosureOut(
-        **dict(overview), trusted=project in await registry.get_trusted_projects(uid), fallback=fallback
-    )
+    return DisclosureOut(**dict(overview), fallback=fallback)
 
 
 async def list_own_stances(view: RoomView, uid: str, replica: Replica) -> list[OwnStance]:
@@ -267,7 +254,7 @@ async def _list_room_notices(
         text = (
             f"The room chose “{format_option(winner, proposal.issues)}”, which may conflict with "
             f"“{descriptions.get(entry.id, '')}”. That did not count there, and nobody else was told. "
-            "If you let it count in this project, you may reopen the decision."
+            "If you let your twin use it again, you may reopen the decision."
         )
         notices.append(
             Notice(kind="conflict", room_id=proposal.room, project=proposal.project, entry=entry.id, text=text)

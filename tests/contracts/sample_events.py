@@ -71,7 +71,6 @@ async def list_room_events() -> list[JournalEvent]:
     return [
         *(each.event for each in played),
         room.ContextRead(context={"unread": [{"source": ID, "quote": "No late nights."}]}),
-        room.ConcessionsCounted(rooms={"ana": 2}),
         room.CandidatesProposed(proposed={"person": "ana", "candidates": {"film": [{"id": "c", "label": "c"}]}}),
         room.SlateDrafted(candidates={"dinner": played[0].event.config.proposal.issues[0].candidates}),
         room.CandidatesParsed(issues=played[0].event.config.proposal.issues),

@@ -230,7 +230,7 @@ class RoomCase(NamedTuple):
 ROOM_CASES = (
     RoomCase([], {"mode": "deliberate"}),
     RoomCase(["Pizza", "Sushi", "Curry"], {"mode": "deliberate"}, own_vote=True),
-    RoomCase(["Curry", "Noodles"], {"disclosure": "scores"}, "show_me_first", by_planner=True),
+    RoomCase(["Curry", "Noodles"], {}, "show_me_first", by_planner=True),
     RoomCase(["Sushi", "Noodles"], {"mode": "poll", "secret": True}, "only_vote", own_vote=True),
 )
 """The two rooms that disclose most, then every other mode, way of speaking and kind of ballot."""
@@ -244,7 +244,7 @@ def test_no_marker_in_unshared_text_reaches_anybody_else(
         ana = club.uid("ana")
         club.ana.ask(ana, "I love wendigar curry.")
         club.planner.http.post(f"/projects/{club.project}/webhooks", json={"url": receiver.base_url}).raise_for_status()
-        club.allow(mode="speak_for_me", entries={club.find_entry("allowedmark"): "named"})
+        club.allow(mode="speak_for_me", entries={club.find_entry("allowedmark"): "quoted"})
         rooms = list[str]()
         for case in ROOM_CASES:
             club.allow(mode=case.speaking)
@@ -270,7 +270,7 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
 ) -> None:
     with create_club(repeating, "I love zorblatt.\n\nI love sushi, because it reminds me of Plimsor.") as club:
         ana, http = club.uid("ana"), club.ana.http
-        club.allow(mode="speak_for_me", entries={each["id"]: "named" for each in club.ana.profile(ana)["entries"]})
+        club.allow(mode="speak_for_me", entries={each["id"]: "quoted" for each in club.ana.profile(ana)["entries"]})
         club.ben.api.add_context(club.project, text="We meet outdoors.")
         room = club.decide("Sushi", "Pizza")
         asked = {"person": ana, "project": club.project, "context": "What shall we do?"}
@@ -381,7 +381,7 @@ def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(offline:
 def test_reasons_are_limited_to_participants_and_can_be_withdrawn(offline: RunningServer) -> None:
     with create_club(offline, "I love sushi with wasabi.") as club:
         entry = club.find_entry("wasabi")
-        club.allow(mode="speak_for_me", entries={entry: "named"})
+        club.allow(mode="speak_for_me", entries={entry: "quoted"})
         room = club.decide("Sushi", "Pizza")
         club.cleo.http.put(f"/projects/{club.project}/members/{club.uid('cleo')}").raise_for_status()
         club.ben.wait_for_projections()
@@ -396,7 +396,7 @@ def test_an_export_has_neither_the_evidence_nor_the_withdrawn_proposals_of_other
     with create_club(offline, diary, bens="I love walnut cake.\n\nI like pizza.\n\nI hate sushi.\n") as club:
         sushi, allergy, ben = club.find_entry("wasabi"), club.find_entry("walnut"), club.uid("ben")
         club.ben.opt_in(ben, club.project)
-        club.allow(entries={sushi: "named"})
+        club.allow(entries={sushi: "quoted"})
         club.decide("Walnut cake", "Pizza")
         room = club.decide()
         exported = club.read_bens_export()
@@ -431,7 +431,8 @@ def test_only_what_is_sent_of_a_draft_gets_out(offline: RunningServer) -> None:
 def test_owner_is_notified_of_conflicts(offline: RunningServer) -> None:
     diary = "I can't spend more than €37.\n\nBetween us, I'm allergic to mussels.\n"
     with create_club(offline, diary, bens="I love mussels.") as club:
-        club.ana.api.change_disclosure(club.uid("ana"), club.project, entries={club.find_entry("Allergic"): "unused"})
+        allergy = f"/twin/{club.uid('ana')}/profile/{club.find_entry('Allergic')}"
+        club.ana.http.patch(allergy, json={"change": "do_not_use"}).raise_for_status()
         dinner = club.decide("Mussels (€10)", "Pizza (€10)")
         notices = [(each["kind"], each["room_id"]) for each in club.read_own("notices")]
         assert ("conflict", dinner) in notices
@@ -472,7 +473,7 @@ def test_a_deleted_room_is_gone_from_twins_too_but_not_from_the_disclosure_log(o
 
 def test_erasing_a_person_hides_their_ballots_and_the_receipt_says_what_rooms_keep(offline: RunningServer) -> None:
     with create_club(offline, "I love sushi with wasabi.") as club:
-        club.allow(mode="speak_for_me", entries={club.find_entry("wasabi"): "named"})
+        club.allow(mode="speak_for_me", entries={club.find_entry("wasabi"): "quoted"})
         room = club.decide("Sushi", "Pizza")
         receipt = club.ana.http.delete(f"/people/{club.uid('ana')}").raise_for_status().json()
         assert any("In earlier rooms" in each for each in receipt["remains"])

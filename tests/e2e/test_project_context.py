@@ -87,10 +87,3 @@ def test_shortlist_supplies_options_and_later_rooms_cite_the_verdict(client: Api
     assert f"{question} Decided: Brittany" in later["verdict"]["explanation"]
     client.http.delete(f"/rooms/{room['room_id']}").raise_for_status()
     assert question not in str(client.room(later["room_id"]))
-
-
-def test_people_take_turns_in_ties(client: ApiClient) -> None:
-    people = create_group(client, "turns", "I love chess. I hate karaoke.", "I love karaoke. I hate chess.")
-    first, second = (client.decide("turns", "Chess or karaoke?", people, mode="poll") for _ in range(2))
-    assert first["verdict"]["outcome"] == "tied" and first["winner"] != second["winner"]
-    assert "gave way" in second["verdict"]["explanation"] and second["verdict"]["certificate"]["regrets"] == []

@@ -159,18 +159,6 @@ def test_only_relevant_preference_changes_trigger_a_recount(client: ApiClient) -
     assert wait_for_recount(client, room)["winner"] != "sushi"
 
 
-def test_changing_confidential_projects_triggers_a_recount(client: ApiClient) -> None:
-    ana, _ = people = create_group(
-        client, "confidential", ana="Between us, I hate sushi.", ben="I love sushi.\nI like pizza."
-    )
-    room = client.decide("confidential", DINNER, people, wait_for_people=True)
-    winners = [room["winner"]]
-    for trusted in (True, False):
-        assert client.api.change_disclosure(ana, "confidential", trusted=trusted).trusted is trusted
-        winners.append(wait_for_recount(client, room["room_id"])["winner"])
-    assert winners == ["sushi", "pizza", "sushi"]
-
-
 def add_allergy(client: ApiClient, person: str, allergen: str) -> None:
     entry = {"value": {"type": "allergy", "allergen": allergen}, "private": True}
     client.http.post(f"/twin/{person}/profile/entries", json={"entries": [entry]}).raise_for_status()

@@ -48,7 +48,7 @@ def cast(client: ApiClient) -> dict[str, str]:
     }
     people = dict(zip(files, client.create_group("dinner", files, opted_in=True), strict=True))
     private = [each.id for each in client.api.get_profile(people["ben"]).entries if each.private]  # his operation
-    client.api.change_disclosure(people["ben"], "dinner", entries=dict.fromkeys(private, "named"))
+    client.api.change_disclosure(people["ben"], "dinner", entries=dict.fromkeys(private, "quoted"))
     return people
 
 
@@ -219,7 +219,7 @@ def test_phases_come_in_order_and_ballots_stay_sealed_until_all_are_in(
     people, (_, received) = sorted([cast["ana"], cast["ben"], cast["dora"]]), streamed
     kinds = [event.kind for event in received]
     phases = ["opened", "position", "pool", "ballot", "unsealed", "move", "turn", "debated", "tally", "verdict"]
-    assert [each for each in list_distinct(kinds) if each != "concessions"] == phases  # that depends on earlier rooms
+    assert list_distinct(kinds) == phases
     unsealed = kinds.index("unsealed")
     sealed = [event.json for event in received[:unsealed] if event.kind == "ballot"]
     assert sorted(each["person"] for each in sealed) == people

@@ -69,22 +69,3 @@ async def test_unknown_person_or_project_is_404(registry: Registry) -> None:
 def test_unknown_timezone_is_rejected() -> None:
     with pytest.raises(ValidationError, match="IANA"):
         Person(uid="x", name="X", timezone="Middle/Earth")
-
-
-async def test_trusted_projects_are_set_one_by_one(registry: Registry) -> None:
-    assert await registry.get_trusted_projects("mira") == frozenset()
-    for project in ("trust", "more-trust"):
-        await registry.put_project(Project(id=project, title="t", members=("mira",)), "t")
-    for project in ("trust", "more-trust", "trust"):
-        await registry.set_trust("mira", project, "t", trusted=True)
-    assert await registry.get_trusted_projects("mira") == {"trust", "more-trust"}
-    await registry.put_person(MIRA, "t")  # putting the person again changes nothing about it
-    await registry.set_trust("mira", "more-trust", "t", trusted=False)
-    assert (await registry.get_trusted_projects("mira"), await registry.get_trusted_projects("otis")) == (
-        {"trust"},
-        frozenset(),
-    )
-    with pytest.raises(RequestError) as error:
-        await registry.set_trust("mira", "nothing", "t", trusted=True)
-    assert error.value.status == 404
-    assert await registry.get_trusted_projects("mira") == {"trust"}

@@ -97,7 +97,7 @@ async def test_another_wording_does_not_undo_a_correction(owner: Owner, form: st
 
 async def test_a_decision_made_while_the_llm_reads_is_kept(owner: Owner) -> None:
     await owner.import_offline("note", SUSHI)
-    change = DisclosureChange(project="club", entries={(await owner.find(SUSHI)).id: "unused"})
+    change = DisclosureChange(project="club", entries={(await owner.find(SUSHI)).id: "counts"})
 
     class Interrupted(ScriptedExtraction):
         async def complete(self, *args: Any, **kwargs: Any) -> str:

@@ -37,7 +37,6 @@ def compute_winners(ballots: list[str]) -> dict[str, object]:
         "approval": approval(approved),
         "plurality": [option for option in options if firsts[option] == max(firsts.values())],
         "borda": borda_for_profile_with_ties(ranked),
-        "condorcet": ranked.condorcet_winner(),
     }
 
 

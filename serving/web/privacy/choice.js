@@ -49,12 +49,10 @@ export function renderChoice(settings, label, onSaved) {
  * @param {Session} me @param {string} project @param {string} [room]
  */
 export function renderChoiceOffer(me, project, room) {
-  const lapsed = h("p", "This replaces your earlier settings. Until you choose, your twin’s new scores are secret.");
   const card = h(
     ".card.notice.stack.choice-offer",
     { hidden: true },
     h("h2", QUESTION),
-    lapsed,
     h("p", "We recommend “Speak for me”, so that your reasons are heard. You first see what it would say."),
     actions(
       h("a.button", { href: room ? path`#/room-sharing/${room}` : path`#/sharing/${project}` }, "See the choices"),
@@ -62,7 +60,6 @@ export function renderChoiceOffer(me, project, room) {
   );
   get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id: project, review: false }).then(({ settings }) => {
     card.hidden = Boolean(settings.mode);
-    lapsed.hidden = !settings.once_allowed?.length;
   });
   return card;
 }

@@ -17,13 +17,13 @@ const TITLES = {
 export function renderNotices(me, room) {
   const element = h(".stack.notices", { "aria-live": "polite" });
   /** @param {Api.Notice} notice */
-  const card = ({ kind, text, room_id, project }) =>
+  const card = ({ kind, text, room_id }) =>
     h(
       ".card.notice.fair.stack",
       h("h3", TITLES[kind]),
       text.split("\n").map((line) => h("p", line)),
       actions(
-        kind === "conflict" && h("a", { href: path`#/privacy/${project}` }, "Privacy settings"),
+        kind === "conflict" && h("a", { href: "#/profile" }, "Your profile"),
         !room && h("a", { href: path`#/rooms/${room_id}` }, "Open the room"),
         h("small", "Only you see this."),
       ),

@@ -1,17 +1,14 @@
-// Privacy in one project: the settings, each entry's own level, and what the twin has disclosed.
+// Privacy in one project: how the twin speaks, and what it has disclosed.
 
 import { Problem, get, path } from "../lib/api.js";
-import { h, redraw } from "../lib/dom.js";
-import { checkbox, input, quietButton, section, select, tag } from "../lib/widgets.js";
+import { h } from "../lib/dom.js";
+import { section, tag } from "../lib/widgets.js";
 import { formatNames } from "../lib/people.js";
 import { formatDate, joinParts } from "../lib/format.js";
 import { listGuestProjects } from "../projects/guest-rooms.js";
 import { renderChoice } from "./choice.js";
 import { loadSettings } from "./settings.js";
 
-/** The most private first, so that arrow keys never pass a permission on the way to another level. */
-const LEVELS = { unused: "Not used", counts: "Counts, never named", named: "May be named", quoted: "May be quoted" };
-const MAX_ROWS = 40; // the search finds the others
 const MAX_LOGGED_ROOMS = 50;
 
 /** @param {ViewContext} context */
@@ -36,10 +33,7 @@ export async function privacyView({ me, id }) {
       former,
     ];
   }
-  const [settings, profile] = await Promise.all([
-    loadSettings(me, project.id),
-    get("/twin/{uid}/profile", { uid: me.uid }),
-  ]);
+  const settings = await loadSettings(me, project.id);
   /** @param {{id: string, title: string}} project */
   const projectLink = ({ id, title }) =>
     h("a", { href: path`#/privacy/${id}`, "aria-current": id === project.id && "page" }, title);
@@ -57,7 +51,7 @@ export async function privacyView({ me, id }) {
     projects.length > 1 && h("nav.tabs.projects", { "aria-label": "Projects" }, projects.map(projectLink)),
     h(
       ".columns.privacy",
-      h("div", h(".card", renderChoice(settings, "Save")), renderExceptions(settings, profile)),
+      h("div", h(".card", renderChoice(settings, "Save"))),
       h(
         "aside",
         h("h2", "What your twin has disclosed"),
@@ -67,61 +61,6 @@ export async function privacyView({ me, id }) {
       ),
     ),
   ];
-}
-
-/** @param {import("./settings.js").Settings} settings @param {Api.ProfileOut} profile */
-function renderExceptions(settings, profile) {
-  const described = new Map(profile.entries.map((entry) => [entry.id, entry.description]));
-  const list = h(".entries");
-  /** @param {Api.EntryDisclosure} disclosure */
-  const row = ({ id, level, sensitive }) => {
-    const [text, chosen] = [described.get(id), settings.overview.settings.entries[id]];
-    /** @param {{ target: { value: keyof typeof LEVELS | "" } }} event */
-    const onchange = ({ target }) => settings.change({ entries: { [id]: target.value || null } });
-    return h(
-      "li.level",
-      { "aria-label": text },
-      h("div", text, " ", sensitive && tag("sensitive"), !chosen && h("small", LEVELS[level])),
-      select("", [["", "No exception"], ...Object.entries(LEVELS)], {
-        chosen,
-        "aria-label": `Level of ${text}`,
-        onchange,
-      }),
-    );
-  };
-  /** @param {[string, keyof typeof LEVELS]} restriction */
-  const restriction = ([name, level]) => `${name}: ${LEVELS[level].toLowerCase()}`;
-  /** @param {number} [version] */
-  const draw = (version) => {
-    const { entries, trusted } = settings.overview;
-    const earlier = Object.entries(settings.overview.settings.categories).map(restriction).join("; ");
-    const wanted = search.value.trim().toLowerCase();
-    const found = entries.filter(({ id }) => described.get(id)?.toLowerCase().includes(wanted));
-    redraw(list, [wanted, version], () => [
-      earlier &&
-        h(
-          "p.spread",
-          `Your earlier settings still hold (${earlier}).`,
-          quietButton("Lift them", () => settings.change({ lift_categories: true })),
-        ),
-      found.length ? h("ul.rows", found.slice(0, MAX_ROWS).map(row)) : h("p.hint", "No entries."),
-      found.length > MAX_ROWS && h("p.hint", `${MAX_ROWS} of ${found.length}: search for the others.`),
-      checkbox("My private tastes and opinions may count here too, without being named", {
-        checked: trusted,
-        onchange: () => settings.change({ trusted: !trusted }),
-      }),
-    ]);
-  };
-  const search = input("search", {
-    type: "search",
-    placeholder: "Search",
-    "aria-label": "Search entries",
-    oninput: () => draw(),
-  });
-  settings.watch(draw);
-  const lead =
-    "These are saved at once. A private allergy or other limit still counts, unnamed. Only “Not used” turns it off.";
-  return section("Exceptions", lead, search, list);
 }
 
 /** @param {Api.LoggedDisclosure[]} log @param {Record<string, string>} names */

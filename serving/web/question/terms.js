@@ -11,10 +11,6 @@ const MODES = [
   ["", "A debate"],
   ["poll", "A poll, without a debate"],
 ];
-const DISCLOSURE = [
-  ["", "What each person allows"],
-  ["scores", "At most scores, no reasons"],
-];
 
 /** @param {number} value */
 export const expectedField = (value) =>
@@ -68,7 +64,6 @@ export function renderTerms(members, votingRules, extra) {
         ".stack.inset",
         extra,
         size > 1 && renderParticipants(members, expected.querySelector("input")),
-        field("Twins may share", select("disclosure", DISCLOSURE)),
         h(
           ".pair",
           field("Mode", select("mode", MODES)),
@@ -141,7 +136,7 @@ function renderParticipants(members, expected) {
 export function readTerms(data, members) {
   const participants = members.length > 1 ? data.getAll("participant") : members;
   if (members.length > 1 && participants.length < 2) throw fieldProblem("participant", "Choose at least two people.");
-  const chosen = ["disclosure", "mode", "rule"].filter((name) => data.get(name));
+  const chosen = ["mode", "rule"].filter((name) => data.get(name));
   return {
     participants,
     optional: data.getAll("optional").filter((uid) => participants.includes(uid)),

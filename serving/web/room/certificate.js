@@ -1,4 +1,4 @@
-// The verdict's certificate: how it was reached, and what would change it.
+// The verdict's certificate: how it was reached.
 
 import { download, get } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
@@ -13,14 +13,6 @@ const RULES = {
   star: "STAR",
   schulze: "Schulze",
   approval: "approval",
-  condorcet: "pairwise comparison",
-};
-/** @type {Record<string, [one: string, many?: string]>} */
-const MARGINS = {
-  star: ["vote in the runoff", "votes in the runoff"],
-  schulze: ["vote"],
-  plurality: ["vote"],
-  approval: ["approval"],
 };
 
 /** @param {string} rule */
@@ -36,8 +28,8 @@ const finding = (tone, title, ...lines) =>
 
 /** @param {Room} state */
 export function renderCertificate(state) {
-  const { certificate, remedy, winner, explanation, changed } = state.verdict;
-  const changes = [remedy, ...certificate.flips].filter(Boolean);
+  const { certificate, remedy, explanation, changed } = state.verdict;
+  const tied = certificate.tied.map((id) => state.labels[id]);
   const record = { id: state.room_id, person: state.me.owner ? state.me.uid : null };
   const save = () => download("/rooms/{id}", record, `room-${state.room_id}.json`);
   return [
@@ -52,11 +44,9 @@ export function renderCertificate(state) {
       "ul.rows",
       renderTurnout(state, certificate),
       renderSecrecy(state.verdict),
-      winner &&
-        certificate.margin !== null &&
-        renderStrength(state, certificate),
+      tied.length > 0 && finding("fair", "A tie", `Picked at random from ${formatList(tied)}.`),
       renderVetoes(state, certificate),
-      changes.length > 0 && finding("", "What would change it", ...changes.map(({ text }) => text)),
+      remedy && finding("", "What would change it", remedy.text),
       state.history.length > 1 &&
         finding(
           "",
@@ -89,52 +79,11 @@ function renderTurnout({ verdict, name }, { present, quorum, absences, predicted
 }
 
 /** @param {Api.PublicVerdict} verdict */
-function renderSecrecy({ secret_ballots, ruled_out, certificate: { margin }, winner }) {
-  const withheld =
-    winner &&
-    margin === null &&
-    "The margin and the results of other voting rules are not shown, because they could reveal a secret ballot.";
+function renderSecrecy({ secret_ballots, ruled_out }) {
   return [
     secret_ballots > 0 &&
-      finding("", `${pluralise(secret_ballots, "ballot is", "ballots are")} counted but not shown to you`, withheld),
+      finding("", `${pluralise(secret_ballots, "ballot is", "ballots are")} counted but not shown to you`),
     ruled_out.length > 0 && finding("", "Does not work for somebody", formatList(ruled_out)),
-  ];
-}
-
-/** @param {Room} state @param {Api.PublicCertificate} certificate */
-function renderStrength(
-  { labels, name, participants },
-  { rule, margin, tied, contested, winners, pareto, dominated_by, regrets },
-) {
-  const named = Object.entries(winners).filter(([, option]) => option);
-  const compromises = regrets.filter(({ points }) => points >= 0.05).sort((one, other) => other.points - one.points);
-  return [
-    margin > 0
-      ? finding("good", `Ahead by ${pluralise(margin, ...(MARGINS[rule] ?? ["point"]))}`)
-      : finding(
-          "fair",
-          "A close call",
-          tied.length
-            ? `Picked at random from ${formatList(tied.map((id) => labels[id]))}.`
-            : "It did not lead in the last comparison.",
-        ),
-    contested
-      ? finding(
-          "fair",
-          "Other rules choose differently",
-          ...named.map(([rule, option]) => `By ${RULES[rule]}: ${labels[option]}`),
-        )
-      : finding("good", "The voting rules agree", `${formatList(named.map(([rule]) => RULES[rule]))}.`),
-    pareto
-      ? finding("good", "No option is better for everybody")
-      : finding("bad", "Another option is better for some and worse for nobody", labels[dominated_by]),
-    compromises.length
-      ? finding(
-          "",
-          "Who compromised",
-          `Below their own best option: ${formatNames(compromises.map(({ person, points }) => `${name(person)} by ${pluralise(points, "point")}`))}.`,
-        )
-      : finding("good", "In the final vote, nobody preferred another option"),
   ];
 }
 

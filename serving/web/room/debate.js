@@ -80,7 +80,7 @@ function listLines({ conversation, debate, versions }) {
  * @param {Room} state
  */
 function explainSilence({ status, phase, secret, config, conversation, project }) {
-  if (secret || config.disclosure === "scores") return "Twins give no reasons in this poll, but you can give yours.";
+  if (secret) return "Twins give no reasons in this poll, but you can give yours.";
   if (config.mode === "poll") return "Twins only vote in this room, but you can give your reasons.";
   if (status === "open" && phase !== "done") return "The twins are thinking…";
   const closed = status === "closed" && "The room is closed, so twins no longer reply. ";

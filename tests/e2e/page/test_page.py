@@ -161,7 +161,7 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
     expect(tab.page.get_by_role("rowheader").first.locator("summary")).to_have_text(f"{chosen[0]['label']} chosen")
     tab.check_layout("unfolded")
     assert tab.page.locator(".score b").evaluate_all("all => all.every((each) => each.offsetHeight < 30)")  # one line
-    tab.expect_text(room["verdict"]["certificate"]["flips"][0]["text"])
+    tab.expect_text("Ruled out")
     tab.press("Evidence for my vetoes")
     expect(tab.page.get_by_text("Only you see this.", exact=True)).to_be_visible()  # and the focus has moved
     day = chosen[0]["start"][:10].replace("-", "")

@@ -149,9 +149,6 @@ class TwinWorld:
     async def get_project(self, id: str) -> Project:
         return self.project
 
-    async def get_trusted_projects(self, person: str) -> frozenset[str]:
-        return frozenset()
-
     async def get_memberships(self, person: str) -> frozenset[str]:
         return frozenset([PROJECT])
 

@@ -130,7 +130,7 @@ async def test_signed_moves_do_not_depend_on_a_secret_ballot(kind: str) -> None:
 
 @pytest.mark.parametrize(
     ("mode", "terms"),
-    [("only_vote", {}), ("speak_for_me", {"secret": True}), ("speak_for_me", {"disclosure": "scores"})],
+    [("only_vote", {}), ("speak_for_me", {"secret": True})],
 )
 async def test_twin_does_not_argue_where_it_may_not(mode: str, terms: dict[str, Any]) -> None:
     ana = make_ana(make_speaker(), settings=DisclosureSettings(mode=mode))

@@ -6,7 +6,7 @@ import pytest
 
 from negotiation.cards import parse_ratings, read_ratings
 from negotiation.outcomes.regret import list_useful_ratings, rests_on_disputed_veto
-from negotiation.tally.certificate import build_certificate, tally_ballots
+from negotiation.tally.certificate import tally_ballots
 from negotiation.tally.inputs import TallyInput
 from negotiation.voting.rules import build_matrix
 from parley.ballots import IssueStance, SealedBallot, SealedPosition, SealedStance
@@ -106,13 +106,7 @@ def test_ratings_move_a_guess_but_no_stated_view() -> None:
 
 def test_a_majority_does_not_turn_a_confident_minority() -> None:
     inputs = build_inputs([guess(1, 4, confidence=0.85)] * 3 + [state(5, 0)] * 10)
-    assert tally_ballots(inputs).result.margin == 10 - 3
-
-
-@pytest.mark.parametrize("secret_score", [4, 5])
-def test_what_a_person_gives_up_reveals_no_other_ballot(secret_score: float) -> None:
-    inputs = build_inputs([guess(1, 3), state(secret_score, 3), state(5, 3)])
-    assert build_certificate(inputs, tally_ballots(inputs), has_winner=True).regrets[0].points == 3 - 1
+    assert sorted(tally_ballots(inputs).matrix.pairwise.flat) == [0, 0, 3, 10]
 
 
 @pytest.mark.parametrize(

@@ -3,19 +3,17 @@
 from collections.abc import Mapping, Sequence
 from itertools import permutations
 
-import numpy as np
 import pytest
 
 from negotiation.options.candidates import fill_open_issues
 from negotiation.outcomes.conclusion import RoundReport, build_verdict
 from negotiation.people.consent import ConsentLog
 from negotiation.people.submissions import Submissions
-from negotiation.tally.certificate import find_dominator
 from negotiation.tally.inputs import TallyInput
 from parley.ballots import Absence, IssueStance, SealedBallot, SealedPosition, SealedStance
 from parley.errors import ErrorCode
 from parley.options import Choice, Option, make_option
-from parley.verdicts import Regret, Verdict
+from parley.verdicts import Verdict
 from tests.fakes.room_people import issue, make_candidates, make_config, make_options, veto
 
 PEOPLE = ("ana", "ben", "cara")
@@ -64,25 +62,6 @@ def get_winner(verdict: Verdict) -> str | None:
 
 def get_label(inputs: TallyInput, option: str | None) -> str | None:
     return next((each.label for each in inputs.options if each.id == option), None)
-
-
-def test_lists_winner_of_every_rule() -> None:
-    # sums a 13, b 11, c 6: the runoff of a and b is b's, 2 to 1; a is approved by 3
-    inputs = make_inputs({"ana": (5, 1, 0), "ben": (4, 5, 3), "cara": (4, 5, 3)})
-    certificate = count(inputs).certificate
-    assert get_label(inputs, certificate.winners.star) == "b"
-    assert get_label(inputs, certificate.winners.schulze) == "b"
-    assert get_label(inputs, certificate.winners.condorcet) == "b"
-    assert get_label(inputs, certificate.winners.approval) == "a"
-    assert certificate.contested
-    assert certificate.margin == 1
-
-
-def test_tied_rule_does_not_contest_winner() -> None:
-    inputs = make_inputs({"ana": (5, 4, 0), "ben": (5, 4, 0), "cara": (5, 4, 0)})
-    certificate = count(inputs).certificate
-    assert get_label(inputs, certificate.winners.approval) == "a"
-    assert not certificate.contested
 
 
 def test_config_selects_rule() -> None:
@@ -140,30 +119,6 @@ def test_vetoes_of_one_item_are_grouped() -> None:
     assert "Ana rules out a: it is too far." in verdict.explanation
 
 
-def test_regret_ignores_vetoed_options() -> None:
-    inputs = make_inputs({"ana": (5, 2, 1), "ben": (-1, 4, 5), "cara": (5, 4, 0)})
-    verdict = count(inputs)
-    assert get_winner(verdict) == "b"
-    ids = {option.label: option.id for option in inputs.options}
-    assert verdict.certificate.regrets == (
-        Regret(person="ana", points=0, own_best=ids["b"]),  # a, which she likes best, cannot be
-        Regret(person="ben", points=1, own_best=ids["c"]),
-        Regret(person="cara", points=0, own_best=ids["b"]),
-    )
-
-
-def test_undominated_winner_is_pareto_optimal() -> None:
-    certificate = count(make_inputs({"ana": (5, 1, 0), "ben": (4, 5, 3), "cara": (4, 5, 3)})).certificate
-    assert (certificate.pareto, certificate.dominated_by) == (True, None)
-
-
-def test_find_dominator() -> None:
-    utilities = np.array([[3.0, 3.0, 5.0], [2.0, 4.0, 1.0]])
-    assert find_dominator(("a", "b", "c"), utilities, "a") == "b"
-    assert find_dominator(("a", "b", "c"), utilities, "b") is None
-    assert find_dominator(("a", "b", "c"), utilities, "c") is None
-
-
 def test_tie_break_is_seeded_and_reported() -> None:
     tied = {"ana": (4, 4, 0), "ben": (4, 4, 0), "cara": (4, 4, 0)}
     winners = {get_winner(count(make_inputs(tied, seed=seed))) for seed in range(12)}
@@ -180,7 +135,6 @@ def test_no_quorum_names_absentees() -> None:
     verdict = count(make_inputs({"ana": (5, 1, 0)}, absences=[absence]))
     assert (verdict.outcome, verdict.winner) == ("no_quorum", None)
     assert (verdict.certificate.present, verdict.certificate.quorum) == (1, 2)
-    assert verdict.certificate.pareto is None
     assert "1 of 3 voted, 2 are needed." in verdict.explanation
     assert "Ben did not vote: no answer within 30 s." in verdict.explanation
 

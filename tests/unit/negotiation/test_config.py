@@ -35,7 +35,7 @@ def test_hash_ignores_room_and_time() -> None:
 
 @pytest.mark.parametrize(
     "changed",
-    [{"rule": "schulze"}, {"seed": 8}, {"quorum": 2}, {"question": "Which other one?"}, {"disclosure": "scores"}],
+    [{"rule": "schulze"}, {"seed": 8}, {"quorum": 2}, {"question": "Which other one?"}, {"secret": True}],
 )
 def test_hash_depends_on_terms(changed: dict[str, object]) -> None:
     assert make_config(PEOPLE, {"issues": TWO, **changed}).hash != make_config(PEOPLE, {"issues": TWO}).hash

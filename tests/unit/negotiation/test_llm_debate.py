@@ -142,7 +142,8 @@ async def test_closure_counts_whether_or_not_the_llm_may_see_it(settings: Disclo
 
 async def test_llm_that_writes_sees_no_secret_ballot_and_no_personal_fact() -> None:
     model = make_model()
-    twins = make_rivals(model, settings=DisclosureSettings(categories={"tastes": "named"}))
+    bens = make_rivals(model)[1]._make_policy().list_nameable()
+    twins = make_rivals(model, settings=DisclosureSettings(entries=dict.fromkeys(bens, "quoted")))
     twins.append(make_twin("cara", *likes(tacos=1), PersonalFact(text="Lives in Elm Road"), model=model))
     await decide(twins, model, DINNER)
     prompts = {each.get("you"): each for each in model.prompts if "debate" in each}

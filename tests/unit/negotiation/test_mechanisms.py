@@ -1,4 +1,4 @@
-"""The audit of vetoes, flips and assignments, each through a whole room."""
+"""The audit of vetoes and assignments, each through a whole room."""
 
 from collections.abc import Sequence
 from datetime import timedelta
@@ -101,23 +101,6 @@ async def test_plain_debate_matches_autogen_events() -> None:
     people = generate_game(5, 0, 0).build_delegates()
     plain, live = await room(*people), await room(*people, debate=run_group_chat)
     assert plain.moves and [each.event for each in plain.events] == [each.event for each in live.events]
-
-
-# --- the certificate
-
-
-async def test_certificate_lists_flips() -> None:
-    cleo = voter("cleo", 0, 4, 0)
-    cleo.rule_out("A", "2")
-    result = await room(voter("ana", 4, 1, 5), voter("ben", 4, 3, 5), cleo, mode="poll")
-    assert result.picks == {"A": "0"}
-    assert [flip.text for flip in result.verdict.certificate.flips] == [
-        "A 1 would win if Ana preferred it instead.",
-        "A 1 would win if Ana abstained.",
-        "A 1 would win if Ben abstained.",
-        "A 2 would win if Cleo did not rule it out.",
-    ]
-    assert (await room(voter("ana", 1, 4, 5), voter("ben", 4, 3, 5), cleo, mode="poll")).picks == {"A": "1"}
 
 
 # --- assign

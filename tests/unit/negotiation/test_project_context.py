@@ -1,4 +1,4 @@
-"""Project context in rooms, and turn-taking in ties. Every model answer here is scripted."""
+"""Project context in rooms. Every model answer here is scripted."""
 
 from collections.abc import Sequence
 
@@ -7,15 +7,13 @@ import pytest
 from negotiation.context.reader import ContextReader, build_context
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.job import build_parser
-from negotiation.tally.turn_taking import count_concessions
 from parley.context import ContextSource
 from parley.errors import LlmError, LlmTooLarge
 from parley.profile.facts import Knowledge
-from parley.proposals import Proposal
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import ContextChanged, IssuesReviewed, Reopened
 from parley.verdicts import Verdict
-from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_candidates, make_config, view_openly
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_candidates, make_config
 from tests.unit.negotiation.test_debate import DINNER, Negotiation, deadlock, museum_fans
 from tests.unit.negotiation.test_llm_parser import Json, ScriptedModel, choice
 
@@ -30,7 +28,6 @@ class Project:
 
     def __init__(self, *entries: str | Json, answers: Sequence[Json | LlmError] | None = None) -> None:
         self.reader = ContextReader(None if answers is None else ScriptedModel(*answers))
-        self.concessions: dict[str, int] = {}
         fields = ({"quote": x} if isinstance(x, str) else {"quote": x["type"], "value": x} for x in entries)
         self.sources = [ContextSource.model_validate({"source": str(at), **x}) for at, x in enumerate(fields)]
 
@@ -39,9 +36,6 @@ class Project:
 
     async def load_decisions(self, config: RoomConfig) -> list[ContextSource]:
         return [each for each in self.sources if each.origin == "verdict"]
-
-    async def count_concessions(self, proposal: Proposal) -> dict[str, int]:
-        return self.concessions
 
 
 def budget(amount: int, topic: str | None = None, **limit: str) -> Json:
@@ -184,31 +178,6 @@ async def test_claimed_price_over_the_budget_makes_the_verdict_provisional() -> 
     twins = museum_fans(Knowledge(subject="Museum", price=50, currency="GBP"))
     harness = Negotiation(twins, listing("outing", "Lake (£5)", "Museum (£10)"))
     assert get_result(await harness.room(*twins, project=Project(budget(100))).run()) == "Museum (£10)?"
-
-
-async def run_dispute(harness: RoomHarness, concessions: dict[str, int], bens_best: float = 5) -> Verdict:
-    (project := Project()).concessions = concessions
-    twins = ScriptedTwin("ana", {"tea": 5, "coffee": 1}), ScriptedTwin("ben", {"tea": 1, "coffee": bens_best})
-    return await harness.room(*twins, project=project).run()
-
-
-@pytest.mark.parametrize(("person", "favourite"), [("ana", "Tea"), ("ben", "Coffee")])
-async def test_tie_goes_to_who_gave_way_and_stays_so(person: str, favourite: str) -> None:
-    verdict = await run_dispute(harness := open_room("Tea or Coffee?"), {person: 1})
-    assert (get_result(verdict), verdict.certificate.turn_taking, verdict.certificate.tied) == (favourite, True, ())
-    await harness.submit(Reopened())
-    assert get_result(await run_dispute(harness, {"ana": 9, "ben": 9, person: 0})) == favourite
-    view = view_openly(await harness.events())
-    assert [list(view.publish_event(x).model_dump()) for x in view.episodes if x.event.kind == "concessions"] == [
-        ["at"]
-    ]
-
-
-async def test_concessions_neither_outvote_nor_single_out_a_secret_ballot() -> None:
-    verdict = await run_dispute(open_room("Tea or Coffee?"), {"ben": 9}, bens_best=4)
-    assert get_result(verdict) == "Tea"
-    assert count_concessions(PEOPLE, [(verdict, ())]) == {"ana": 0, "ben": 1}
-    assert count_concessions(PEOPLE, [(verdict, ["ben"])]) == {"ana": 0, "ben": 0}
 
 
 async def test_oversized_context_is_read_in_halves() -> None:

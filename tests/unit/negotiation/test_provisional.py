@@ -49,7 +49,7 @@ async def test_an_unknown_about_a_loser_or_a_mere_taste_leaves_the_verdict_firm(
     assert summarise(await make_harness().room(ana, *FANS).run()) == ("a", False)
 
 
-@pytest.mark.parametrize("terms", [{"mode": "poll"}, {"optional": ["ana"]}, {"disclosure": "scores"}])
+@pytest.mark.parametrize("terms", [{"mode": "poll"}, {"optional": ["ana"]}, {"secret": True}])
 async def test_no_term_of_a_room_hides_an_unknown(terms: dict[str, object]) -> None:
     assert summarise(await make_harness(**terms).room(UNSURE, *FANS).run()) == ("a", True)
 

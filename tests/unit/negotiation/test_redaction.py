@@ -23,21 +23,21 @@ def test_accepts_short_lines_and_quoted_labels() -> None:
 @pytest.mark.parametrize(("sent", "stored"), [(QUOTE, "a dealbreaker"), ("nuts", "nuts")])
 def test_quoting_veto_gets_generic_reason(sent: str, stored: str) -> None:
     stance = SealedStance(option="o", score=0, confidence=1, veto=veto("e1", sent))
-    assert admit_stance(stance, "reasons").veto == veto("e1", stored)
+    assert admit_stance(stance).veto == veto("e1", stored)
 
 
-def test_scores_tier_removes_reasons() -> None:
+def test_a_secret_poll_removes_reasons() -> None:
     stance = SealedStance(
         option="o", score=4, confidence=1, reasons=("I like it", QUOTE), unknowns=("the price",), evidence=("e1",)
     )
-    redacted = admit_stance(stance, "reasons")
+    redacted = admit_stance(stance)
     assert (redacted.reasons, redacted.unknowns, redacted.evidence, redacted.score) == (
         ("I like it",),
         ("the price",),
         ("e1",),
         4,
     )
-    redacted = admit_stance(stance, "scores")
+    redacted = admit_stance(stance, is_secret=True)
     assert (redacted.reasons, redacted.unknowns, redacted.evidence, redacted.score) == (
         (),
         ("whether it is possible",),
@@ -46,7 +46,7 @@ def test_scores_tier_removes_reasons() -> None:
     )
 
 
-def test_scores_tier_hides_veto_reason() -> None:
+def test_a_secret_poll_hides_veto_reason() -> None:
     stance = SealedStance(option="o", score=0, confidence=1, veto=veto("e1", "a dealbreaker about food"))
-    redacted = admit_stance(stance, "scores")
+    redacted = admit_stance(stance, is_secret=True)
     assert redacted.veto == veto("e1", "a dealbreaker")

@@ -38,8 +38,7 @@ async def test_plugin_decides_a_room_and_is_certified() -> None:
     rows = {"ana": [5, 4], "ben": [5, 4], "cleo": [0, 5]}
     people = [Delegate(name, build_utility_table([row])) for name, row in rows.items()]
     run = await simulate_room(people, issues=build_issues(people[0]), rule=NASH)
-    assert run.picks == {"A": "1"} and run.verdict.certificate.contested
-    assert run.verdict.certificate.margin == pytest.approx(np.log(5 * 5 * 6 / (6 * 6 * 1)))
+    assert run.picks == {"A": "1"} and run.verdict.certificate.rule == NASH
     assert "It came first under the rule “Nash product”." in run.verdict.explanation
 
 
@@ -48,7 +47,7 @@ async def test_plugin_decides_a_room_and_is_certified() -> None:
 )
 def test_ties_go_to_the_higher_total(tmp_path: Path, expression: str) -> None:
     load_rule(path := write_rule(tmp_path, expression))
-    assert tally(path) == RuleResult("b", ("a", "b"), 0.0)
+    assert tally(path) == RuleResult("b", ("a", "b"))
 
 
 @pytest.mark.parametrize("expression", ["None", "[1, 2]", "ballots.options", "[1, 2, float('nan')]"])

@@ -28,16 +28,7 @@ async def read_summary(group: Group, room: str, person: str) -> VerdictSummary:
 async def test_somebody_without_an_opinion_is_not_called_a_supporter() -> None:
     summary = await summarise(ScriptedTwin("ana", {"tea": 5}), ScriptedTwin("ben", {"tea": 4}), ScriptedTwin("cy"))
     assert summary.decision == "Decided: tea."
-    assert summary.why == ("It is the favourite of Ana and Ben.",)
-
-
-async def test_the_lesser_evil_is_not_called_a_favourite() -> None:
-    summary = await summarise(
-        ScriptedTwin("ana", {"tea": 4, "ale": 4.5}, frozenset({"gin"})),
-        ScriptedTwin("ben", {"tea": 5, "ale": 3.5, "gin": 0}),
-        ScriptedTwin("cy", {"tea": 2.4, "ale": 1, "gin": 5}),
-    )
-    assert "Of the options left, it is the best for Ben and Cy." in summary.why
+    assert summary.why == ("It came first when the two best rated options were compared.",)
 
 
 async def test_a_caveat_comes_first() -> None:

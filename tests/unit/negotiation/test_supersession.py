@@ -14,7 +14,6 @@ from negotiation.record.log import list_room_entries
 from negotiation.visibility import Reader
 from parley.context import UNCHECKED_DECISIONS, ContextSource
 from parley.options import Candidate
-from parley.proposals import Proposal
 from parley.questions.plan import Plan, PlanIssue
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Reopened
@@ -85,9 +84,6 @@ class Team:
 
     async def load_room_sources(self, config: RoomConfig) -> Sequence[ContextSource]:
         return await self.load_decisions(config)
-
-    async def count_concessions(self, proposal: Proposal) -> dict[str, int]:
-        return {}
 
 
 @pytest.fixture

@@ -13,7 +13,6 @@ from negotiation.voting.rules import (
     BallotMatrix,
     TieBreaker,
     build_matrix,
-    find_condorcet_winner,
     tally_approval,
     tally_schulze,
     tally_star,
@@ -66,12 +65,12 @@ def test_star_runoff_counts_voters() -> None:
     result = tally_star(
         make_matrix([{"a": 5, "b": 1, "c": 0}, {"a": 4, "b": 5, "c": 3}, {"a": 3, "b": 5, "c": 2}]), make_tie_breaker()
     )
-    assert (result.winner, result.margin, result.drawn) == ("b", 1.0, ())
+    assert (result.winner, result.drawn) == ("b", ())
 
 
 def test_a_tied_runoff_goes_to_the_higher_sum() -> None:
     result = tally_star(make_matrix([{"a": 5, "b": 0}, {"a": 3, "b": 4}]), make_tie_breaker())
-    assert (result.winner, result.margin, result.drawn) == ("a", 0.0, ())
+    assert (result.winner, result.drawn) == ("a", ())
 
 
 def test_runoff_place_tie_uses_pairwise_wins() -> None:
@@ -96,25 +95,7 @@ def test_schulze_finds_the_textbook_winner() -> None:
 
 def test_approval_counts_scores_of_three_and_more() -> None:
     result = tally_approval(make_matrix([{"a": 3, "b": 5}, {"a": 3, "b": 2.9}, {"a": 0, "b": 5}]), make_tie_breaker())
-    assert (result.winner, result.margin, result.drawn) == ("b", 0.0, ())  # 2:2, b has the higher sum
-
-
-def test_condorcet_winner() -> None:
-    assert (
-        find_condorcet_winner(
-            make_matrix([{"a": 3, "b": 2, "c": 1}, {"a": 3, "b": 2, "c": 1}, {"a": 1, "b": 2, "c": 3}])
-        )
-        == "a"
-    )
-
-
-def test_cycle_has_no_condorcet_winner() -> None:
-    assert (
-        find_condorcet_winner(
-            make_matrix([{"a": 3, "b": 2, "c": 1}, {"a": 1, "b": 3, "c": 2}, {"a": 2, "b": 1, "c": 3}])
-        )
-        is None
-    )
+    assert (result.winner, result.drawn) == ("b", ())  # 2:2, b has the higher sum
 
 
 # -- ties and vetoes
@@ -200,9 +181,10 @@ def test_schulze_matches_definition(rows: Scores) -> None:
 @settings(deadline=None)
 @given(matrices)
 def test_a_condorcet_winner_wins_under_schulze(rows: Scores) -> None:
-    winner = find_condorcet_winner(make_matrix(rows))
-    if winner is not None:
-        assert tally_schulze(make_matrix(rows), make_tie_breaker()).winner == winner
+    matrix = make_matrix(rows)
+    for option, wins in zip(matrix.options, (matrix.pairwise > matrix.pairwise.T).sum(axis=1), strict=True):
+        if wins == len(matrix.options) - 1:
+            assert tally_schulze(matrix, make_tie_breaker()).winner == option
 
 
 @settings(deadline=None)
@@ -241,4 +223,4 @@ def test_ballot_order_does_not_matter(rows: Scores, rng: Random) -> None:
 def test_irrelevant_tie_break_is_not_reported() -> None:
     # a leads by sum and by heads; b and c are tied for the other seat of the runoff
     result = tally_star(make_matrix([{"a": 5, "b": 1, "c": 1}, {"a": 4, "b": 2, "c": 2}]), make_tie_breaker())
-    assert (result.winner, result.drawn, result.margin) == ("a", (), 2.0)
+    assert (result.winner, result.drawn) == ("a", ())

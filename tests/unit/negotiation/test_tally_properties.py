@@ -11,7 +11,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from negotiation.voting.registry import list_rules, select_winner
-from negotiation.voting.rules import BallotMatrix, RuleResult, TieBreaker, find_condorcet_winner
+from negotiation.voting.rules import BallotMatrix, RuleResult, TieBreaker
 from parley.verdicts import Rule
 
 type Rows = Sequence[Sequence[int]]
@@ -101,8 +101,3 @@ def test_star_breaks_ties_like_starvote() -> None:
 )
 def test_star_with_three_equal_totals(ballots: str, winners: set[int]) -> None:
     assert list_possible_winners(parse_rows(ballots.split()), "star") == winners
-
-
-def test_condorcet_winner_matches_pref_voting() -> None:
-    ours = [find_condorcet_winner(make_matrix(parse_rows(each["ballots"]))) for each in RECORDED]
-    assert [each and int(each) for each in ours] == [each["condorcet"] for each in RECORDED]

@@ -158,7 +158,7 @@ async def test_a_comment_holds_no_credential_and_cannot_pose_as_another_speaker(
 
 async def test_the_moment_of_an_anonymous_move_is_not_shown() -> None:
     group = await Group.create(ana="I hate sushi. I love ramen. I like pizza.", ben="I hate pizza. I love sushi.")
-    await group.allow("ana", entries={await group.find_entry("ana", "ramen"): "named"})
+    await group.allow("ana", entries={await group.find_entry("ana", "ramen"): "quoted"})
     view = await group.view(await group.decide("sushi", "pizza"), "ben")
     made = next(each for each in select(view.episodes, MoveMade) if each.event.move.secret)
     assert made.version not in {each.version for each in view.list_observable()}

@@ -34,7 +34,7 @@ async def test_a_file_shared_with_the_project_may_be_named_there() -> None:
 
 async def test_an_unused_entry_counts_neither_itself_nor_through_its_passage() -> None:
     group = await Group.create(ana="I love sushi.\n\nI like pizza.\n", ben="")
-    await group.allow("ana", entries={await group.find_entry("ana", "sushi"): "unused"})
+    await group.twins["ana"].correct(await group.find_entry("ana", "sushi"), "do_not_use", "t")
     scores = find_scores(await group.read(await group.decide("Sushi", "Pizza"), "ana"), "ana")
     assert scores["Sushi"] == 2.5 < scores["Pizza"]
 
@@ -57,7 +57,7 @@ async def test_making_an_entry_private_overrides_an_earlier_permission() -> None
 
 async def test_a_twin_proposes_only_what_it_may_name_and_keeps_the_rest_for_its_person() -> None:
     group = await Group.create(ana="I love sushi.\n\nI love pizza.\n", ben="")
-    await group.allow("ana", entries={await group.find_entry("ana", "pizza"): "named"})
+    await group.allow("ana", entries={await group.find_entry("ana", "pizza"): "quoted"})
     room = await group.decide()
     assert (await group.read(room, "ben")).winner == "Pizza"
     assert "sushi" not in await group.read_everything(room, "ben")
@@ -66,7 +66,7 @@ async def test_a_twin_proposes_only_what_it_may_name_and_keeps_the_rest_for_its_
 
 async def test_only_its_owner_learns_of_a_conflict_with_an_unused_allergy() -> None:
     group = await Group.create(ana="Between us, I'm allergic to mussels.", ben="I love mussels.")
-    await group.allow("ana", entries={await group.find_entry("ana", "mussels"): "unused"})
+    await group.twins["ana"].correct(await group.find_entry("ana", "mussels"), "do_not_use", "t")
     room = await group.decide("Mussels", "Pizza")
     view = await group.view(room, "ana")
     proposal, verdict = view.history.build_proposal(view.history.current), view.build_state().verdict

@@ -125,10 +125,9 @@ async def test_readers_and_prompts_get_only_what_the_mode_allows(mode: str) -> N
     assert view.history.current.written.minutes
 
 
-@pytest.mark.parametrize("terms", [{"secret": True}, {"disclosure": "scores"}])
-async def test_a_room_without_reasons_quotes_nobody(terms: dict[str, object]) -> None:
+async def test_a_secret_poll_quotes_nobody() -> None:
     table = await Table.seat()
-    await table.debate(**terms)
+    await table.debate(secret=True)
     assert await table.find_shown() <= ALLOWED  # anonymous ideas
     assert not any(each.quotes for each in (await table.load()).list_remarks())
 

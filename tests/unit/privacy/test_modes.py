@@ -6,7 +6,6 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-from pydantic import ValidationError
 
 from actors.profile.sensitivity import judge_sensitivity
 from negotiation.visibility import Reader
@@ -20,7 +19,6 @@ from parley.profile.entries import Statement
 from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.values import ProfileValue
-from serving.schemas.disclosure import DisclosureIn
 from serving.views.room_view import RoomView
 from tests.unit.actors.world import PROJECT
 from tests.unit.parsers.builders import NOW
@@ -238,27 +236,3 @@ async def test_a_room_right_after_an_import_waits_once_for_the_review(is_down: b
     seen = await group.read_everything(await group.decide(*REHEARSAL, question="Where do we rehearse?"), "ben")
     assert ("the hall echoes" in seen) is not is_down
     assert len(model.prompts) == 2
-
-
-async def test_an_old_restriction_holds_and_an_old_permission_lapses() -> None:
-    group = await Group.create(ana="I love sushi.\n\nI am vegan.")
-    await group.allow("ana", open_ballot=True, categories={"tastes": "named", "food": "unused"})
-    assert not await read_brief(group)
-    await group.allow("ana", mode="speak_for_me")
-    assert await read_brief(group) == {"I love sushi."}
-    await group.allow("ana", categories={"food": None})
-    assert await read_brief(group) == {"I love sushi.", "I am vegan."}
-    with pytest.raises(ValidationError, match="`mode` has replaced"):
-        DisclosureIn.model_validate({"open_ballot": True})
-
-
-async def test_an_old_permission_covers_what_rooms_already_have_until_the_person_chooses() -> None:
-    group = await Group.create(ana="I love sushi.", ben="I like pizza.")
-    await group.allow("ana", open_ballot=True, categories={"tastes": "named"})
-    ana, taste = group.twins["ana"], await group.find_entry("ana", "sushi")
-    assert not find_scores(await group.read(await group.decide("Sushi", "Pizza"), "ben"), "ana")
-    (allowed,) = await ana.resolve_permissions(PROJECT, [[taste]])
-    assert (allowed.open_ballot, allowed.named, allowed.quotable) == (True, {taste}, set())
-    await group.allow("ana", mode="show_me_first")
-    (allowed,) = await ana.resolve_permissions(PROJECT, [[taste]])
-    assert (allowed.open_ballot, allowed.named) == (False, set())

@@ -19,9 +19,7 @@ async def test_a_room_of_two_shows_the_winner_and_what_is_ruled_out_but_no_score
     state = await group.read(await group.decide(*DINNERS), "ben")
     assert {each.person for each in state.ballots} == {"ben"} and not state.debate
     assert list_ruled_out(state) == ["Peanut curry"] and {each.mean_score for each in state.totals} == {None}
-    certificate = state.verdict.certificate
-    assert (certificate.vetoes, certificate.flips, certificate.margin) == ((), (), None)
-    assert [each.person for each in certificate.regrets] == ["ben"]
+    assert state.verdict.certificate.vetoes == ()
     assert "Not possible for somebody: Peanut curry." in state.verdict.explanation
     assert "Ana" not in state.verdict.explanation
 
@@ -57,9 +55,7 @@ async def test_a_provisional_verdict_does_not_say_whose_constraint_is_unknown() 
     assert [each.person for each in for_ana.questions] == ["ana"]
 
 
-@pytest.mark.parametrize(
-    ("terms", "scores", "reasons"), [({}, 1, 1), ({"disclosure": "scores"}, 1, 0), ({"secret": True}, 0, 0)]
-)
+@pytest.mark.parametrize(("terms", "scores", "reasons"), [({}, 1, 1), ({"secret": True}, 0, 0)])
 async def test_the_opener_can_only_narrow_what_a_person_allows(terms: dict, scores: int, reasons: int) -> None:
     group = await Group.create(ana=ANA, ben=BEN, cleo="")
     await group.allow_everything("ana")
@@ -95,14 +91,14 @@ async def test_opening_a_ballot_later_does_not_open_earlier_ones() -> None:
     assert not find_scores(await group.read(room, "ben"), "ana")
 
 
-@pytest.mark.parametrize("how", ["counts", "unused", "private", "not_me", "secret"])
+@pytest.mark.parametrize("how", ["counts", "do_not_use", "private", "not_me", "secret"])
 async def test_withdrawal_applies_to_earlier_rounds_and_events(how: str) -> None:
     group = await Group.create(ana="I love sushi with wasabi.\n\nI like pizza.\n", ben="I like pizza.")
     for person in group.twins:
         await group.allow_everything(person)
     room, entry = await group.decide("Sushi", "Pizza"), await group.find_entry("ana", "wasabi")
     assert "wasabi" in await group.read_everything(room, "ben")
-    if how in ("private", "not_me"):
+    if how in ("do_not_use", "private", "not_me"):
         await group.twins["ana"].correct(entry, how, "t")
     else:
         await group.allow("ana", **({"mode": "show_me_first"} if how == "secret" else {"entries": {entry: how}}))

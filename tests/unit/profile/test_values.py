@@ -187,7 +187,7 @@ async def test_unreleased_reasons_and_values_reach_only_their_person_and_the_jud
     await pair.enter(Preference(subject="sushi", score=1), reason="of zqxreason")
     await pair.ana.edit_values(None, "I want zqxown.", "own")
     await pair.ana.refresh_values()
-    await pair.allow("ana", mode="speak_for_me", entries={x.id: "named" for x in (await pair.ana.profile()).current})
+    await pair.allow("ana", mode="speak_for_me")
     await pair.say("What matters to me?")
     private = [pair.model.prompts["chat"][-1]]
     pair.model.prompts.clear()
@@ -196,6 +196,7 @@ async def test_unreleased_reasons_and_values_reach_only_their_person_and_the_jud
     public.append((await pair.ana.brief(PROJECT, "dinner")).model_dump_json())
     public.append(str(await pair.world.journal.read(f"room/{await pair.decide()}")))
     private.append(str(pair.model.prompts.pop("Judgements")))
+    del pair.model.prompts["ScreenedItems"], pair.model.prompts["UnrelatedItems"]  # These return only numbers.
 
     assert all(marker in text for marker in ("zqxreason", "zqxown", "zqxvalue") for text in private)
     assert all("sushi" in text for text in public[1:])
@@ -329,18 +330,6 @@ async def test_a_change_of_mind_ends_what_cites_the_old_view(pair: Pair) -> None
     await pair.ana.refresh_values()
     await pair.say("I have gone off pizza.", kind="dislike", object="pizza")
     assert await pair.list_values() == []
-
-
-@pytest.mark.parametrize("category", [None, "tastes", "notes"])
-async def test_the_account_does_not_count_where_evidence_is_switched_off(pair: Pair, category: str | None) -> None:
-    await pair.enter(Allergy(allergen="kiwi"))
-    await pair.ana.refresh_values()
-    if category:
-        await pair.allow("ana", categories={category: "unused"})
-    else:
-        await pair.allow("ana", entries={await pair.find_entry("ana", "karaoke"): "unused"})
-    await pair.decide("Pizza", "Soup")
-    assert VALUE not in str(pair.model.prompts["Judgements"])
 
 
 @pytest.mark.parametrize("own", [[], ["Company matters most."]])

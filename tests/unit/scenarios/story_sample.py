@@ -11,10 +11,8 @@ from parley.public.record import DecisionRecord, RecordPoint, RecordSection, Rec
 from parley.public.rooms import PublicConfig
 from parley.public.verdicts import (
     PublicCertificate,
-    PublicRegret,
     PublicVerdict,
     PublicVetoRecord,
-    PublicWinners,
     VerdictSummary,
 )
 from tests.fakes.room_people import issue, make_config
@@ -85,20 +83,10 @@ VERDICT = PublicVerdict(
     explanation="It is the only option that nobody scores below 3.5, and it wins the runoff 2 to 1.",
     certificate=PublicCertificate(
         rule="star",
-        winners=PublicWinners(star=CORN.id, schulze=CORN.id, approval=CORN.id, condorcet=CORN.id),
-        contested=False,
-        margin=1,
         vetoes=(PublicVetoRecord(person="cy", option=SATAY.id, veto=ALLERGY, label=SATAY.label),),
         absences=(),
         quorum=2,
         present=3,
-        pareto=True,
-        dominated_by=None,
-        regrets=(
-            PublicRegret(person="ines", points=0.5, own_best=FISH.id),
-            PublicRegret(person="bo", points=1.5, own_best=SATAY.id),
-            PublicRegret(person="cy", points=0.0, own_best=CORN.id),
-        ),
         seed=7,
         tied=(),
         config_hash="5f0c1a7be2d94c33",

@@ -234,7 +234,7 @@ def test_run_sends_the_expected_requests(story: Story, api: FakeApi, tmp_path: P
 
 
 def test_only_those_who_choose_get_a_mode(story: Story, api: FakeApi, tmp_path: Path) -> None:
-    choice, overview = "PATCH /people/bo/projects/bbq/disclosure", {"entries": [], "unknown": [], "trusted": False}
+    choice, overview = "PATCH /people/bo/projects/bbq/disclosure", {"entries": [], "unknown": []}
     api.change[choice] = lambda: httpx.Response(200, json=overview | {"settings": {}})
     ines, bo, cy = story.people
     _, output = run_and_capture(story.replace(people=(ines, bo.replace(mode="speak_for_me"), cy)), tmp_path)

@@ -1,6 +1,5 @@
 """Confidential tastes affect a room only with permission. Confidential constraints count, unnamed."""
 
-from collections.abc import Sequence
 from dataclasses import replace
 from datetime import timedelta
 from typing import Any, cast
@@ -54,14 +53,9 @@ PROPOSAL = make_proposal(
 HOUR = timedelta(hours=1)
 
 
-async def make_twin(*entries: ProfileEntry, allowed: Sequence[str] = (), matcher: LiteralMatcher | None = None) -> Twin:
+async def make_twin(*entries: ProfileEntry, matcher: LiteralMatcher | None = None) -> Twin:
     """Ana's ballot is open, and her twin may name everything that is not private."""
-
-    class Allowing(TwinWorld):
-        async def get_trusted_projects(self, person: str) -> frozenset[str]:
-            return frozenset(allowed)
-
-    world = Allowing({"ana": "Ana"})
+    world = TwinWorld({"ana": "Ana"})
     world.dependencies = replace(world.dependencies, matcher=matcher or LiteralMatcher())
     await world.journal.append([build_profile_draft("ana", entry.id, entry) for entry in entries], "t")
     ana = await world.twin("ana")
@@ -106,12 +100,6 @@ async def test_confidential_tastes_do_not_change_room_output() -> None:
     assert await collect_room_output(await make_twin(OPEN, *CONFIDENTIAL)) == await collect_room_output(
         await make_twin(OPEN)
     )
-
-
-async def test_confidential_tastes_count_only_in_allowed_projects() -> None:
-    baseline = await collect_room_output(await make_twin(OPEN))
-    assert await collect_room_output(await make_twin(OPEN, *CONFIDENTIAL, allowed=["trip"])) != baseline
-    assert await collect_room_output(await make_twin(OPEN, *CONFIDENTIAL, allowed=["work"])) == baseline
 
 
 async def test_confidential_absence_looks_like_any_unnamed_one() -> None:
@@ -183,7 +171,9 @@ async def test_a_private_taste_that_counts_makes_the_ballot_secret_and_gives_no_
     config = make_config(
         ["ana", "ben"], {"issues": [{"name": "evening", "options": [{"id": "Karaoke", "label": "Karaoke"}]}]}
     )
-    ana = await make_twin(make_entry(like("karaoke"), private=True), allowed=["p"])
+    ana = await make_twin(make_entry(like("karaoke"), private=True))
+    [entry] = (await ana.profile()).current
+    await ana.change_disclosure(DisclosureChange(project="p", entries={entry.id: "counts"}), "unticked")
     harness = RoomHarness(config)
     await harness.room(cast(Any, ana), RoomPerson("ben")).run()
     ballot = (await harness.history()).current.sealed_ballots["ana"]
