@@ -47,7 +47,6 @@ class Decision(Value):
     Attributes:
         subject: A recommendation, a question or `room/<id>#<issue>`. The latest decision on a subject holds.
         why: The person's reason.
-        shared_in: The project in whose public poll the vote was cast. Only such votes help to predict other people.
         is_secret: It was cast in a secret poll, so it counts in other rooms only if the person allows that.
         strength: Its weight from 0 to 1, which corrections change.
         answer: Set if it says whether an option is possible, not whether it is liked.
@@ -59,7 +58,6 @@ class Decision(Value):
     options: tuple[RatedOption, ...] = Field(min_length=1)
     at: AwareDatetime
     why: str = ""
-    shared_in: str | None = None
     is_secret: bool = False
     strength: float = USUAL_STRENGTH
     private: bool = False

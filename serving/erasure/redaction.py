@@ -42,7 +42,6 @@ _CODE_FIELDS = frozenset(
         "timezone",
         "model",
         "source",
-        "shared_in",
         "categories",
         "currency",
         "unit",

@@ -209,7 +209,7 @@ class ExportImporter:
                 sender = self._uid if event.role == "person" else "a guest"
                 return event.replace(project=None, sender=sender, needs_extraction=False)
             case ChoiceMade():
-                return ChoiceMade(decision=event.decision.replace(shared_in=None))
+                return event.replace(own_words="")
             case Forgotten():
                 return event.replace(projects=())
             case WordsPosted():

@@ -29,8 +29,9 @@ def convert_event(event: Payload) -> Payload:
         event["statements"] = {id: _convert_statement(each) for id, each in event["statements"].items()}
     if event["kind"] == "message_answered":
         event["answer"] = {name: x for name, x in event["answer"].items() if name not in ("pending", "proposed")}
-    if event["kind"] == "choice_made":  # A number that the person voted for is also its option's label.
-        event["decision"] = {name: value for name, value in event["decision"].items() if name != "figures"}
+    if event["kind"] in ("choice_made", "corrected") and event.get("decision"):
+        # A number that the person voted for is also its option's label.
+        event["decision"] = {name: x for name, x in event["decision"].items() if name not in ("figures", "shared_in")}
     return event
 
 

@@ -48,7 +48,6 @@ async def build_vote_drafts(
     uid, room = submission.person, room_address(proposal.room)
     scored = {issue: scores for issue in proposal.issues if (scores := _score_candidates(submission, issue, options))}
     expected = await predict_stances(replica, uid, proposal) if scored else {}
-    is_public = isinstance(submission, Vote) and not (submission.card or proposal.is_secret)
     drafts: list[Draft] = []
     for issue, scores in scored.items():
         task = f"{issue.name}: " if issue.subject_kind == "task" else ""
@@ -62,7 +61,6 @@ async def build_vote_drafts(
             at=await next_event_time(replica, uid),
             why="" if drafts else why,
             goal=issue.goal,
-            shared_in=proposal.project if is_public else None,
             is_secret=proposal.is_secret,
         )
         drafts += await build_decision_drafts(replica, uid, decision)

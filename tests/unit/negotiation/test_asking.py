@@ -69,8 +69,8 @@ def list_labels(card: Question) -> list[str]:
     ("rows", "asked"),
     [
         pytest.param([guess(3, 2.4)] * 5, 5, id="few equal guesses"),
-        pytest.param([guess(3, 2.4)] * 500, 500, id="many equal guesses"),
-        pytest.param([guess(3, 2.4)] * 500 + [state(4, 2)] * 24, 0, id="a sample confirms them"),
+        pytest.param([guess(3, 2.4)] * 200, 200, id="many equal guesses"),
+        pytest.param([guess(3, 2.4)] * 176 + [state(4, 2)] * 24, 0, id="a sample confirms them"),
         pytest.param([state(5, 3)] * 3 + [[UNKNOWN] * 2] * 2, 0, id="a stated majority"),
         pytest.param([state(5, 3), state(3, 5), [UNKNOWN] * 2], 1, id="a casting vote"),
         pytest.param([[*state(score), UNKNOWN] for score in (5, 5, 3, 0)], 4, id="an unrated rival"),

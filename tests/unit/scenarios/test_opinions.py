@@ -70,8 +70,8 @@ def test_missing_data_says_what_to_do(tmp_path: Path) -> None:
 
 def test_twin_follows_its_persons_words_against_the_majority(tmp_path: Path) -> None:
     figures = run_benchmark(tmp_path, build_person(hiking=1, karaoke=0), "words")
-    rows = (runner.TWIN, runner.WITH_VOTES, "empty twin", runner.POPULARITY)
-    assert [figures[f"order, all: {row}"]["order"] for row in rows] == [100, 100, 50, 0]
+    rows = (runner.TWIN, "empty twin", runner.POPULARITY)
+    assert [figures[f"order, all: {row}"]["order"] for row in rows] == [100, 50, 0]
 
 
 def test_given_ratings_are_not_graded(tmp_path: Path) -> None:
