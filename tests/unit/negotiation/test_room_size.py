@@ -69,7 +69,7 @@ async def test_twelve_twins_debate_and_one_with_news_is_among_them() -> None:
 
 async def test_tasks_are_shared_among_at_most_24() -> None:
     with pytest.raises(RequestError, match="among 30 people"):
-        make_config(PEOPLE, {"mode": "assign", "issues": [{"name": "cook"}]})
+        make_config(PEOPLE, {"issues": [{"name": "cook", "kind": "assignment"}]})
     tasks = POLL | {
         "issues": [
             {
