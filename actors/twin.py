@@ -20,7 +20,6 @@ from actors.drafting.store import DraftStore
 from actors.drafting.writer import DraftWriter
 from actors.mailbox import Mailbox
 from actors.matching.similarity import SimilarityService
-from actors.prediction.predictor import Predictor
 from actors.profile.corrections import find_entry, plan_correction, plan_dismissal
 from actors.profile.disclosure import DisclosurePolicy, build_consent_drafts
 from actors.profile.fold import FoldState, ProfileFold, drop_credential_entries
@@ -105,14 +104,15 @@ class Twin:
         self._retrieval = Retrieval(principal, dependencies)
         self._reviewer = Reviewer(self._fold, dependencies, self._save_review)
         self._conversation = TwinChat(principal, dependencies, self._retrieval, self._reviewer.list_additions)
-        self._predictor = Predictor(self._similarity)
-        evaluator = Evaluator(dependencies.matcher, self._fold, self._retrieval.load_namespace, self._predictor)
-        self._adviser = Adviser(evaluator, self._predictor)
+        evaluator = Evaluator(dependencies.matcher, self._fold, self._retrieval.load_namespace, uses_choices=True)
+        self._adviser = Adviser(evaluator)
         self._voter, self._private_adviser = (
-            Voter(evaluator, dependencies.move_policy, self._similarity, self._read_views),
+            Voter(
+                evaluator, dependencies.move_policy, self._similarity if dependencies.model else None, self._read_views
+            ),
             PrivateAdviser(evaluator),
         )
-        writer = DraftWriter(evaluator, dependencies.embedder, dependencies.model)
+        writer = DraftWriter(evaluator, dependencies.model)
         self._drafts = DraftStore(self._fold, dependencies, writer)
         self._conflicts = ConflictChecker(evaluator)
         self._read_lock, self._projection_lock, self._edit_lock = asyncio.Lock(), asyncio.Lock(), asyncio.Lock()

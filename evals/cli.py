@@ -247,15 +247,6 @@ def real_people(
 
 
 @register
-def calibration(data: Data) -> Benchmark:
-    """Fit the confidence of offline scores to real ratings."""
-    from evals.faithfulness import calibration
-    from evals.faithfulness import report as faithfulness_report
-
-    return Benchmark(calibration.run, data, faithfulness_report.print_results)
-
-
-@register
 def opinions(
     data: Annotated[Path, Option(help="A folder with the folders opinions and polis_votes.")] = Path(),
     split: Split = "dev",

@@ -164,10 +164,13 @@ async def agree(plan: WrittenPlan, planner: PlanningAgent, team: Team) -> Writte
     """Revise a plan until the twins accept it, and close its room."""
     previous = None
     while True:
-        items = [f"- {each}" for each in plan.items]
-        room = await team.decide("submit_plan", title=plan.title, text="\n".join(items), revises=previous)
+        items = [{"label": each} for each in plan.items]
+        room = await team.decide("submit_plan", title=plan.title, items=items, revises=previous)
         review, previous = room["review"], room["room_id"]
-        show(f"{plan.title}, version {review['version']:g}: {review['status']}", [*items, *review["report"]])
+        show(
+            f"{plan.title}, version {review['version']:g}: {review['status']}",
+            [*(f"- {each}" for each in plan.items), *review["report"]],
+        )
         if review["status"] == "accepted":
             await team.send("close_room", room_id=room["room_id"])
             return plan

@@ -29,7 +29,6 @@ from parley.questions.plan import Plan
 from parley.verdicts import Verdict
 
 _KINDS: dict[str, ObjectionKind] = {"constraint": "violated", "unavailable": "unavailable", "opposed": "dislike"}
-_MAX_UNMET_WISHES = 3  # of one person
 
 
 def build_review(history: RoomHistory, record: RoundRecord, published: RoundView) -> PlanReview | None:
@@ -51,7 +50,7 @@ def build_review(history: RoomHistory, record: RoundRecord, published: RoundView
         positions |= each.positions
     dossier, advice = Dossier(published.visibility, positions, verdict), _find_advice(published.visibility, verdict)
     findings = [_add_change(each, advice) for each in dossier.findings]
-    omissions = list(_list_omissions(dossier, advice) if advice else _list_unmet_wishes(dossier))
+    omissions = list(_list_omissions(dossier, advice)) if advice else []
     return review.replace(
         findings=findings,
         omissions=omissions,
@@ -107,16 +106,6 @@ def _list_omissions(dossier: Dossier, advice: PlanAdvice) -> Iterator[Omission]:
             quotes += [PublicQuote(person=person, text=x.text) for x in own if x.evidence_id in omission.sources]
         citations = tuple(each for each in dossier.context if each.source in omission.sources)
         yield Omission(text=omission.text, quotes=tuple(quotes), citations=citations)
-
-
-def _list_unmet_wishes(dossier: Dossier) -> Iterator[Omission]:
-    if dossier.plan.revises:  # It may have dropped the wish because others oppose it.
-        return
-    for person, own in dossier.quotes.items():
-        wishes = list(dict.fromkeys(each.text for each in own if each.is_unmet_wish))[:_MAX_UNMET_WISHES]
-        if wishes:
-            text = f"No item seems to cover what {dossier.proposal.get_name(person)} wants."
-            yield Omission(text=text, quotes=tuple(PublicQuote(person=person, text=each) for each in wishes))
 
 
 def _build_response(person: str, dossier: Dossier, visibility: Visibility, verdict: PublicVerdict) -> TwinResponse:

@@ -6,7 +6,7 @@ from typing import Literal, Protocol
 from pydantic import AwareDatetime, Field
 
 from parley.arguments import Source
-from parley.attributes import ConstraintCheck
+from parley.attributes import ConstraintCheck, Topic
 from parley.fallback import Fallback
 from parley.options import Candidate, Goal, SubjectKind
 from parley.profile.agenda import assess_time
@@ -80,6 +80,7 @@ class MatchRequest(Value):
     """Options to judge for one person.
 
     Attributes:
+        topics: What each issue counts as being about, by its name. One that is missing may be about anything.
         scored: Further options, of which only the effect of `news` is asked.
         comments: What the person has said in this room, oldest first.
         timezone: The time zone of the options.
@@ -98,6 +99,7 @@ class MatchRequest(Value):
 
     profile: Profile
     question: str
+    topics: dict[str, tuple[Topic, ...]] = Field(default_factory=dict)
     options: tuple[MatchOption, ...] = ()
     scored: tuple[ScoredOption, ...] = ()
     news: tuple[News, ...] = ()

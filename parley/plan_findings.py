@@ -13,15 +13,10 @@ class Blocker(Value):
 
 
 class Quote(Value):
-    """Words of its person that a twin brings to the review of a plan.
-
-    Attributes:
-        is_unmet_wish: They are for something on the plan's topic that a search finds in no item.
-    """
+    """Words of its person that a twin brings to the review of a plan."""
 
     evidence_id: str
     text: str
-    is_unmet_wish: bool = False
 
 
 class Suggestion(Value):

@@ -8,7 +8,16 @@ from parley.options import Candidate
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.plan import PlanIssue
-from parley.text.labels import MEALS, OUTINGS, categorise_terms, find_categories, read_heading, read_label
+from parley.text.labels import (
+    MEALS,
+    OUTINGS,
+    TRIPS,
+    categorise_terms,
+    find_categories,
+    find_issue_categories,
+    read_heading,
+    read_label,
+)
 from parley.text.tables import load_tables
 
 
@@ -22,7 +31,8 @@ def find_topics(proposal: Proposal) -> tuple[Topic, ...]:
     if not proposal.shared_issues:  # nobody eats or visits a task
         return ()
     found = {*proposal.topics, *_read_question(proposal.question)}
-    found.update(*map(_read_issue, proposal.issues))
+    for issue in proposal.issues:
+        found |= _read_issue(issue, proposal.question)
     if "food" in found and _may_be_restaurants(proposal):
         found.add("place")
     return tuple(topic for topic in TOPICS if topic in found)
@@ -34,7 +44,7 @@ def find_topics_by_issue(proposal: Proposal) -> dict[str, tuple[Topic, ...]]:
     Each has those of the room. But if a menu stands beside a choice of activity, each keeps only its own.
     """
     topics = find_topics(proposal)
-    own = {issue.name: _read_issue(issue).intersection(topics) for issue in proposal.issues}
+    own = {issue.name: _read_issue(issue, proposal.question).intersection(topics) for issue in proposal.issues}
     found = dict[str, tuple[Topic, ...]]()
     for issue in proposal.issues:
         elsewhere = set(chain(*own.values())) - own[issue.name] if own[issue.name] else set()
@@ -54,7 +64,7 @@ def _read_question(question: str) -> set[Topic]:
     return topics
 
 
-def _read_issue(issue: Issue) -> set[Topic]:
+def _read_issue(issue: Issue, question: str) -> set[Topic]:
     if issue.subject_kind == "task":
         return set()
     topics = set[Topic]() if isinstance(issue, PlanIssue) else _read_question(issue.name)
@@ -65,6 +75,9 @@ def _read_issue(issue: Issue) -> set[Topic]:
             topics.add("food")
         if attributes.access:
             topics.add("place")
+    asked = find_issue_categories(issue.name, question)
+    if asked & TRIPS and not asked & MEALS and not isinstance(issue, PlanIssue):  # Turkey is a destination here
+        topics.discard("food")
     return topics
 
 

@@ -86,7 +86,7 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         clock=adapters.clock,
         publish=adapters.streams.publish,
         extractor=build_extractor(adapters.model),
-        matcher=build_matcher(adapters.model, stores.embedder),
+        matcher=build_matcher(adapters.model),
         get_description=ContextStore(adapters.postgres).get_description,
         load_decision_log=adapters.decisions.load,
         is_importing=adapters.documents.has_unfinished_import,

@@ -13,7 +13,7 @@ from actors.matching.llm.context import (
 )
 from parley.drafts import build_idea
 from parley.options import Candidate
-from parley.ports import ChatModel, Embedder
+from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.facts import Knowledge
 from parley.records import Value
@@ -64,7 +64,7 @@ class DraftedPosition(Value):
     ideas: tuple[DraftedIdea, ...] = ()
 
 
-async def outline_with_llm(model: ChatModel, _: Embedder, /, material: DraftMaterial) -> Outline:
+async def outline_with_llm(model: ChatModel, material: DraftMaterial) -> Outline:
     """Write a position in the person's voice. Raises LlmError."""
     request = material.request
     question = request.question or request.plan_title

@@ -1,28 +1,26 @@
 """Outline a position without an LLM: the person's own sentences that bear on the question."""
 
 from actors.drafting.interface import DraftMaterial, Outline
-from actors.matching.offline.matcher import MIN_DRAFT_COSINE, MIN_RELATED_COSINE, OfflineMatcher
-from actors.matching.similarity import SimilarityService
+from actors.matching.offline.matcher import OfflineMatcher
 from actors.moves.offline import is_alternative
 from parley.arguments import Source
 from parley.candidates import build_candidate
 from parley.matching import MatchOption, MatchRequest
 from parley.moves import names_candidate
 from parley.options import Candidate
-from parley.ports import Embedder
 from parley.profile.conditions import Conditional, Offer
 from parley.profile.entries import ProfileEntry
 from parley.profile.facts import Knowledge
 from parley.profile.tastes import Opinion
+from parley.text.words import collect_stems
 
 _MAX_SENTENCES = 12
-_MAX_SEARCHED = 500  # the newest entries; each has to be embedded
 
 
-async def outline_offline(embedder: Embedder, material: DraftMaterial) -> Outline:
-    """Select what the person likes that would answer the question, and their sentences. Raises RetrievalError."""
-    matcher, similarity, request = OfflineMatcher(embedder), SimilarityService(embedder), material.request
-    related = await _list_related(similarity, request, MIN_DRAFT_COSINE)
+async def outline_offline(material: DraftMaterial) -> Outline:
+    """Select what the person likes that would answer the question, and their sentences."""
+    matcher, request = OfflineMatcher(), material.request
+    related = _list_opinions(request)
     request = request.replace(sources=[Source(id=entry.id, text=_word_view(entry)) for entry in related])
     ideas, options = {}, list(request.options)
     for issue, limit in material.idea_limits.items():
@@ -31,8 +29,6 @@ async def outline_offline(embedder: Embedder, material: DraftMaterial) -> Outlin
     request = request.replace(options=options)
 
     reasons = await _list_reasons(matcher, request)
-    if any(not isinstance(entry.value, Opinion) for entry in reasons):  # tastes and limits need no loose matches
-        related = await _list_related(similarity, request, MIN_RELATED_COSINE)
     distinct = {entry.id: entry for entry in (*_list_terms(request), *reasons, *related)}
     kept = list(distinct)[:_MAX_SENTENCES]
     stated = [entry for entry in request.profile.current if entry.id in kept]
@@ -80,8 +76,8 @@ async def _list_reasons(matcher: OfflineMatcher, request: MatchRequest) -> list[
     return [entry for entry in request.profile.current if entry.id in cited]
 
 
-async def _list_related(similarity: SimilarityService, request: MatchRequest, min_cosine: float) -> list[ProfileEntry]:
-    """Return the entries whose sentences are close to the question, the closest first."""
-    entries = request.profile.current[-_MAX_SEARCHED:]
-    (cosines,) = await similarity.compare([request.question or request.plan_title], [each.quote for each in entries])
-    return [entries[index] for index in (-cosines).argsort(kind="stable") if cosines[index] >= min_cosine]
+def _list_opinions(request: MatchRequest) -> list[ProfileEntry]:
+    """Return the opinions that have a word of the question. The person reads a draft before anybody else does."""
+    asked = collect_stems(request.question or request.plan_title)
+    opinions = [entry for entry in request.profile.current if isinstance(entry.value, Opinion)]
+    return [entry for entry in opinions if asked & collect_stems(entry.quote)]

@@ -18,7 +18,7 @@ from parley.drafts import DraftTopic, PositionDraft, split_lines
 from parley.llm.job import Job
 from parley.matching import MatchOption, MatchRequest
 from parley.options import Choice
-from parley.ports import ChatModel, Embedder
+from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
 from parley.text.words import split_words
 
@@ -30,7 +30,6 @@ class DraftWriter:
     """Drafts one person's positions. It never sees their scores, which may rest on sensitive entries."""
 
     evaluator: Evaluator
-    embedder: Embedder
     model: ChatModel | None
 
     async def write(self, policy: DisclosurePolicy, topic: DraftTopic) -> PositionDraft:
@@ -40,7 +39,7 @@ class DraftWriter:
             return PositionDraft()
         topic = topic.replace(idea_limits=self._limit_ideas(topic))
         material = DraftMaterial(request, topic.idea_limits)
-        result = await DRAFT.run(self.model, self.embedder, material)
+        result = await DRAFT.run(self.model, material)
         outline = result.value
 
         ideas = _word_ideas(outline, topic, request.replace(profile=policy.profile))

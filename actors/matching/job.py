@@ -12,7 +12,7 @@ from parley.estimates import NOTHING_KNOWN
 from parley.llm.job import Job
 from parley.matching import MatchOption, MatchRequest, MatchResult, OptionMatcher, Passage, Screening, Suggestions
 from parley.options import NO_OPINION, Candidate
-from parley.ports import ChatModel, Embedder
+from parley.ports import ChatModel
 from parley.profile.assessment import build_check
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile, ProfileEntry
@@ -22,9 +22,9 @@ from parley.profile.values import ProfileValue
 from parley.records import Evidence
 
 
-def build_matcher(model: ChatModel | None, embedder: Embedder) -> OptionMatcher:
+def build_matcher(model: ChatModel | None) -> OptionMatcher:
     """Return a matcher that uses the model, if there is one, and reports a fallback in its results."""
-    return _Matcher(model, OfflineMatcher(embedder))
+    return _Matcher(model, OfflineMatcher())
 
 
 @dataclass(frozen=True)

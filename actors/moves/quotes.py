@@ -1,4 +1,4 @@
-"""Argue without an LLM, by quoting each sentence of the person that bears on the question, once."""
+"""Argue without an LLM, by quoting each sentence of the person that names an option or explains its rating."""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -10,6 +10,7 @@ from parley.ballots import Move
 from parley.disclosure import collect_named
 from parley.options import NO_OPINION
 from parley.profile.conditions import Offer
+from parley.profile.time import Availability
 
 MAX_QUOTES = 10
 
@@ -38,12 +39,14 @@ def _collect_new_quotes(request: MoveRequest, planned: Sequence[Move]) -> dict[S
     """Return each quote with the sources that it contains. An offer is left out: it would read like a promise."""
     heard = [each.text for each in request.turn.proposal.comments if each.person == request.person]
     skipped = {each.id for each in request.entries if isinstance(each.value, Offer)}
+    if all(issue.subject_kind != "time" for issue in request.turn.proposal.issues):  # a free evening favours no film
+        skipped.update(each.id for each in request.entries if isinstance(each.value, Availability))
     for move in (*request.turn.moves, *planned):
         if move.claim:
             skipped.add(move.claim.evidence_id)
         if move.argument and move.speaker == request.person:
             heard += [each.text for each in move.argument.citations]
-    relevant = [each for each in request.material.relevant if each.id not in skipped]
+    relevant = [each for each, targets in request.material.relevant.items() if targets and each.id not in skipped]
     quotes = defaultdict[Source, list[Source]](list)
     for source in relevant:
         containing = [each for each in relevant if source.text in each.text]

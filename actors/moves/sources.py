@@ -42,7 +42,7 @@ async def gather_material(
 
     Args:
         stances: Their open stances. Pass none of a secret ballot, which the choice of quotes would give away.
-        similarity: Finds sources on the topic that name no candidate and that no stance cites.
+        similarity: Finds sources that name no candidate and that no stance cites, for an LLM to judge.
     """
     sources = list(_split_comments(allowed, proposal))
     essential = {id for stance in stances.values() for id in stance.evidence}
@@ -102,8 +102,9 @@ def _split_comments(sources: Iterable[Source], proposal: Proposal) -> Iterator[S
 
 def _list_named(source: Source, proposal: Proposal) -> list[Target]:
     named = list[Target]()
-    for issue in proposal.lists:
+    for issue in proposal.shared_issues:
         for candidate in issue.candidates:
-            if measure_overlap(candidate.original.label, source.text) >= _MIN_NAMING_OVERLAP:
+            label = issue.find_subject(candidate).original.label  # for "yes", what the question proposes
+            if not issue.declines(candidate) and measure_overlap(label, source.text) >= _MIN_NAMING_OVERLAP:
                 named.append((issue.name, candidate.id))
     return named

@@ -9,9 +9,7 @@ from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, USUAL_STREN
 from parley.profile.entries import Profile
 from parley.text.words import list_content_words, split_words
 
-SAME_TOPIC = 0.5
-"""The cosine from which an earlier question is about the same thing."""
-_RECENT_DECISIONS = 200
+_MAX_EARLIER_CHOICES = 3
 _RATED_CONFIDENCE, _PASSED_OVER_CONFIDENCE = 0.95, 0.7
 _RATED_WEIGHT, _PASSED_OVER_WEIGHT = 0.8, 0.25  # for another question
 _REASONS = {1: "chose it before", 0: "was undecided about it before", -1: "passed it over before"}
@@ -23,10 +21,14 @@ def list_precedents(profile: Profile) -> dict[str, Decision]:
     return {id: each for id, each in profile.decisions.items() if each.valid_until is None and each.answer is None}
 
 
-def list_examples(profile: Profile) -> dict[str, Decision]:
-    """Return the recent precedents whose chosen option could answer another question."""
-    recent = list(list_precedents(profile).items())[-_RECENT_DECISIONS:]
-    return {id: decision for id, decision in recent if decision.goal == "take" and is_descriptive(decision.best.label)}
+def list_earlier_choices(profile: Profile, question: str) -> list[str]:
+    """Return the labels that the person last chose for this very question."""
+    labels = list[str]()
+    for decision in list_precedents(profile).values():
+        is_chosen = decision.goal == "take" and decision.polarity > 0 and is_descriptive(decision.best.label)
+        if is_chosen and split_words(decision.question) == split_words(question):
+            labels.append(decision.best.label)
+    return labels[-_MAX_EARLIER_CHOICES:]
 
 
 def is_descriptive(label: str) -> bool:

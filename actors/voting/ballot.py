@@ -18,7 +18,6 @@ from actors.profile.likings import find_ruled_out
 from actors.voting.checks import list_capacities
 from actors.voting.evaluation import Evaluation, Evaluator
 from actors.voting.evidence import exclude_room_votes, find_knowledge
-from actors.voting.plans import list_quotes
 from actors.voting.position import build_position, propose_candidates
 from actors.voting.views import Views
 from parley.ballots import SealedBallot, SealedCandidates, SealedPosition, SealedStance
@@ -27,6 +26,7 @@ from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureRecord, Permissions, collect_named, list_stances, seal_stance
 from parley.identity import derive_id
 from parley.options import Candidate, Option
+from parley.plan_findings import Quote
 from parley.profile.conditions import Conditional, Offer
 from parley.profile.entries import ProfileEntry
 from parley.profile.facts import Knowledge
@@ -104,7 +104,9 @@ class Voter:
             each.evidence_id for each in position.objections if each.reason
         }
         if proposal.plan:
-            position = position.replace(quotes=list_quotes(material, proposal.plan, policy.profile))
+            position = position.replace(
+                quotes=[Quote(evidence_id=each.id, text=each.text) for each in material.selected]
+            )
             named |= {each.evidence_id for each in position.quotes}
         if proposal.tasks and not position.secret:
             position = position.replace(named_limits=_list_named_limits(policy, evaluation))

@@ -44,7 +44,7 @@ class ConflictChecker:
     """Judges candidates as a ballot does, but only by what can cause a conflict."""
 
     def __init__(self, evaluator: Evaluator) -> None:
-        self._evaluator = replace(evaluator, predictor=None, load_namespace=None)
+        self._evaluator = replace(evaluator, uses_choices=False, load_namespace=None)
         self._evaluations: dict[str, Evaluation] = {}
         self._locks = WeakValueDictionary[str, asyncio.Lock]()
 

@@ -8,7 +8,6 @@ from dataclasses import dataclass, replace
 from functools import cached_property, partial
 from itertools import chain
 
-from actors.prediction.predictor import Predictor
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.voting.checks import CheckedSubjects, check_constraints, check_together
@@ -20,12 +19,14 @@ from actors.voting.evidence import (
     hide_withheld_words,
     list_match_options,
     list_writings,
+    name_for_matcher,
     retrieve_passages,
 )
 from actors.voting.reasons import list_news
 from actors.voting.scores import IssueScores, Scorer, StanceBuilder
 from actors.voting.views import ViewKeeper, Views
 from parley.arguments import Source
+from parley.attributes import Topic
 from parley.ballots import BASE_IMPORTANCE, Stance
 from parley.disclosure import collect_evidence
 from parley.matching import (
@@ -47,6 +48,7 @@ from parley.questions import Issue
 from parley.records import Evidence
 from parley.scoring import OptionScorer
 from parley.terms import ChangeOfMind
+from parley.topics import find_topics_by_issue
 
 
 @dataclass(frozen=True)
@@ -122,12 +124,10 @@ class Evaluation:
 class Evaluator:
     """Asks the matcher on behalf of one person.
 
-    Its methods raise RetrievalError if the embedder is unavailable.
-
     Attributes:
         fold: Says which of the person's words are private or withdrawn.
         load_namespace: Gives the person's memories. None means that the profile alone is used.
-        predictor: Adjusts stances by earlier choices and votes. None means that those do not count.
+        uses_choices: The person's earlier choices and votes on the same options count.
         for_owner: Nobody else sees the result, so it may use and name what is private.
         nameable: The IDs of the entries that a room may learn of.
         sources: The person's words that it may repeat.
@@ -139,7 +139,7 @@ class Evaluator:
     matcher: OptionMatcher
     fold: ProfileFold
     load_namespace: LoadNamespace | None = None
-    predictor: Predictor | None = None
+    uses_choices: bool = False
     for_owner: bool = False
     nameable: frozenset[str] = frozenset()
     sources: Sequence[Source] = ()
@@ -171,7 +171,8 @@ class Evaluator:
             previous: The evaluation of the version before. Only candidates that are new or changed are matched.
             views: Those of the room's last evaluation.
         """
-        known = previous.evidence.matches if previous else {}
+        has_same_topics = previous is not None and _find_topics(previous.proposal) == _find_topics(proposal)
+        known = previous.evidence.matches if previous and has_same_topics else {}
         news = list_news(profile, proposal)
         keeper = await self._build_keeper(profile, proposal, news, views or {})
         if keeper.views:
@@ -179,7 +180,7 @@ class Evaluator:
         evidence = await gather_evidence(
             profile, proposal, partial(self._match, profile, proposal, news), known, keeper
         )
-        scorer = Scorer(profile, proposal, self.predictor, self.for_owner, evidence.fallback is not None)
+        scorer = Scorer(profile, proposal, self.uses_choices, self.for_owner, evidence.fallback is not None)
         evaluation = await self._score(scorer, evidence, keeper.views)
         if not any(evidence.shifts.values()):
             return evaluation
@@ -251,6 +252,7 @@ class Evaluator:
         return MatchRequest(
             profile=profile if self.for_owner else hide_withheld_words(profile, self.unused),
             question="" if proposal.plan else proposal.question,
+            topics=_find_topics(proposal),
             options=tuple(options),
             passages=passages,
             asked_at=proposal.asked_at,
@@ -264,6 +266,11 @@ class Evaluator:
             project_notes=() if self.is_guest else _list_project_notes(proposal),
             proposed=proposal.proposed,
         )
+
+
+def _find_topics(proposal: Proposal) -> dict[str, tuple[Topic, ...]]:
+    topics = find_topics_by_issue(proposal)
+    return {name_for_matcher(issue): topics[issue.name] for issue in proposal.issues}
 
 
 def _list_comments(profile: Profile, proposal: Proposal) -> list[Passage]:

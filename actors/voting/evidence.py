@@ -122,9 +122,14 @@ def _as_asked(option: MatchOption) -> MatchOption:
     return option.replace(candidate=option.candidate.original)
 
 
+def name_for_matcher(issue: Issue) -> str:
+    """Return an issue's name as the matcher gets it. A plan's title says nothing about any one item."""
+    return "plan" if isinstance(issue, PlanIssue) else issue.name
+
+
 def list_match_options(issue: Issue) -> list[MatchOption]:
-    """Return an issue's subjects as the matcher gets them. A plan's title says nothing about any one item."""
-    name = "plan" if isinstance(issue, PlanIssue) else issue.name
+    """Return an issue's subjects as the matcher gets them."""
+    name = name_for_matcher(issue)
     return [
         MatchOption(
             issue=name, kind=issue.subject_kind, candidate=each, goal="give_up" if issue.gives_up(each) else "take"

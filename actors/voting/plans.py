@@ -4,12 +4,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import timedelta
 from textwrap import shorten
 
-from actors.moves.sources import Material
 from parley.attributes import ConstraintCheck
 from parley.ballots import Objection, ObjectionKind
 from parley.estimates import MIN_CLEAR_CONFIDENCE, NOTHING_KNOWN, Estimate, add_up
 from parley.options import Candidate
-from parley.plan_findings import Quote
 from parley.pricing import MAX_FIXED_PERIOD
 from parley.profile.agenda import check_interval
 from parley.profile.assessment import MAX_REASON_CHARS, Assessment, build_check
@@ -18,14 +16,12 @@ from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile
 from parley.profile.facts import Knowledge
 from parley.profile.money import PriceLimit
-from parley.profile.tastes import Leaning
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from parley.profile.work import Capacity
 from parley.questions.plan import PLAN_DATES, PLAN_SUM, PLAN_TOTAL, Plan
 from parley.schedule import Interval, load_zone
 from parley.text.labels import MEALS, TRIPS, categorise_terms, read_label
-from parley.text.words import collect_stems
 
 _MAX_SHIFT_DAYS = 60
 _OPPOSED_BELOW = 2.0
@@ -148,20 +144,6 @@ def list_objections(
     for evidence_id in _list_dislikes(estimate):
         if evidence_id not in cited:
             yield build("dislike", evidence_id, reasons.get(evidence_id, "would prefer something else"))
-
-
-def list_quotes(material: Material, plan: Plan, profile: Profile) -> list[Quote]:
-    """Return what a review may repeat of the person, with the wishes of which no item has a word."""
-    covered = collect_stems(" ".join([*(each.words for each in plan.items), *plan.unread]))
-    unmet = set[str]()
-    for entry in profile.current:
-        edge = entry.value.to_edge()
-        if isinstance(entry.value, Leaning) and edge.polarity > 0 and covered.isdisjoint(collect_stems(edge.object)):
-            unmet.add(entry.id)
-    return [
-        Quote(evidence_id=each.id, text=each.text, is_unmet_wish=each.id in unmet and each in material.relevant)
-        for each in material.selected
-    ]
 
 
 def _list_dislikes(estimate: Estimate) -> tuple[str, ...]:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 from itertools import chain
 
-from actors.prediction.predictor import Predictor
+from actors.prediction.precedents import list_earlier_choices
 from actors.profile.disclosure import DisclosurePolicy
 from actors.voting.ballot import MAX_SUGGESTIONS
 from actors.voting.evaluation import Evaluation, Evaluator
@@ -101,13 +101,10 @@ def rate_option(label: str, score: float, stance: BaseStance | None) -> RatedOpt
 
 
 class Adviser:
-    """Ranks options for the twin's own person, without writing anything.
+    """Ranks options for the twin's own person, without writing anything."""
 
-    All methods raise `RetrievalError` if the embedder is unavailable.
-    """
-
-    def __init__(self, evaluator: Evaluator, predictor: Predictor) -> None:
-        self._evaluator, self._predictor = replace(evaluator, for_owner=True), predictor
+    def __init__(self, evaluator: Evaluator) -> None:
+        self._evaluator = replace(evaluator, for_owner=True)
 
     async def recommend(self, profile: Profile, request: RecommendationRequest) -> RecommendationRecord:
         """Rank the request's options, or suggested ones if it has none."""
@@ -165,11 +162,11 @@ class Adviser:
         }
 
     async def _suggest(self, profile: Profile, proposal: Proposal) -> Suggestions:
-        """Add what the person chose for similar questions to the matcher's suggestions."""
+        """Add what the person chose for the same question to the matcher's suggestions."""
         found = await self._evaluator.suggest(profile, proposal, proposal.issues[0], MAX_SUGGESTIONS, in_full=True)
         if found.notes:  # The LLM has seen the earlier choices.
             return found
-        chosen = await self._predictor.find_earlier_choices(profile, proposal.question)
+        chosen = list_earlier_choices(profile, proposal.question)
         distinct = {each.label.casefold(): each for each in (*build_candidates(chosen), *found.candidates)}
         return Suggestions(candidates=tuple(distinct.values()), fallback=found.fallback)
 
@@ -204,11 +201,11 @@ def _add_proposal(advice: Advice, suggestions: Suggestions, request: Recommendat
 class PrivateAdviser:
     """Advises the person about a room from entries that may not be disclosed to it.
 
-    No result may reach the room. All methods raise `RetrievalError` if the embedder is unavailable.
+    No result may reach the room.
     """
 
     def __init__(self, evaluator: Evaluator) -> None:
-        self._evaluator = replace(evaluator, for_owner=True, predictor=None, load_namespace=None)
+        self._evaluator = replace(evaluator, for_owner=True, uses_choices=False, load_namespace=None)
 
     async def check_unused(self, policy: DisclosurePolicy, proposal: Proposal, winner: Option) -> list[ProfileEntry]:
         """Return the hard constraints that were withheld from the room and that its winner may violate."""

@@ -9,7 +9,6 @@ from functools import cached_property, partial
 from typing import NamedTuple
 
 from actors.prediction.precedents import apply_same_decisions
-from actors.prediction.predictor import Predictor
 from actors.voting import plans
 from actors.voting.checks import find_inconvenient
 from parley.attributes import ConstraintCheck
@@ -65,19 +64,19 @@ class Scorer:
     """Takes one person's stances on the issues of a proposal.
 
     Attributes:
-        predictor: Adjusts scores by earlier choices.
+        uses_choices: The person's earlier votes on the same options count.
         for_owner: Nobody else sees the result.
         has_fallen_back: The LLM failed, so no prose has been understood.
     """
 
     profile: Profile
     proposal: Proposal
-    predictor: Predictor | None
+    uses_choices: bool
     for_owner: bool
     has_fallen_back: bool = False
 
     async def score_issue(self, issue: Issue, assessments: Mapping[Candidate, Assessment]) -> IssueScores:
-        """Score an issue from the assessment of each of its subjects. Raises RetrievalError."""
+        """Score an issue from the assessment of each of its subjects."""
         if isinstance(issue, PlanIssue):
             return await run_scoring(self._score_plan, issue, assessments)
         stances = self._score_drops(issue, assessments)
@@ -87,9 +86,6 @@ class Scorer:
         found = [assessments[issue.find_subject(candidate)] for candidate in taken]
         stated = list(map(partial(self._estimate, issue), taken, found))
         predicted = list(map(partial(self._predict, issue), taken, stated))
-        if self.predictor and self.for_owner:
-            labels = [candidate.label for candidate in taken]
-            predicted = await self.predictor.break_ties(predicted, labels, self.profile)
         inconvenient = find_inconvenient(taken, self.profile, self.proposal)
 
         for candidate, assessment, own, adjusted in zip(taken, found, stated, predicted, strict=True):
@@ -132,7 +128,7 @@ class Scorer:
         return _estimate_delegation(own, issue.name, is_vetoed=bool(self._builder.find_obstacles(assessment).veto))
 
     def _predict(self, issue: Issue, candidate: Candidate, estimate: Estimate) -> Estimate:
-        if self.predictor is None or issue.subject_kind == "task":
+        if not self.uses_choices or issue.subject_kind == "task":
             return estimate
         question = self.proposal.format_question(issue)
         return apply_same_decisions(estimate, self.profile, question, candidate.label)
@@ -157,7 +153,7 @@ class Scorer:
         veto = self._builder.find_obstacles(assessment).veto
         if veto and veto.kind != "calendar":
             having = self._builder.estimate(assessment)
-        elif self.predictor:
+        elif self.uses_choices:
             having = apply_same_decisions(having, self.profile, "", listed.label)
         return having.mirror()
 

@@ -152,7 +152,7 @@ class VolatileTwin:
             clock,
             stub.publish,
             extractor=self._extractor,
-            matcher=matcher or build_matcher(model, embedder),
+            matcher=matcher or build_matcher(model),
             answerer=build_answerer(model, embedder),
             move_policy=build_policy(model),
             model=model,

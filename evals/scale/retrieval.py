@@ -174,7 +174,7 @@ def _build_dependencies(
         clock=SystemClock(),
         publish=lambda *_: asyncio.sleep(0),
         extractor=build_extractor(None),
-        matcher=build_matcher(None, embedder),
+        matcher=build_matcher(None),
         answerer=build_answerer(None, embedder),
     )
 

@@ -41,7 +41,7 @@ async def read_plan_context(
     judged = None
     if reader.model and not (context.fallback or context.rejected):
         judged = (*map(_hash_item, plan.items), *map(_hash_source, fit_prompt(sources)))
-    answered = [x for x in _match_questions(plan, issue.name, sources) if x.to_citation() in context.unread]
+    answered = [] if judged else list(_match_questions(plan, issue.name, sources))
     return context.replace(
         unread=[each for each in context.unread if all(each != rule.to_citation() for rule in answered)],
         rules=_merge_rules([*kept, *context.rules, *answered]),

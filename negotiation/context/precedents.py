@@ -9,7 +9,6 @@ from parley.proposals import Proposal
 from parley.text.words import collect_name_stems, collect_stems, split_words
 
 _MAX_RELATED = 3
-_MIN_OVERLAP = 1 / 3  # of the words of the shorter text
 
 
 def find_precedents(
@@ -93,18 +92,16 @@ def _is_over(entry: LogEntry, proposal: Proposal) -> bool:
 
 
 def _list_related(sources: Sequence[DecisionSource], proposal: Proposal) -> list[Precedent]:
-    topic = proposal.question if proposal.shared_issues else ""  # All splits are asked in much the same words.
-    asked, overlaps = collect_stems(" ".join([topic, *proposal.list_labels()])), {}
-    for source in reversed(sources):
-        decision = source.entry.decision
-        if source.entry.first_version and (source.item is None or proposal.tasks):
-            continue  # Only a revision replaces a whole plan, and tasks carry it out.
-        if source.item is not None:
-            words = collect_stems(decision.items[source.item])
-        else:
-            words = collect_stems(" ".join([decision.question, *source.entry.options]))
-        overlap = len(asked & words) / max(1, min(len(asked), len(words)))
-        if overlap >= _MIN_OVERLAP and not _is_over(source.entry, proposal):
-            overlaps[source] = overlap
-    closest = sorted(overlaps, key=lambda each: (not each.entry.decision.binding, -overlaps[each]))[:_MAX_RELATED]
-    return [_build_precedent(each).replace(is_revisited=None) for each in closest]
+    """Without an LLM, a decision is related only if what it decided is among the options. The newest come first."""
+    related = [each for each in reversed(sources) if _is_offered(each, proposal) and not _is_over(each.entry, proposal)]
+    related.sort(key=lambda each: not each.entry.decision.binding)
+    return [_build_precedent(each).replace(is_revisited=None) for each in related[:_MAX_RELATED]]
+
+
+def _is_offered(source: DecisionSource, proposal: Proposal) -> bool:
+    decision = source.entry.decision
+    if source.entry.first_version and (source.item is None or proposal.tasks):
+        return False  # Only a revision replaces a whole plan, and tasks carry it out.
+    decided = decision.result if source.item is None else decision.items[source.item]
+    names = {collect_name_stems(each) for each in (decided, *decided.split(": "))}  # an item may be "task: owner"
+    return not names.isdisjoint(map(collect_name_stems, proposal.list_labels()))

@@ -33,7 +33,7 @@ from parley.identity import derive_id
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.proposals import Proposal
-from parley.text.words import collect_name_stems, collect_stems
+from parley.text.words import collect_name_stems
 
 MAX_PROMPT_CHARACTERS = 24_000
 """The most context that the LLM is given. Notes beyond it are treated as they are offline."""
@@ -207,16 +207,17 @@ def compute_digest(proposal: Proposal, sources: Sequence[ContextSource]) -> str:
 
 
 def _is_worth_showing(source: ContextSource, proposal: Proposal) -> bool:
-    """Without an LLM, show notes, and a verdict whose result is part of an option, but not itself one."""
+    """Without an LLM, show notes, and a decision against the very option that a plan has as an item."""
     if not isinstance(source, DecisionSource):
         return source.origin == "entry"
+    if proposal.plan is None or source.item is not None:
+        return False
     decision = source.entry.decision
-    result = collect_name_stems(decision.result if source.item is None else decision.items[source.item])
-    labels = [*map(collect_name_stems, _hash_labels(proposal))]
-    if proposal.plan:  # An item that shares a word may contradict it, unless it is just what was decided.
-        items = [each.description for each in proposal.plan.contents if collect_name_stems(each.description) != result]
-        return bool(collect_stems(source.quote) & collect_stems(" ".join(items)))
-    return result not in labels and any(result < label for label in labels)
+    chosen = {
+        collect_name_stems(part) for each in (decision.result, *decision.items) for part in (each, *each.split(": "))
+    }
+    rejected = set(map(collect_name_stems, source.entry.options)) - chosen
+    return any(collect_name_stems(item.label) in rejected for item in proposal.plan.contents)
 
 
 def _needs_judgement(rule: ContextRule, proposal: Proposal, new: set[str]) -> bool:

@@ -1,6 +1,5 @@
 """Combine a plan's text and typed terms into the one issue of its room."""
 
-import asyncio
 from collections import Counter
 from collections.abc import Sequence
 from datetime import timedelta
@@ -13,7 +12,6 @@ from negotiation.parsing.job import build_parser
 from negotiation.parsing.verification import Verifier
 from negotiation.plans.interface import PlanReading
 from negotiation.plans.llm import read_with_llm
-from negotiation.plans.offline import read_offline
 from negotiation.plans.revision import identify_items
 from parley.attributes import OptionAttributes, Price
 from parley.errors import RequestError
@@ -41,7 +39,7 @@ from parley.schedule import Interval
 async def parse_plan(
     given: PlanRequest, request: ParseRequest, model: ChatModel | None, previous: Proposal | None = None
 ) -> ParsedQuestion:
-    """Type a plan. If the LLM fails, it is read offline and the result says so.
+    """Type a plan. If the LLM fails, its text stays unread and the result says so.
 
     Args:
         given: The plan as it was submitted.
@@ -50,12 +48,18 @@ async def parse_plan(
         previous: The proposal of the room whose plan this one revises.
 
     Raises:
-        RequestError: A time or an owner is invalid, or there are too many items (400).
+        RequestError: A time or an owner is invalid, or there are too many items (400). There is text, but no LLM (422).
     """
+    if given.text.strip() and model is None:
+        raise RequestError(
+            "Reading a plan's text needs an LLM, and none is connected.",
+            422,
+            "Give its parts as `items` in POST /plans, or connect an LLM.",
+        )
     check_time(given.title, given.start, given.end)
     request = request.about(given.text)
     earlier, dates = previous.plan if previous else None, _make_dates(given, request.timezone)
-    result = await READ_PLAN.run(model, request, earlier, dates.label if dates else "")
+    result = await READ_PLAN.run(model, request, earlier)
     reading, fallback = result.value, result.fallback
     typed, parsed = await _type_items(given.items, request, model, earlier or Plan())
     rejected = Counter(reading.rejected)
@@ -96,17 +100,17 @@ async def parse_plan(
     )
 
 
-async def _read_with_llm(model: ChatModel, request: ParseRequest, previous: Plan | None, dates: str) -> PlanReading:
+async def _read_with_llm(model: ChatModel, request: ParseRequest, previous: Plan | None) -> PlanReading:
     if not request.question:
-        return await _read_offline(request, previous, dates)
+        return PlanReading()
     return await read_with_llm(model, request, previous or Plan(), Verifier)
 
 
-async def _read_offline(request: ParseRequest, previous: Plan | None, dates: str) -> PlanReading:
-    return await asyncio.to_thread(read_offline, request, previous, dates)
+async def _leave_unread(request: ParseRequest, previous: Plan | None) -> PlanReading:
+    return PlanReading(unread=(request.question,) if request.question else ())
 
 
-READ_PLAN = Job("parse", llm=_read_with_llm, offline=_read_offline)
+READ_PLAN = Job("parse", llm=_read_with_llm, offline=_leave_unread)
 
 
 async def _type_items(

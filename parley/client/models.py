@@ -1840,7 +1840,7 @@ class Recommendation(Model):
     evidence: list[parley.records.Evidence]
     unknowns: list[str]
     predicted: bool = False
-    """Whether it is inferred from similar preferences, choices or people."""
+    """Whether it is an LLM's guess from general knowledge."""
     status: Literal["met", "violated", "unknown"] = "met"
     """The worst status in `checks` and `context`."""
     checks: list[parley.attributes.ConstraintCheck] = Field(default_factory=list)

@@ -112,6 +112,12 @@ def find_categories(text: str) -> Terms:
     return frozenset(topic for key in (*keys, *map(" ".join, pairwise(keys))) for topic in topics.get(key, ()))
 
 
+def find_issue_categories(issue: str, question: str) -> Terms:
+    """Return the categories that an issue asks for. Its question tells if its name says nothing, or only "where"."""
+    named, asked = find_categories(issue), find_categories(read_heading(question))
+    return named | asked if named <= {"place"} else named
+
+
 def categorise_terms(terms: Iterable[str]) -> Terms:
     """Return the categories, such as "food" or "place", of the things that the terms name.
 

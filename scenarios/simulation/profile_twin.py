@@ -96,10 +96,12 @@ class ProfileTwin:
         public = (entry.id for entry in fold.profile.entries if not entry.private)
         settings = settings or DisclosureSettings(mode="speak_for_me", entries=dict.fromkeys(public, "quoted"))
         self._make_policy = partial(DisclosurePolicy, fold, "", settings=settings)
-        matcher = matcher or build_matcher(model, _load_embedder())
+        matcher = matcher or build_matcher(model)
         evaluator = Evaluator(matcher, fold, self._load_namespace)
-        self._voter = Voter(evaluator, policy or build_policy(model), SimilarityService(_load_embedder()))
-        self._writer = DraftWriter(evaluator, _load_embedder(), model)
+        self._voter = Voter(
+            evaluator, policy or build_policy(model), SimilarityService(_load_embedder()) if model else None
+        )
+        self._writer = DraftWriter(evaluator, model)
 
     async def _load_namespace(self) -> Namespace:
         memories = (as_stored(self.person, each) for each in build_memories(self.person, self._journal.values()))

@@ -9,7 +9,6 @@ from zoneinfo import ZoneInfo
 
 from actors.matching.offline.matcher import OfflineMatcher
 from actors.profile.sensitivity import judge_sensitivity
-from memory.encoders.embedding import LocalEmbedder
 from parley.attributes import Category
 from parley.disclosure import DisclosureSettings
 from parley.events.twin import PreferenceStated
@@ -42,7 +41,7 @@ _CATEGORY_BY_LABEL = {label: _CATEGORIES[issue] for issue, labels in OPTIONS.ite
 
 @cache
 def _load_matcher() -> OfflineMatcher:
-    return OfflineMatcher(LocalEmbedder())
+    return OfflineMatcher()
 
 
 def mark_reason(person: str) -> str:

@@ -90,6 +90,10 @@ class RoomRedaction:
         for paragraph, remainder in self._paragraphs.items():
             redacted = _compile(personal).sub(lambda found: personal[found[0]], remainder)
             self._replacements.setdefault(paragraph, redacted[:MAX_PROPOSAL_LENGTH])
+        for each in _find_candidates(self._payloads):
+            if each["id"] in chosen:  # a label that stays may contain one that goes
+                label = _compile(personal).sub(lambda found: personal[found[0]], each["label"])
+                self._replacements.setdefault(each["label"], label)
         self._replacements |= {
             each["label"]: each["label"] for each in _find_candidates(self._payloads) if _is_date(each)
         }

@@ -18,12 +18,12 @@ class PlanIn(Schema):
 
     model_config = ConfigDict(
         json_schema_extra={
-            "examples": [{"project": "bbq", "title": "Barbecue", "text": "Saturday 13 June, grilled corn, €15 each"}]
+            "examples": [{"project": "bbq", "title": "Barbecue", "items": [{"label": "Grilled corn, €15 each"}]}]
         }
     )
     project: ProjectId
     title: Title = Field(min_length=3, max_length=190, description="Only a name: twins do not check it.")
-    text: FreeText = Field("", max_length=20_000, description="Without an LLM, only lists are read.")
+    text: FreeText = Field("", max_length=20_000, description="It needs an LLM. Without one, give `items`.")
     items: list[ItemRequest] = Field(
         [], max_length=MAX_PLAN_ITEMS, description="Features, tasks, journeys or meals that are not in `text`."
     )

@@ -48,7 +48,7 @@ class Recommendation(Schema):
     reasons: list[str]
     evidence: list[Evidence]
     unknowns: list[str]
-    predicted: bool = Field(False, description="Whether it is inferred from similar preferences, choices or people.")
+    predicted: bool = Field(False, description="Whether it is an LLM's guess from general knowledge.")
     status: ConstraintStatus = Field("met", description="The worst status in `checks` and `context`.")
     checks: list[ConstraintCheck] = Field([], description="One per hard constraint and conflicting appointment.")
     context: list[ContextCheck] = Field([], description="The project context that bears on the option.")

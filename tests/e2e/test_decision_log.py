@@ -51,7 +51,9 @@ def test_revisions_and_typed_entries_supersede_their_earlier_versions(client: Ap
         response = client.http.post("/plans", json=plan | {"items": [{"label": item, "owner": people[0]}]})
         plan["revises"] = response.raise_for_status().json()["room_id"]
         client.wait_for_verdict(plan["revises"])
-    assert_problem(client.http.post("/plans", json=plan | {"text": "- Chess", "participants": people[:2]}), 409)
+    assert_problem(
+        client.http.post("/plans", json=plan | {"items": [{"label": "Chess"}], "participants": people[:2]}), 409
+    )
     for choice in ("Kent", "Devon"):
         value = {"type": "decision", "topic": "county", "choice": choice}
         client.http.post("/projects/log-plan/context", json={"value": value}).raise_for_status()

@@ -3,7 +3,6 @@
 import asyncio
 import json
 from collections.abc import AsyncIterator
-from typing import Any
 from uuid import uuid4
 
 import httpx
@@ -17,11 +16,21 @@ from autogen_core.utils import schema_to_pydantic_model
 
 from parley.client import Problem
 from serving.auth.tokens import issue_local_token
-from tests.e2e.server import ApiClient, RunningServer, make_options
+from tests.e2e.server import ApiClient, RunningServer
 from tests.e2e.test_integrations import call_expecting_error, call_tool, connect_mcp
 
-CRETE = "fly to Crete for the second week of July, beach hotel, £3400 in total"
-NICE = "take the train to Nice in August, beach hotel with pool and wifi, day hikes in the mountains, £2800"
+CRETE = {
+    "items": [{"label": "Fly to Crete"}, {"label": "Beach hotel"}],
+    "start": "2026-07-08T00:00:00Z",
+    "end": "2026-07-15T00:00:00Z",
+    "price": {"amount": 3400, "currency": "GBP", "per": "group"},
+}
+NICE = {
+    "items": [{"label": "Take the train to Nice"}, {"label": "Beach hotel"}, {"label": "Day hikes in the mountains"}],
+    "start": "2026-08-08T00:00:00Z",
+    "end": "2026-08-15T00:00:00Z",
+    "price": {"amount": 2800, "currency": "GBP", "per": "group"},
+}
 
 
 @pytest.fixture
@@ -85,27 +94,15 @@ def test_a_brief_has_open_rooms_and_the_relevant_ones_of_many_decisions(client: 
     assert [each.room_id for each in brief.open_questions] == [room.room_id]
 
 
-def test_proposals_asked_as_questions_are_reviewed_and_linked(client: ApiClient, family: str) -> None:
-    members = list_members(family)
-    client.opt_in(members[1], family)
-    answers = [{"name": "answer", "options": make_options("accept", "reject")}]
-    first = client.decide(family, f"Proposal: {CRETE}. Do you accept?", members, issues=answers)
-    second = client.decide(family, "Revised proposal: same trip but in August and for £2800. Do you accept?", members)
-    third = client.decide(family, f"Proposal: {NICE}. Do you accept?", members)
-
-    def list_violations(room: dict[str, Any]) -> list[str]:
-        objections = (each for twin in room["review"]["responses"] for each in twin["objections"])
-        return [each["item"] for each in objections if each["kind"] == "violated"]
-
-    assert (first["winner"], list_violations(first)) == ("no", ["total", "item-1", "dates"])
-    assert (second["winner"], list_violations(second)) == ("no", ["item-1"])
-    assert second["review"]["revises"] == first["room_id"]
-    assert (third["winner"], third["review"]["status"]) == ("yes", "accepted")
+def test_a_proposal_in_prose_needs_an_llm(client: ApiClient, family: str) -> None:
+    with pytest.raises(Problem, match="needs an LLM"):
+        client.api.open_room(family, "Proposal: fly to Crete in July. Do you accept?", list_members(family))
 
 
 def test_people_answer_for_what_twins_cannot_check(client: ApiClient, family: str) -> None:
     api, (_, mark, _) = client.api, list_members(family)
-    plan = {"project": family, "title": "Corsica", "text": "Transfer to Corsica, hiking, £900 in total"}
+    plan = {"project": family, "title": "Corsica", "items": [{"label": "Transfer to Corsica"}, {"label": "Hiking"}]}
+    plan["price"] = {"amount": 900, "currency": "GBP", "per": "group"}
     room = api.submit_plan(**plan, idempotency_key="1").room_id
     assert api.submit_plan(**plan, idempotency_key="1").room_id == room
     assert api.get_room(room, wait_s=50).review.status == "awaiting_people"
@@ -113,7 +110,7 @@ def test_people_answer_for_what_twins_cannot_check(client: ApiClient, family: st
     api.answer_room(room, mark, question=question.id, answer="yes")
     assert api.get_room(room, wait_s=50).review.status == "accepted"
 
-    revision = api.submit_plan(**plan, items=[{"label": "Campsite"}], revises=room).room_id
+    revision = api.submit_plan(**plan | {"items": [*plan["items"], {"label": "Campsite"}]}, revises=room).room_id
     assert api.get_room(revision, wait_s=50).review.status == "accepted"  # Mark is not asked again
     api.cast_vote(revision, mark, option="no", reopen=True)
     assert api.get_room(revision, wait_s=50, person=mark).review.responses[1].response == "reject"
@@ -136,7 +133,7 @@ async def test_the_loop_over_mcp(server: RunningServer, client: ApiClient, famil
         assert brief["context"] == (await call_tool(mcp, "list_context", project=family))["entries"] != []
         assert [(each.brief, len(each.named)) for each in client.api.list_disclosures(helen)] == [(True, 1)]
 
-        room = (await call_tool(mcp, "submit_plan", project=family, title="Nice", text=NICE))["room_id"]
+        room = (await call_tool(mcp, "submit_plan", project=family, title="Nice", **NICE))["room_id"]
         review = await call_tool(mcp, "get_plan", room_id=room, wait_s=50)
         assert review["status"] == "needs_revision" and brief["context"][0]["text"] in review["explanation"]
         assert "action" in await call_expecting_error(mcp, "record_action", room_id=room, action="accepted")
@@ -149,7 +146,7 @@ async def test_the_loop_over_mcp(server: RunningServer, client: ApiClient, famil
 
 async def test_a_repeated_a2a_message_acts_once(http: httpx.AsyncClient, client: ApiClient, family: str) -> None:
     agent = await connect_a2a(http)
-    message = write("submit_plan", project=family, title="Crete", text=CRETE)
+    message = write("submit_plan", project=family, title="Crete", **CRETE)
     message.context_id = f"chat-{family}"
     copies = [*await asyncio.gather(send(agent, message), send(agent, message)), await send(agent, message)]
     [room] = (each.room_id for each in client.api.list_rooms(family))
@@ -163,8 +160,13 @@ async def test_a_repeated_a2a_message_acts_once(http: httpx.AsyncClient, client:
     with pytest.raises(errors.InvalidParamsError, match="409"):
         await send(agent, paid)
 
-    revision = new_text_message(NICE, context_id=message.context_id, role=types.Role.ROLE_USER)
-    revision.reference_task_ids.append(room)
+    prose = new_text_message("The train to Nice instead", context_id=message.context_id, role=types.Role.ROLE_USER)
+    revision = write("submit_plan", project=family, title="Nice", **NICE)
+    revision.context_id = message.context_id
+    for each in (prose, revision):
+        each.reference_task_ids.append(room)
+    with pytest.raises(errors.InvalidParamsError, match="needs an LLM"):
+        await send(agent, prose)
     [review] = get_data_parts((await send(agent, revision)).task.artifacts[0].parts)
     assert (review["status"], review["revises"]) == ("accepted", room)
     listing = types.ListTasksRequest(context_id=message.context_id, page_size=1)
@@ -215,9 +217,9 @@ async def test_rooms_are_a2a_tasks(
 
 
 def test_only_an_accepted_plan_becomes_a_standing_decision(client: ApiClient, family: str) -> None:
-    for title, text in (("Crete", CRETE), ("Nice", NICE)):
-        room = client.api.submit_plan(project=family, title=title, text=text, deadline_s=900).room_id
+    for title, terms in (("Crete", CRETE), ("Nice", NICE)):
+        room = client.api.submit_plan(project=family, title=title, deadline_s=900, **terms).room_id
         client.api.get_room(room, wait_s=50)
         assert client.room(room)["config"]["deadline_s"] == 900
     [decision] = client.api.list_decisions(family)
-    assert (decision.question, decision.items[0].startswith("take the train to Nice")) == ("Nice", True)
+    assert (decision.question, decision.items[0].startswith("Take the train to Nice")) == ("Nice", True)

@@ -64,7 +64,7 @@ class TwinHarness:
             clock=adapters.clock,
             publish=discard,
             extractor=build_extractor(None),
-            matcher=build_matcher(None, self.embedder),
+            matcher=build_matcher(None),
             answerer=build_answerer(None, self.embedder),
         )
         return replace(dependencies, **overrides)

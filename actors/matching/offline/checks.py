@@ -1,12 +1,13 @@
 """Check hard constraints against the tables.
 
-No result depends on a network's score or on another option.
+What an option names can always break a limit. Where the tables cannot tell, the person is asked only if the limit bears
+on the option: see docs/reference/constraints.md.
 """
 
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from parley.attributes import ConstraintCheck, ConstraintStatus
+from parley.attributes import TOPICS, ConstraintCheck, ConstraintStatus, Topic
 from parley.matching import MatchOption, MatchRequest, Screening, has_time, is_only_a_time
 from parley.profile.access import AccessNeed
 from parley.profile.assessment import build_check
@@ -25,16 +26,17 @@ from parley.text.labels import (
     ParsedLabel,
     categorise_terms,
     find_categories,
-    read_heading,
+    find_issue_categories,
     read_label,
 )
 from parley.text.numerals import digitise_numbers
-from parley.text.tables import INGREDIENT_SECTIONS, Terms, load_tables, normalise
+from parley.text.tables import INGREDIENT_SECTIONS, load_tables, normalise
 from parley.text.words import collect_stems, split_words
 
 _SEVERITY: tuple[ConstraintStatus, ...] = ("met", "unknown", "violated")
 _CROSS_REACTIVE_GROUPS = frozenset({"tree nut", "shellfish", "fish"})
 _MIXED_GROUPS = frozenset({"nut", "seafood", "shellfish"})
+_ALLERGEN_DIETS = ("gluten_free", "dairy_free")
 _AVOIDABLE_ON_A_MENU = frozenset({"meat", "seafood", "gelatin", "alcohol"})
 
 
@@ -54,105 +56,61 @@ def screen_option(request: MatchRequest, option: MatchOption, entries: Sequence[
     )
 
 
-def would_be_met_if_abstract(request: MatchRequest, option: MatchOption, entry: ProfileEntry) -> bool:
-    """Return whether a constraint is met if the issue is abstract, and nothing that is known says otherwise."""
-    if option.kind != "option" or has_time(option) or option.candidate.attributes.prices:
-        return False
-    if find_issue_topics(option.issue, request.question) & (MEALS | {"activity", "item", "task"}):
-        return False
-    checker = _Checker(request, option, topics=frozenset({"other"}))
-    return not checker.names_occupation and checker.check(entry).status == "met"
-
-
-def find_issue_topics(issue: str, question: str) -> Terms:
-    """Return what an issue is about."""
-    topics, asked = find_categories(issue), find_categories(read_heading(question))
-    if normalise(issue) in ("film", "movie", "book"):
-        return frozenset({"other"})
-    return topics | (asked - {"other"}) if topics == {"place"} else topics or asked
-
-
 class _Checker:
-    """One option, read once and checked against any number of constraints. `topics` replace those of its issue."""
+    """One option, read once and checked against any number of constraints."""
 
-    def __init__(self, request: MatchRequest, option: MatchOption, topics: Terms = frozenset()) -> None:
+    def __init__(self, request: MatchRequest, option: MatchOption) -> None:
         self._tables, self._option, self._group_size = load_tables(), option, request.group_size
-        self._attributes = attributes = option.candidate.attributes
-        self._text = ", ".join((option.candidate.description, *attributes.contains))
+        candidate = option.candidate
+        self._attributes = attributes = candidate.attributes
+        self._text = ", ".join((candidate.description, *attributes.contains))
         self.label: ParsedLabel = read_label(self._text)
-        self._is_task, self._is_time = option.kind == "task", is_only_a_time(option)
-        if self._is_task or self._is_time:
-            self.topics = frozenset({"task" if self._is_task else "time"})
-        else:
-            self.topics = topics or find_issue_topics(option.issue, request.question)
-        self._named = categorise_terms(self.label.terms) | (find_categories(option.candidate.label) & MEALS)
-        self._stated = frozenset(attributes.categories) - {"time", "other"}
-        self._categories = (
-            self.topics | self._stated | self._named | (find_categories(option.candidate.label) & OUTINGS)
-        )
-        if self._is_task:
-            self._categories = self.topics
-        elif not self.topics and "task" in self._named:
-            self._categories |= {"activity"}
-        self._is_delegated = option.candidate.owner not in (None, request.profile.person)
-        kinds = set(attributes.categories) or (
-            {"task"} if option.candidate.owner else find_categories(request.plan_title)
-        )
-        self._is_item = bool(request.plan_title)
-        self._is_inedible_item = self._is_item and bool(kinds) and kinds <= {"task", "other"}
         self._is_prose = self.label.is_prose
-        has_dish = any(self._tables.sections[term] == "dish" for term in self.label.terms)
-        # A title such as "Peanuts" means nothing, but what is stated after it does.
-        barriers = {term for rule in self._tables.access.values() for term in rule.barriers}
-        has_details = bool(attributes.contains) or any(
-            part.phrase.absent & self._tables.sections.keys() or part.contents.certain & barriers
-            for part in self.label.parts[1:]
-        )
-        is_food_event = bool(self._named & MEALS) and bool(
-            find_categories(option.candidate.label) & (MEALS | {"activity"})
-        )
-        self._is_abstract = self.topics == {"other"} and not (
-            has_dish or is_food_event or has_details or self._stated & (MEALS | OUTINGS)
-        )
+        self._is_task, self._is_time = option.kind == "task", is_only_a_time(option)
+        self._is_delegated = candidate.owner not in (None, request.profile.person)
+        self._is_item = bool(request.plan_title)
+        kinds = set(attributes.categories) or ({"task"} if candidate.owner else set())
+        self._is_inedible_item = self._is_item and bool(kinds) and kinds <= {"task", "other"}
 
-    @property
-    def names_occupation(self) -> bool:
-        """Whether the option is the name of an outing or a task, rather than a statement that mentions one."""
-        return not self._is_prose and bool(self._named & (OUTINGS | {"task"}))
+        # Three sources tell the option's categories: what its issue asks for, what it names, and what is stated.
+        self._topics = request.topics.get(option.issue, TOPICS)
+        self._asked = find_issue_categories(option.issue, request.question)
+        if self._is_task or self._is_time:
+            self._topics, self._asked = (), frozenset({"task" if self._is_task else "time"})
+        self._named = categorise_terms(self.label.terms) | (find_categories(candidate.label) & (MEALS | OUTINGS))
+        self._stated = frozenset(attributes.categories) - {"time", "other"}
+        self._categories = self._asked if self._is_task else self._asked | self._stated | self._named
 
     def check(self, entry: ProfileEntry) -> ConstraintCheck:
         """Check one hard constraint."""
         candidate, disputed = self._option.candidate, False
         match value := entry.value:
-            case Allergy() | Diet() | AccessNeed() if self._is_abstract:
-                status = "met"
             case Allergy():
                 substances = _resolve_substances(value.allergen)
                 status = _find_worst_status(self._check_allergen(each) for each in substances)
                 disputed = any(self._is_claimed_absent(each.name) for each in substances)
             case Diet():
-                status = self._check_diet(value)
+                status = self._limit_to_topic(
+                    self._check_diet(value), "food", is_allergen=value.name in _ALLERGEN_DIETS
+                )
                 excluded = self._tables.diets[value.name].excludes if value.name else value.excludes
                 disputed = all(map(self._is_claimed_absent, excluded))
             case AccessNeed():
-                status, disputed = self._check_access(value), self._attributes.access.get(value.need, False)
+                status = self._limit_to_topic(self._check_access(value), "place")
+                disputed = self._attributes.access.get(value.need, False)
             case PriceLimit():
                 return self._check_price(entry, value)
-            case Capacity() if self._is_item and not (candidate.has_hours or parse_minutes(self._text)):
-                status = "met"
+            case Capacity():
+                is_work = bool(candidate.has_hours or parse_minutes(self._text)) and not self._is_time
+                status = "unknown" if is_work and not self._fits_capacity(value) else "met"
             case TextConstraint(topic="time") if self._is_delegated:
                 status = "met"
             case TextConstraint(topic="other" | "travel" | "access") if self._is_delegated:
                 status = self._check_delegated(value)
-            case Capacity():
-                may_be_work = self._concerns(frozenset({"task"})) or parse_minutes(self._text) is not None
-                status = "unknown" if may_be_work and not (self._is_time or self._fits_capacity(value)) else "met"
-            case TextConstraint(topic="money") if entry.is_suspected and not self._may_cost_money():
-                status = "met"
             case TextConstraint():
-                status = self._check_text(value, is_suspected=entry.is_suspected)
+                status = self._check_text(value)
             case Conditional():
-                status = self._check_conditional(value)
+                status = "unknown" if self._may_concern(value.subject, or_time=True) else "met"
             case _:
                 status = "unknown"
         if status == "violated" and (disputed or self._may_be_idiom()):
@@ -170,42 +128,76 @@ class _Checker:
             if self._tables.is_food(substance.name) and not part.figurative
         )
 
-    def _concerns(self, categories: Terms) -> bool:
-        # If only the label tells what the option is, its unrecognised words could be anything.
-        unclear = not self.topics and bool(self.label.unrecognised) and (self._is_prose or not self._stated)
-        return not self._is_abstract and (unclear or not self._categories or bool(self._categories & categories))
+    # Whether a limit bears on the option
+
+    def _limit_to_topic(self, status: ConstraintStatus, topic: Topic, *, is_allergen: bool = False) -> ConstraintStatus:
+        """Outside its topic a limit raises no doubt, and only an allergen counts in a name such as "Chicken Run"."""
+        if topic in self._topics or (self._is_task and topic == "place"):
+            return status
+        has_dish = any(self._tables.sections[term] == "dish" for term in self.label.terms)
+        is_literal = is_allergen or has_dish or not self.label.unrecognised
+        return "violated" if status == "violated" and is_literal else "met"
 
     def _may_be_idiom(self) -> bool:
         """Whether too little is understood to be sure that a known word is meant literally: "paid peanuts"."""
-        is_physical = bool((self.topics | self._stated) & (MEALS | OUTINGS | {"task"}))
-        return self._is_prose or (bool(self.label.unrecognised) and not is_physical)
-
-    def _may_cost_money(self) -> bool:
-        """False for a statement that has no price and is not known to be about a meal, an outing or a purchase."""
-        is_bought = bool((self.topics | self._stated) & (MEALS | OUTINGS | {"item"}))
-        is_outing = bool(self._named & (TRIPS | {"activity"}))
-        return is_bought or is_outing or bool(self._attributes.prices) or not self._is_prose
-
-    # Food
+        if self._is_prose or not (self._topics or self._is_task):
+            return True
+        is_physical = bool((self._asked | self._stated) & (MEALS | OUTINGS | {"task"}))
+        return bool(self.label.unrecognised) and not is_physical
 
     def _may_be_food(self) -> bool:
-        if self._is_task or self._is_abstract or normalise(self._text) == "water":
+        """Whether its room is about food, and it is not known to be something else."""
+        if "food" not in self._topics or normalise(self._text) == "water":
             return False
         if (self._named | self._stated) & MEALS:
             return True
         if self._is_inedible_item:
             return False
         if self._named and not self.label.unrecognised:
-            return "place" in self._named and bool(self.topics & MEALS)
+            return "place" in self._named and bool(self._asked & MEALS)
         # Only the first phrase can show that it is something else: anybody can append words to a dish.
         first = categorise_terms(term for part in self.label.parts[:1] for term in part.phrase.terms)
-        context = self.topics | (frozenset() if self._is_prose else self._stated)
-        return bool(self.topics & MEALS) or ((self._is_prose or first <= {"place"}) and context <= {"place", "item"})
+        return bool(self._asked & MEALS) or self._is_prose or first | self._stated <= {"place", "item"}
+
+    def _may_be_outing(self) -> bool:
+        """Whether its room is about a place or an activity, and it is not known to be a dish or an object."""
+        if "place" not in self._topics:
+            return False
+        if (self._named | self._stated) & OUTINGS:
+            return True
+        is_something_else = bool(self._named) and self._named <= MEALS | {"item"} and not self.label.unrecognised
+        return not (is_something_else or self._is_inedible_item)
+
+    def _may_concern(self, words: str, *, or_time: bool = False) -> bool:
+        """Whether a limit in the person's own words, with no topic, may be about the option.
+
+        Args:
+            or_time: Words that the tables do not know may also be about its time.
+        """
+        if self._names_any(words):
+            return True
+        label = read_label(words)
+        categories = categorise_terms(label.terms)
+        if categories and categories <= MEALS:
+            return self._may_be_food()
+        if categories & OUTINGS and not label.unrecognised:
+            return self._may_be_outing()
+        is_physical = self._is_task or self._may_be_outing() or (not categories and self._may_be_food())
+        return is_physical or (or_time and has_time(self._option))
+
+    def _names_any(self, words: str) -> bool:
+        """Whether the option has one of these words, or may involve a thing that they name."""
+        label = read_label(words)
+        terms = label.terms.union(*(part.absent for part in label.parts))
+        return bool(terms & self.label.contents.possible or collect_stems(words) & collect_stems(self._text))
+
+    # Food
 
     def _check_allergen(self, substance: _Substance) -> ConstraintStatus:
         if substance.name in self._tables.sections and not self._tables.is_food(substance.name):
-            return self._check_thing(substance, relevant=self._concerns(OUTINGS - {"travel"}))
-        return self._check_food(substance, allergy=True)
+            is_visited = self._may_be_outing() and self._categories != {"travel"}
+            return self._check_thing(substance, relevant=is_visited)
+        return self._limit_to_topic(self._check_food(substance, allergy=True), "food", is_allergen=True)
 
     def _check_diet(self, diet: Diet) -> ConstraintStatus:
         if self._is_task:
@@ -229,8 +221,8 @@ class _Checker:
     def _check_food(self, substance: _Substance, *, allergy: bool = False) -> ConstraintStatus:
         name, parts = substance.name, self.label.parts
         if hits := [part for part in parts if self._contains(part, name, allergy=allergy)]:
-            eaten = bool((self.topics | self._stated) & MEALS) or self._is_prose
-            is_place_name = bool(self.topics & TRIPS) and all(map(self._has_only_ingredients, hits))
+            eaten = bool((self._asked | self._stated) & MEALS) or self._is_prose
+            is_place_name = bool(self._asked & TRIPS) and all(map(self._has_only_ingredients, hits))
             if is_place_name and not (eaten or allergy):
                 return "met"
             literal = eaten or not (is_place_name or all(part.figurative for part in hits))
@@ -312,9 +304,8 @@ class _Checker:
         if provided:
             has_caveat = any(part.phrase.doubtful and part.phrase.terms for part in parts[1:])
             return "unknown" if obstacles or has_caveat or self._is_prose else "met"
-        may_be_venue = self._categories <= MEALS and (bool(self.label.unrecognised) or not self._named)
         suspected = claims or rule.barriers & self.label.contents.possible
-        return "unknown" if suspected or may_be_venue or self._concerns(OUTINGS) else "met"
+        return "unknown" if suspected or self._may_be_outing() else "met"
 
     def _fits_capacity(self, capacity: Capacity) -> bool:
         """Whether the option ends in a duration within the limit, and nothing else in it could multiply that."""
@@ -341,45 +332,51 @@ class _Checker:
         finding = limit.check_price(candidate, self._group_size)
         scope = next((group for group in (MEALS, TRIPS) if limit.category in group), frozenset({limit.category or ""}))
         if finding is None:
-            paid = scope if limit.category else TRIPS if limit.per == "night" else OUTINGS | MEALS | {"item"}
-            is_dish = bool(self._named) and self._categories <= MEALS and not self.label.unrecognised
-            relevant = self._concerns(paid) and not (self._is_task or is_dish)
-            return build_check(entry, candidate, "unknown" if relevant else "met")
+            is_covered = limit.category is None or bool(self._categories & scope)
+            is_stay = limit.per != "night" or bool(self._categories & TRIPS)
+            return build_check(
+                entry, candidate, "unknown" if self._may_be_outing() and is_covered and is_stay else "met"
+            )
         if self._categories & scope:
             return build_check(entry, candidate, finding)
         unclear = self._categories <= {"place", "time"} or limit.category in ("place", "activity", "other")
         return build_check(entry, candidate, "unknown" if unclear else "met")
 
-    def _check_text(self, constraint: TextConstraint, *, is_suspected: bool) -> ConstraintStatus:
+    def _check_text(self, constraint: TextConstraint) -> ConstraintStatus:
         if normalise(self._option.candidate.label) in map(normalise, constraint.excludes):
             return "violated"
-        relevant = {
-            "food": self._may_be_food(),
-            "time": has_time(self._option) or bool(self._categories & TRIPS),
-            "money": bool(self._attributes.prices) or self._concerns(OUTINGS | {"item"}),
-            "travel": self._concerns(OUTINGS),
-        }.get(constraint.topic, self._concerns(OUTINGS | {"task", "item"}))
         substances = [each for name in constraint.excludes for each in _resolve_substances(name, self._text)]
         if not substances:
-            named = read_label(constraint.text)
-            terms = named.terms.union(*(part.absent for part in named.parts))
-            related = terms & self.label.contents.possible or collect_stems(constraint.text) & collect_stems(self._text)
-            if is_suspected and self._is_abstract and self._is_prose:  # almost any two sentences share a word
-                related = False
-            about_food = any(map(self._tables.is_food, terms)) and self._may_be_food()
-            about_anything = constraint.topic == "other" and not self._is_abstract
-            return "unknown" if relevant or related or about_food or about_anything else "met"
-        return _find_worst_status(
-            self._check_food(each)
-            if (constraint.topic == "food" or self._tables.is_food(each.name)) and not self._is_abstract
-            else self._check_thing(each, relevant=relevant)
-            for each in substances
-        )
+            return "unknown" if self._bears_on(constraint) or self._names_any(constraint.text) else "met"
+        statuses = list[ConstraintStatus]()
+        for each in substances:
+            if constraint.topic == "food" or self._tables.is_food(each.name):
+                statuses.append(self._limit_to_topic(self._check_food(each), "food"))
+                continue
+            status = self._check_thing(each, relevant=self._bears_on(constraint))
+            is_about_place = self._tables.sections.get(each.name) in (*OUTINGS, "marker")
+            statuses.append(self._limit_to_topic(status, "place") if is_about_place else status)
+        return _find_worst_status(statuses)
+
+    def _bears_on(self, constraint: TextConstraint) -> bool:
+        match constraint.topic:
+            case "food":
+                return self._may_be_food()
+            case "time":
+                return has_time(self._option) or (self._may_be_outing() and bool(self._categories & TRIPS))
+            case "money":
+                return bool(self._attributes.prices) or self._may_be_outing()
+            case "travel":
+                return self._may_be_outing()
+            case _ if constraint.topic == "access" or constraint.excludes:
+                return self._is_task or self._may_be_outing()
+            case _:
+                return self._may_concern(constraint.text)
 
     def _check_delegated(self, constraint: TextConstraint) -> ConstraintStatus:
         """Somebody else does the work. Tables cannot tell a refusal to do it from a principle against its result."""
         excluded = categorise_terms(read_label(", ".join(constraint.excludes)).terms)
-        is_clear = excluded == {"task"} or self._check_text(constraint, is_suspected=False) == "met"
+        is_clear = excluded == {"task"} or self._check_text(constraint) == "met"
         return "met" if is_clear else "unknown"
 
     def _check_thing(self, thing: _Substance, *, relevant: bool) -> ConstraintStatus:
@@ -391,14 +388,15 @@ class _Checker:
                 and all(self._only_modifies(part, name) for part in hits)
                 and not self._is_task
             )
-            return "violated" if thing.exact and not (in_a_name or (known and self._is_abstract)) else "unknown"
+            return "violated" if thing.exact and not in_a_name else "unknown"
         if any(name in part.absent for part in self.label.parts) or self._is_stated_absent(name):
             return "unknown" if self._is_prose else "met"
-        if name in self.label.contents.possible or (not known and collect_stems(name) & collect_stems(self._text)):
+        may_involve = name in self.label.contents.possible and (relevant or self._is_task)
+        if may_involve or (not known and collect_stems(name) & collect_stems(self._text)):
             return "unknown"
         clear = (part.phrase for part in self.label.parts if not part.phrase.doubtful)
         sections = {self._tables.sections[term] for phrase in clear for term in phrase.terms}
-        if self._tables.sections.get(name) == "travel" and (self.topics & TRIPS or "travel" in sections):
+        if self._tables.sections.get(name) == "travel" and relevant and (self._asked & TRIPS or "travel" in sections):
             return "met" if "travel" in sections and not self._is_prose else "unknown"
         listed = known and (self._tables.is_tracked(name) or self._tables.sections[name] != "marker")
         understood = bool(self.label.terms) and not self.label.unrecognised
@@ -408,18 +406,6 @@ class _Checker:
         """Whether the thing is followed by an unrecognised word or by a place, as in "flight museum"."""
         heads = [term for term in part.phrase.terms[-1:] if self._tables.sections[term] == "place"]
         return part.phrase.doubtful or any(name not in self._tables.expand(term).possible for term in heads)
-
-    def _check_conditional(self, conditional: Conditional) -> ConstraintStatus:
-        subject = read_label(conditional.subject)
-        if subject.terms & self.label.contents.possible or collect_stems(conditional.subject) & collect_stems(
-            self._text
-        ):
-            return "unknown"
-        categories = categorise_terms(subject.terms)
-        if not categories or subject.unrecognised:
-            return "met" if self._is_abstract else "unknown"
-        relevant = self._concerns(categories if categories <= MEALS else OUTINGS | categories)
-        return "unknown" if relevant else "met"
 
 
 def _resolve_substances(name: str, option_text: str = "") -> list[_Substance]:

@@ -35,6 +35,8 @@ def test_a_dropped_day_is_shown_and_picked_across_a_clock_change(
     tab.type("From", "12:30")
     tab.type("Deadline", "2026-06-10T18:00")
     page.get_by_label("Secret poll").check()
+    expect(page.get_by_label("Food or drink")).to_be_checked()
+    page.get_by_label("A place or an activity").check()
     tab.check_layout("preview")
     assert client.api.list_rooms(project) == []
 
@@ -42,6 +44,7 @@ def test_a_dropped_day_is_shown_and_picked_across_a_clock_change(
     tab.expect_text("0 of 2 have answered")
     room = client.room(tab.last_segment)
     menu, days = (issue["candidates"] for issue in room["understanding"]["issues"])
+    assert room["understanding"]["topics"] == ["food", "place"]
     assert [each["label"] for each in menu] == ["Corn", "Ribs"]
     assert [(each["start"], each["end"]) for each in days] == [
         ("2026-10-31T22:00:00-04:00", "2026-11-01T03:00:00-05:00"),

@@ -101,16 +101,14 @@ async def test_private_entry_is_removed_from_shared_text() -> None:
         assert thing not in await shared()
 
 
-async def test_choice_generalises_only_to_similar_options() -> None:
+async def test_a_choice_says_nothing_about_other_options() -> None:
     tom = await VolatileTwin(BenchEmbedder()).wake()
     await tom.send_message("I enjoy bowling.")
     await tom.choose(await tom.recommend("What to do on Sunday?", ["Museum", "Bowling", "Swimming"]), "Museum")
     unrelated = (await tom.recommend("Where to?", ["Lisbon", "Turkey", "Stay home"])).advice
     assert {each.stance.score for each in unrelated} == {2.5}
     assert (await tom.recommend("Team night?", ["Karaoke", "Bowling"])).advice[0].label == "Bowling"
-    first = (await tom.recommend("Which outing?", ["Karaoke", "Science museum"])).advice[0]
-    assert (first.label, first.stance.predicted) == ("Science museum", True)
-    assert (first.stance.basis, first.stance.confidence, first.stance.reasons) == ("unknown", 0.5, ())
+    assert (await tom.recommend("Which outing?", ["Karaoke", "Museum"])).advice[0].label == "Museum"
 
 
 async def test_shared_words_do_not_reverse_an_earlier_choice() -> None:

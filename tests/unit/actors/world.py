@@ -136,7 +136,7 @@ class TwinWorld:
             publish=self._publish,
             model=model,
             extractor=build_extractor(None),
-            matcher=build_matcher(None, embedder),
+            matcher=build_matcher(None),
             answerer=build_answerer(model, embedder),
         )
 

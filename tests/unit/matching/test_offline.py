@@ -1,27 +1,24 @@
-"""Offline scores and suggestions, without any network's score, and the vector cache."""
+"""Offline scores and suggestions, and the vector cache."""
 
 import asyncio
 import threading
 from collections.abc import Sequence
-from types import SimpleNamespace
 from typing import override
 
 import pytest
 
 from actors.matching import similarity
-from actors.matching.offline import matcher
 from actors.matching.offline.matcher import OfflineMatcher
 from actors.matching.similarity import SimilarityService
-from parley.inference.stance import StanceInput, StanceScores
 from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.work import Skill
 from parley.text.caches import clear_caches
 from parley.threads import run_scoring
-from tests.profiles import NOW, make_entry, make_profile
+from tests.profiles import make_entry, make_profile
 from tests.unit.matching.requests import NullEmbedder, make_option, make_passage, make_request
 
-MATCHER = OfflineMatcher(NullEmbedder())
+MATCHER = OfflineMatcher()
 
 
 @pytest.mark.parametrize(
@@ -36,11 +33,30 @@ MATCHER = OfflineMatcher(NullEmbedder())
         ("fish", "Fishing", False),
         ("mushrooms", "Pizza without mushrooms", False),
         ("jazz", "Pizza", False),
+        ("jazz", "Blues", False),
+        ("being late to the office", "Office", False),
+        ("jazz", "The council must stop funding jazz until every pothole has been mended", False),
     ],
 )
 async def test_a_preference_applies_to_what_has_its_subject(subject: str, label: str, applies: bool) -> None:
     result = await MATCHER.match(make_request(make_profile(Preference(subject=subject, score=-1)), label))
     assert [each.estimate.lean < 0 for each in result.assessments if each.estimate] == [True] * applies
+
+
+@pytest.mark.parametrize(
+    ("statement", "label", "side"),
+    [
+        ("We should use Postgres", "Postgres", 1),
+        ("We should not use Postgres", "Postgres", -1),
+        ("We should drop Postgres", "Postgres", None),
+        ("We should have less parking", "Parking", None),
+        ("I am not a morning person", "Move standup to 10:30", None),
+    ],
+)
+async def test_an_opinion_rates_only_what_says_the_same(statement: str, label: str, side: int | None) -> None:
+    request = make_request(make_profile(Opinion(statement=statement)), label, passages=[make_passage(f"{label}!")])
+    (found,) = (await MATCHER.match(request)).assessments
+    assert (found.estimate and round(found.estimate.lean)) == side
 
 
 async def test_tasks_are_scored_by_skill_level() -> None:
@@ -49,18 +65,6 @@ async def test_tasks_are_scored_by_skill_level() -> None:
     result = await MATCHER.match(make_request(profile, *tasks))
     database, poster, blog = (each.estimate.lean for each in result.assessments)
     assert database > poster > 0 > blog
-
-
-async def test_a_reply_is_read_with_its_question_unless_it_was_superseded(monkeypatch: pytest.MonkeyPatch) -> None:
-    def predict(inputs: Sequence[StanceInput]) -> list[StanceScores]:
-        assert inputs == [("It sends me to sleep.", "Opera", "Do you like opera?")]
-        return [StanceScores(0, 1, 0)]
-
-    monkeypatch.setattr(matcher, "load_stance_model", lambda: SimpleNamespace(predict=predict))
-    old = make_entry(Preference(subject="opera", score=1), quote="I love opera.", superseded_at=NOW)
-    passages = [make_passage("It sends me to sleep.", "Do you like opera?"), make_passage(old.quote)]
-    result = await MATCHER.match(make_request(make_profile(old), "Opera", passages=passages))
-    assert [each.estimate.lean < 0 for each in result.assessments if each.estimate] == [True]
 
 
 @pytest.mark.parametrize(

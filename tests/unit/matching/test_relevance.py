@@ -1,97 +1,86 @@
-"""Offline, a suspected limit raises doubt only about options that it could concern."""
-
-from datetime import UTC, datetime, timedelta
+"""Without an LLM, a person is asked only about the limits that bear on an option."""
 
 import pytest
 
 from actors.matching.offline.checks import screen_option
-from actors.matching.offline.matcher import OfflineMatcher
+from actors.voting.evidence import list_match_options
+from parley.attributes import ConstraintCheck
 from parley.profile.access import AccessNeed
-from parley.profile.conditions import TextConstraint
-from parley.profile.entries import ProfileEntry
-from parley.profile.food import Allergy
+from parley.profile.conditions import Conditional, TextConstraint
+from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
-from tests.encoders import shipped_embedder
-from tests.profiles import make_entry, make_profile
+from parley.profile.values import ProfileValue
+from parley.profile.work import Capacity
+from parley.proposals import Proposal
+from parley.topics import find_topics_by_issue
+from tests.profiles import make_profile
 from tests.unit.matching.requests import make_option, make_request
+from tests.unit.parley.test_topics import add_option, configure
+
+PEANUTS, WHEELCHAIR = Allergy(allergen="peanut"), AccessNeed(need="step_free")
+LIMITS: dict[str, ProfileValue] = {
+    "allergy": PEANUTS,
+    "diet": Diet(name="vegetarian"),
+    "access": WHEELCHAIR,
+    "cats": Allergy(allergen="cats"),
+    "price": PriceLimit(amount=30),
+    "hours": Capacity(amount=2, per="week"),
+    "flying": TextConstraint(text="I do not fly", topic="travel", excludes=("flying",)),
+    "dawn": TextConstraint(text="I milk at dawn", topic="time"),
+    "back": TextConstraint(text="My back cannot take any strain"),
+    "lift": Conditional(subject="the lake", condition="somebody drives me"),
+}
 
 
-def suspect(text: str, topic: str, **fields: object) -> ProfileEntry:
-    return make_entry(TextConstraint(text=text, topic=topic), origin="offline", status="suggested", **fields)
-
-
-PEANUTS = make_entry(Allergy(allergen="peanut"))
-WHEELCHAIR = make_entry(AccessNeed(need="step_free"))
-RURAL = suspect("I live rural in a county of about 500 people.", "money")
-THROAT = suspect("Some things make my throat swell up.", "food")
-BROKE = suspect("I am broke.", "money")
-CRUTCHES = suspect("Most people outpace me on these crutches.", "access")
-POLICY = "People who disrupt lectures should face the same penalties whatever their cause"
-
-
-async def check(entry: ProfileEntry, question: str, label: str, **fields: object) -> str:
-    request = make_request(make_profile(entry), make_option(label, **fields), question=question)
-    result = await OfflineMatcher(shipped_embedder()).match(request)
-    return result.assessments[0].checks[0].status
-
-
-@pytest.mark.parametrize(
-    ("entry", "question", "label", "status"),
-    [
-        (THROAT, "Sage green or off-white?", "off-white", "met"),
-        (RURAL, "Which paint for the living room: magnolia or taupe?", "magnolia", "met"),
-        (CRUTCHES, "WhatsApp or Signal for the group chat?", "WhatsApp", "met"),
-        (RURAL, "Which statement should we adopt?", POLICY, "met"),
-        (RURAL, "Which?", "Nobody should be punished merely for holding an unpopular opinion", "met"),
-        (CRUTCHES, "What should guide the handling of protests?", POLICY, "met"),
-        (PEANUTS, "Which shade of ganache: ivory or dark?", "dark", "unknown"),
-        (make_entry(PriceLimit(amount=20, currency="GBP")), "Which app plan: Pro or Enterprise?", "Pro", "unknown"),
-        (
-            make_entry(TextConstraint(text="I cannot sit in lectures", topic="access"), status="confirmed"),
-            "Which policy?",
-            POLICY,
-            "unknown",
-        ),
-        (THROAT, "Sage green or off-white?", "curry", "unknown"),
-        (THROAT, "Mafe or yassa?", "yassa", "unknown"),
-        (THROAT, "Black Forest or red velvet?", "red velvet", "unknown"),
-        (THROAT, "Green goddess or ranch?", "green goddess", "unknown"),
-        (THROAT, "Film night: Reese's or M&Ms?", "M&Ms", "unknown"),
-        (THROAT, "Painting the walls: Bamba or Bissli to nibble?", "Bamba", "unknown"),
-        (CRUTCHES, "Leadership election: at Mia's or at Tom's?", "at Mia's", "unknown"),
-        (THROAT, "Red or white?", "red", "unknown"),
-        (CRUTCHES, "The Red Lion or The Crown?", "The Red Lion", "unknown"),
-        (CRUTCHES, "Should we paint the ceiling ourselves?", "paint the ceiling ourselves", "unknown"),
-        (BROKE, "Hamilton or Wicked?", "Wicked", "unknown"),
-        (BROKE, "Which?", "We charter a yacht and explore remote Croatian coves until everybody is bored", "unknown"),
-    ],
-)
-async def test_doubt_depends_on_what_is_decided(entry: ProfileEntry, question: str, label: str, status: str) -> None:
-    assert await check(entry, question, label) == status
+def check(proposal: Proposal, label: str, *values: ProfileValue) -> tuple[ConstraintCheck, ...]:
+    (option,) = (each for each in list_match_options(proposal.issues[0]) if each.candidate.label == label)
+    request = make_request(make_profile(*values), question=proposal.question, topics=find_topics_by_issue(proposal))
+    return screen_option(request, option, request.profile.constraints).checks
 
 
 @pytest.mark.parametrize(
-    ("words", "day", "status"),
+    ("question", "label", "asked"),
     [
-        ("Dentist appointment", 1, "met"),
-        ("Job interview", 6, "met"),
-        ("Dentist appointment", 7, "unknown"),
-        ("My flight home lands", 1, "unknown"),
-        ("My cast comes off", 1, "unknown"),
-        ("I can't do anything before my exam", 1, "unknown"),
+        ("Film: Paddington 3 / Alien / Knives Out", "Alien", ""),
+        ("Which film: Chicken Run or Alien?", "Chicken Run", ""),
+        ("React Native, Flutter or just a PWA?", "React Native", ""),
+        ("Name for the team: Quizzly Bears or Les Quizerables?", "Quizzly Bears", ""),
+        ("Sage green or off-white?", "Sage green", ""),
+        ("Ndole or pizza?", "Ndole", "allergy diet back"),
+        ("Dinner: Roma or Lotus?", "Roma", "allergy diet access cats price flying back lift"),
+        ("Zorbing or bowling?", "Bowling", "access price back lift"),
     ],
 )
-async def test_an_appointment_concerns_only_its_day(words: str, day: int, status: str) -> None:
-    entry = suspect(f"{words} on 7 January 2027 at 3pm", "time", valid_until=datetime(2027, 1, 7, 17, tzinfo=UTC))
-    start = datetime(2027, 1, day, 14, tzinfo=UTC)
-    assert await check(entry, "When?", f"{day} January", start=start, end=start + timedelta(hours=2)) == status
+def test_only_limits_that_bear_on_an_option_raise_a_doubt(question: str, label: str, asked: str) -> None:
+    proposal = configure(question).proposal
+    (label,) = (each for each in proposal.list_labels() if each.casefold() == label.casefold())
+    checks = zip(LIMITS, check(proposal, label, *LIMITS.values()), strict=True)
+    assert [name for name, each in checks if each.status != "met"] == asked.split()
 
 
-async def test_a_confirmed_limit_is_not_taken_for_an_appointment() -> None:
-    limit = TextConstraint(text="Final shift on the rig on 7 January 2027", topic="time")
-    entry = make_entry(limit, status="confirmed", valid_until=datetime(2027, 1, 8, tzinfo=UTC))
-    start = datetime(2027, 1, 5, tzinfo=UTC)
-    assert await check(entry, "When?", "5 January", start=start, end=start + timedelta(hours=2)) == "unknown"
+@pytest.mark.parametrize(("topics", "status"), [((), "met"), (("place",), "met"), (("food",), "unknown")])
+def test_the_organiser_decides_whether_it_is_about_food(topics: tuple[str, ...], status: str) -> None:
+    (found,) = check(configure("Which: Mafe or Yassa?", topics=topics).proposal, "Yassa", PEANUTS)
+    assert found.status == status
+
+
+@pytest.mark.parametrize(
+    ("value", "label"),
+    [
+        (PEANUTS, "Peanuts Forever"),
+        (Diet(name="gluten_free"), "Wheat Kings"),
+        (Diet(name="vegan"), "Steak"),
+        (WHEELCHAIR, "Caving"),
+    ],
+)
+def test_what_the_tables_find_vetoes_whatever_the_topics(value: ProfileValue, label: str) -> None:
+    (found,) = check(configure(f"Which: {label} or Zibbo?", topics=()).proposal, label, value)
+    assert found.status == "violated"
+
+
+def test_an_unknown_dish_that_is_added_to_a_dinner_brings_a_question() -> None:
+    (found,) = check(add_option(configure("Pizza or sushi?").proposal, "Ndole"), "Ndole", PEANUTS)
+    assert (found.status, bool(found.question)) == ("unknown", True)
 
 
 def test_a_long_description_hides_no_likely_allergen() -> None:
@@ -101,7 +90,7 @@ def test_a_long_description_hides_no_likely_allergen() -> None:
 
 
 @pytest.mark.parametrize(
-    ("entry", "question", "label", "is_asked"),
+    ("value", "question", "label", "is_asked"),
     [
         (WHEELCHAIR, "Which?", "Police should step in", True),
         (PEANUTS, "Which?", "Teachers are paid peanuts", True),
@@ -111,9 +100,9 @@ def test_a_long_description_hides_no_likely_allergen() -> None:
     ],
 )
 def test_veto_of_a_possible_idiom_has_a_question(
-    entry: ProfileEntry, question: str, label: str, is_asked: bool
+    value: ProfileValue, question: str, label: str, is_asked: bool
 ) -> None:
     option = make_option(label)
-    request = make_request(make_profile(entry), option, question=question)
+    request = make_request(make_profile(value), option, question=question)
     [found] = screen_option(request, option, request.profile.constraints).checks
     assert (found.status, bool(found.question)) == ("violated", is_asked)

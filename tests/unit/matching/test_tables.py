@@ -14,10 +14,13 @@ from parley.profile.access import AccessNeed
 from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.values import ProfileValue
+from parley.proposals import Proposal
+from parley.questions.choice import ChoiceIssue
 from parley.text.foods import ENGLISH, load_lexicons
 from parley.text.labels import read_label
 from parley.text.tables import load_tables, normalise
-from tests.profiles import make_profile
+from parley.topics import find_topics_by_issue
+from tests.profiles import NOW, make_profile
 from tests.unit.matching.requests import make_option, make_request
 
 STATUSES = {"x": "violated", "?": "unknown", "o": "met"}
@@ -26,7 +29,12 @@ VALUES = TypeAdapter[ProfileValue](ProfileValue)
 
 def check(value: ProfileValue, option: MatchOption) -> ConstraintCheck:
     profile = make_profile(value)
-    return screen_option(make_request(profile), option, profile.constraints).checks[0]
+    issue = ChoiceIssue(name=option.issue, candidates=(option.candidate,))
+    proposal = Proposal(
+        id="p", room="r", project="p", question="Which?", issues=(issue,), participants=(), asked_at=NOW
+    )
+    topics = {} if option.issue == "Choice" else find_topics_by_issue(proposal)
+    return screen_option(make_request(profile, topics=topics), option, profile.constraints).checks[0]
 
 
 def read_cases() -> Iterator[tuple[str, str]]:

@@ -64,8 +64,13 @@ class Scene(RoomHarness):
 
     async def parse_plan(self, given: PlanRequest, config: RoomConfig) -> ParsedQuestion:
         fallback = await self.ask("parse")
-        understood = given if fallback else given.replace(text="", items=(ItemRequest(label="laksa"),))
-        return (await parse_plan(understood, restore_parse_request(config), None)).replace(fallback=fallback)
+        if fallback:
+            return await parse_plan(given, restore_parse_request(config), cast(Any, self))
+        understood = given.replace(text="", items=(ItemRequest(label="laksa"),))
+        return await parse_plan(understood, restore_parse_request(config), None)
+
+    async def complete(self, *_: object, **__: object) -> str:
+        raise self.error or AssertionError("only a failure is scripted")
 
     async def run(self, write_record: Callable[[], Coroutine[Any, Any, RecordWritten]] | None = None) -> Verdict:
         journal = RoomJournal(self.config.proposal.room, self.journal, self.leases, self.clock, "test")

@@ -173,7 +173,7 @@ class ObedientModel:
 
 async def ask_with_model(group: Group, model: Any) -> RoomState:
     world = group.world
-    world.dependencies = replace(world.dependencies, matcher=build_matcher(model, world.dependencies.embedder))
+    world.dependencies = replace(world.dependencies, matcher=build_matcher(model))
     group.twins = {uid: await world.twin(uid) for uid in group.twins}
     request = RoomRequest(project=PROJECT, question=DINNER, participants=tuple(group.twins))
     environment = RoomEnvironment(room="r", names=world.names, asked_at=world.clock.now(), model="scripted")

@@ -4,6 +4,7 @@ import json
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
+from unittest.mock import AsyncMock
 
 import pytest
 
@@ -21,8 +22,9 @@ from parley.questions.plan import MAX_PLAN_ITEMS
 from parley.records import Value
 from serving.erasure.redaction import RoomRedaction
 from tests.fakes.judgements import make_judgement
+from tests.plans import type_plan
 from tests.unit.negotiation.test_llm_parser import Json
-from tests.unit.negotiation.test_plans import add_entry, submit
+from tests.unit.negotiation.test_plans import DRAFT, PROSE, add_entry, submit
 from tests.unit.negotiation.test_project_context import Project
 from tests.unit.privacy.group import Group
 
@@ -136,20 +138,10 @@ async def test_a_vote_that_is_not_for_a_blocked_plan_does_not_get_it_accepted(
     assert (await group.read(room, "ben")).review.status == "needs_revision"
 
 
-@pytest.mark.parametrize(
-    ("view", "status"), [("", "awaiting_people"), ("I am against showing income.", "needs_revision")]
-)
-async def test_offline_a_related_decision_is_cited_and_prevents_acceptance(view: str, status: str) -> None:
-    notes = f"I want photo verification. I love voice intros. {view}"
-    group = await Group.create(ana=notes, ben=notes)
-    project = decide_against_income(group, "Should income be visible?")
-    review = await submit(group, "Photo verification, Voice intros, Show income", project=project)
-    assert review.status == status
-    assert [each.label for each in review.findings if each.citations] == ["Show income"]
-    revised = await submit(
-        group, "Photo verification, Voice intros", project=decide_against_income(group), revises=review.room_id
-    )
-    assert revised.status == "accepted"
+async def test_offline_a_shared_word_does_not_tie_an_item_to_a_decision() -> None:
+    group = await Group.create(ana="I love hiking.", ben="I love hiking.")
+    review = await submit(group, "Hiking, income report", project=decide_against_income(group))
+    assert review.status == "accepted" and not any(each.citations for each in review.findings)
 
 
 async def test_offline_an_allergy_concerns_only_the_food_in_a_software_plan() -> None:
@@ -168,17 +160,9 @@ async def test_the_longest_plan_is_reviewed_to_its_end() -> None:
     group = await Group.create(ana="I hate museums.", ben="I hate museums.")
     text = "\n".join([*(f"- Part{number}x" for number in range(MAX_PLAN_ITEMS - 1)), "- Museums"])
     assert list_causes(await submit(group, text, price={"amount": 20})) == {"Museums": "opposed"}
+    model = AsyncMock(complete=AsyncMock(side_effect=[json.dumps(DRAFT), LlmError("the items are typed offline")]))
     with pytest.raises(RequestError, match="items"):
-        await submit(group, f"{text}\n- Hiking")
-
-
-async def test_offline_omissions_are_quotes() -> None:
-    group = await Group.create(ana="I love hiking. I love camping. I hate climbing.", ben="I love camping.")
-    await group.allow_everything("ana")
-    first = await submit(group, "Hiking, picnic")
-    [omission] = first.omissions
-    assert [(each.person, each.text) for each in omission.quotes] == [("ana", "I love camping.")]
-    assert not (await submit(group, "Camping, picnic", revises=first.room_id)).omissions
+        await submit(group, PROSE, model=model, **type_plan(text))
 
 
 async def test_an_owners_hours_are_added_up_over_the_period_less_absences() -> None:
@@ -225,7 +209,7 @@ async def team() -> dict[str, Any]:
     notes, model = "I hate karaoke. I am allergic to walnuts.", ScriptedReviewer()
     group = await Group.create(ana=f"{notes} I love jazz.", ben=notes, cleo=notes, dev="I love zqxsecret.")
     world, project = group.world, decide_against_income(group)
-    world.dependencies = replace(world.dependencies, matcher=build_matcher(model, world.dependencies.embedder))
+    world.dependencies = replace(world.dependencies, matcher=build_matcher(model))
     project.reader = ContextReader(model)
     for person in group.twins:
         group.twins[person] = await world.twin(person)

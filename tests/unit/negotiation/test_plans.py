@@ -13,10 +13,11 @@ from actors.profile.forms import Form
 from graph.projection import build_project_facts
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.context.plans import inherit_context
+from negotiation.parsing.interface import ParseRequest
 from negotiation.plans.reading import parse_plan
 from negotiation.round_context import ProjectRecords
 from negotiation.state import RoomHistory
-from parley.errors import LlmTooLarge
+from parley.errors import LlmTooLarge, RequestError
 from parley.identity import room_address
 from parley.ports import ChatModel
 from parley.profile.conditions import TextConstraint
@@ -27,7 +28,8 @@ from parley.public.plans import PlanReview
 from parley.questions.request import PlanRequest
 from serving.erasure.redaction import RoomRedaction
 from tests.fakes.judgements import make_judgement
-from tests.profiles import make_entry
+from tests.plans import type_plan
+from tests.profiles import NOW, make_entry
 from tests.unit.actors.world import PROJECT
 from tests.unit.negotiation.test_llm_parser import Json, ScriptedModel, parse
 from tests.unit.privacy.group import Group
@@ -55,7 +57,9 @@ async def submit(
     model: ChatModel | None = None,
     **terms: Any,
 ) -> PlanReview:
-    """Run a plan's room, and return the review as Ben sees it."""
+    """Run a plan's room, and return the review as Ben sees it. Without a model, `text` lists typed items."""
+    if not (answers or model):
+        text, terms = "", type_plan(text) | terms
     world, room = group.world, uuid4().hex[:8]
     request = RoomRequest(project=PROJECT, question=title, participants=tuple(group.twins), mode="poll", secret=secret)
     environment = RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now())
@@ -82,7 +86,7 @@ async def test_what_a_member_reads_of_a_plan(group: Group) -> None:
 
 async def test_each_objection_names_the_change_that_removes_it(group: Group) -> None:
     await group.allow_everything("ana")
-    ana, ben = (await submit(group, "13 June, chicken satay, hiking, €50 each")).responses
+    ana, ben = (await submit(group, "Chicken satay, 13 June, hiking, €50 each")).responses
     assert (ana.response, ben.response) == ("accept_if", "accept")
     assert [each.change for each in ana.objections] == [
         "Replace it with something free from peanut.",
@@ -143,7 +147,7 @@ async def test_a_twin_objects_to_a_venue_that_it_knows_to_be_closed(group: Group
 async def test_an_llm_judges_an_item_that_the_tables_do_not_know() -> None:
     group = await Group.create(ana="", ben="")
     world, model = group.world, ScriptedModel({"judgements": [make_judgement(1, breaks=[1])]})
-    world.dependencies = replace(world.dependencies, matcher=build_matcher(model, world.dependencies.embedder))
+    world.dependencies = replace(world.dependencies, matcher=build_matcher(model))
     group.twins["ben"] = await world.twin("ben")
     await add_entry(group, "ben", TextConstraint(text="Nothing high up"))
     ana, ben = (await submit(group, "Skywalk, €20 each")).responses
@@ -160,15 +164,15 @@ async def test_a_plan_that_overflows_the_answer_is_read_in_halves(group: Group) 
 
 
 async def test_the_items_prices_are_added_up(group: Group) -> None:
-    text = "- Hiking, €25 each\n- Bowling, €25 each"
+    text = "Hiking for €25 each, Bowling for €25 each"
     assert [each.item for each in (await submit(group, text)).blocked] == ["sum"]
     assert (await submit(group, text, price={"amount": 20, "per": "person"})).status == "awaiting_people"
 
 
 @pytest.mark.parametrize(
     "answers",
-    [(), (DRAFT | {"items": [HIKING]},), (DRAFT | {"items": [SATAY | {"label": "rice"}]},) * 2],
-    ids=["offline", "omitted sentence", "invented item"],
+    [(DRAFT | {"items": [HIKING]},), (DRAFT | {"items": [SATAY | {"label": "rice"}]},) * 2],
+    ids=["omitted sentence", "invented item"],
 )
 async def test_people_are_asked_about_unread_text(group: Group, answers: tuple[Json, ...]) -> None:
     review = await submit(group, PROSE, *answers)
@@ -178,6 +182,12 @@ async def test_people_are_asked_about_unread_text(group: Group, answers: tuple[J
         "unknown",
         True,
     )
+
+
+async def test_text_without_an_llm_is_refused() -> None:
+    request = ParseRequest(question="Outing", asked_at=NOW)
+    with pytest.raises(RequestError, match="needs an LLM"):
+        await parse_plan(PlanRequest(title="Outing", text=PROSE), request, None)
 
 
 async def test_an_llm_reads_a_long_plan_and_a_revision_that_gives_only_the_change(group: Group) -> None:
@@ -209,7 +219,7 @@ async def test_long_items_are_scored_in_one_call() -> None:
         group.world,
         ScriptedModel({"judgements": [make_judgement(3, opposing=[1], basis="stated", rating=0)]}),
     )
-    world.dependencies = replace(world.dependencies, matcher=build_matcher(model, world.dependencies.embedder))
+    world.dependencies = replace(world.dependencies, matcher=build_matcher(model))
     group.twins["ben"] = await world.twin("ben")
     facts = ["in the old town, a short walk from the station and the river"]
     review = await submit(group, "", items=[{"label": x, "facts": facts} for x in ("Hotel", "Market", "Blue Note")])

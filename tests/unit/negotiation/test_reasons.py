@@ -132,7 +132,7 @@ async def test_pressure_reaches_no_judgement_but_ones_own_comment_does() -> None
 async def test_scores_survive_noise_after_a_restart_and_the_fact_is_not_stored() -> None:
     world, scores = TwinWorld({"ana": "Ana"}), []
     await world.upload("ana", "diary.md", "I hate noise.", shared=False)
-    matcher = build_matcher(make_model(noise=0.1), world.dependencies.embedder)
+    matcher = build_matcher(make_model(noise=0.1))
     world.dependencies = replace(world.dependencies, matcher=matcher)
     for claims in ([], report("It is inaudible."), [], report("It is inaudible.")):
         restarted = await world.twin("ana")

@@ -58,7 +58,7 @@ class Table(Group):
         world.dependencies = replace(
             world.dependencies,
             model=table.model,
-            matcher=build_matcher(table.model, world.dependencies.embedder),
+            matcher=build_matcher(table.model),
             move_policy=build_policy(table.model),
         )
         table.twins = {person: await world.twin(person) for person in table.twins}

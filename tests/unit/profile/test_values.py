@@ -67,7 +67,7 @@ class Pair(Group):
         self.world.dependencies = replace(
             self.world.dependencies,
             extractor=build_extractor(self.model),
-            matcher=build_matcher(self.model, self.world.dependencies.embedder),
+            matcher=build_matcher(self.model),
             list_open_rooms=self._list_open_rooms,
             schedule_values=self._schedule,
         )

@@ -15,13 +15,12 @@ from parley.profile.decisions import Decision, RatedOption
 from parley.profile.entries import Profile
 from parley.profile.tastes import Opinion, Preference
 from tests.profiles import NOW, make_entry, make_profile
-from tests.unit.matching.requests import NullEmbedder
 from tests.unit.voting.fixtures import like, make_issue, make_proposal
 
 
 async def judge(profile: Profile, *labels: str) -> tuple[Stance, ...]:
     issue = make_issue("Plan", *labels)
-    evaluator = Evaluator(OfflineMatcher(NullEmbedder()), ProfileFold("ana", "Ana", "UTC"))
+    evaluator = Evaluator(OfflineMatcher(), ProfileFold("ana", "Ana", "UTC"))
     return (await evaluator.evaluate(profile, make_proposal(issue))).list_stances(issue)
 
 

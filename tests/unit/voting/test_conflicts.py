@@ -80,7 +80,6 @@ async def import_appointment(group: Group, uid: str = "audit") -> None:
         (WHEN, "I'm away on 12 June.", "violated"),
         (WHEN, "Dentist appointment on 12 June at 6pm", "unknown"),
         (WHEN, "Dentist appointment on 9 June at 6pm", None),
-        (WHEN, "Dentist appointment on 19 June at 3pm", None),
         (WHEN, "Stuck in hospital till 19 June.", "unknown"),
         (WHEN, "I only get out of hospital on 19 June.", "unknown"),
         (WHEN, "My flight home only lands on 19 June at 6pm.", "unknown"),

@@ -36,7 +36,6 @@ from parley.schedule import Recurrence
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import build_profile_draft, simulate_room
 from tests.profiles import NOW, make_entry, make_profile
-from tests.unit.matching.requests import NullEmbedder
 from tests.unit.voting.fixtures import (
     PEANUT,
     LiteralMatcher,
@@ -165,7 +164,7 @@ async def test_a_matcher_that_hangs_gives_way_visibly_and_costs_no_veto() -> Non
         async def complete(self, *_: object, **__: object) -> None:
             await asyncio.Event().wait()
 
-    evaluator = replace(make_evaluator(), matcher=build_matcher(cast(Any, Hanging()), NullEmbedder()))
+    evaluator = replace(make_evaluator(), matcher=build_matcher(cast(Any, Hanging())))
     with limit_llm_time(0):
         position, _ = await Voter(evaluator).take_position(make_context(make_entry(PEANUT)), make_proposal(DINNER))
     assert position.fallback and position.stances[0].stances[0].veto

@@ -1,0 +1,169 @@
+"""Rate an option from the entries about that very thing, or about its kind in the tables. Nothing else counts."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from parley.estimates import Estimate, cite, quote_person
+from parley.matching import MatchOption, MatchRequest, is_only_a_time
+from parley.options import EVEN_ODDS
+from parley.profile.assessment import is_in_force
+from parley.profile.entries import ProfileEntry
+from parley.profile.tastes import Leaning, Opinion, Preference
+from parley.profile.values import ProfileValue
+from parley.profile.work import Skill
+from parley.text.labels import ParsedLabel, read_label
+from parley.text.tables import load_tables, normalise
+from parley.text.words import collect_stems, list_content_words, measure_overlap, split_words, stem
+
+PROFILE_STEMS = collect_stems("profile field")
+
+_SAME, _SYNONYM, _KIND, _PARTLY = 1.0, 0.9, 0.8, 0.5
+"""How far an entry carries over to an option. What fits only partly gives an inferred rating, not a stated one."""
+
+_STATED_CONFIDENCE = 0.95
+_INFERRED_WEIGHT = 0.35
+_ENTRIES_PER_OPTION = 4
+_SKILL_WEIGHTS = {"none": -0.8, "beginner": -0.2, "competent": 0.6, "expert": 0.9}
+_FILLERS = frozenset({"a", "an", "the", "we", "should", "use", "have"})
+
+
+class _Subject(NamedTuple):
+    """Something that an entry speaks for or against. `weight` is from -1 to 1."""
+
+    entry: ProfileEntry
+    text: str
+    weight: float
+
+
+def rate_option(request: MatchRequest, option: MatchOption) -> list[Estimate]:
+    """Return an estimate for each entry that is about the option. Times are rated by arithmetic, not here."""
+    if is_only_a_time(option):
+        return []
+    estimates, matches = list[Estimate](), list[tuple[float, _Subject]]()
+    for entry in request.profile.current:
+        if not is_in_force(entry, option.candidate, request.asked_at):
+            continue
+        subjects = list(_list_subjects(entry))
+        for subject in subjects:
+            if subject.weight and (fit := _measure_fit(subject, option)):
+                matches.append((fit, subject))
+        if not subjects and (estimate := _rate_by_opinion(entry, option)):
+            estimates.append(estimate)
+    matches.sort(key=lambda match: -match[0])
+    for fit, subject in matches[:_ENTRIES_PER_OPTION]:
+        if fit >= 0.85 * matches[0][0]:  # What names the option outweighs what names its kind.
+            fit = min(fit, _PARTLY) if _says_more(option, subject.text) else fit
+            estimates.append(_cite(subject.entry, subject.weight, fit))
+    return estimates
+
+
+def derive_preferences(value: ProfileValue) -> list[Preference]:
+    """Return a preference itself, or one for each profile field that an opinion speaks for or against."""
+    if isinstance(value, Preference):
+        return [_reduce_to_field(value)]
+    if not isinstance(value, Opinion) or not PROFILE_STEMS & collect_stems(value.statement):
+        return []
+    preferences, score = list[Preference](), 0.6 * value.agreement
+    for phrase in (part.phrase for part in read_label(value.statement).parts):
+        if phrase.negated:  # it carries over to the rest of a list
+            score = -0.6 * value.agreement
+        fields = (
+            term for term in (*phrase.terms, *sorted(phrase.absent)) if load_tables().sections.get(term) == "field"
+        )
+        preferences += [Preference(subject=term, score=score) for term in fields]
+    return preferences
+
+
+def _reduce_to_field(preference: Preference) -> Preference:
+    """Read "photos on the profile" as "photos", so that it does not become a second option."""
+    subject, tables = preference.subject, load_tables()
+    if not PROFILE_STEMS & collect_stems(subject):
+        return preference
+    rest = [word for word in list_content_words(subject) if not PROFILE_STEMS & collect_stems(word)]
+    term = tables.terms.get(normalise(" ".join(rest)), "")
+    is_field = tables.sections.get(term) == "field" and term in read_label(subject).terms  # not if it is negated
+    return preference.replace(subject=term) if is_field else preference
+
+
+def _list_subjects(entry: ProfileEntry) -> Iterator[_Subject]:
+    if isinstance(entry.value, Skill):
+        yield _Subject(entry, entry.value.name, _SKILL_WEIGHTS[entry.value.level])
+    for value in derive_preferences(entry.value):
+        weight = 1 / value.rank if value.rank and value.score > 0 else value.score
+        yield _Subject(entry, value.subject, value.weigh(weight))
+        if value.over and value.score > 0:
+            yield _Subject(entry, value.over, -0.2)
+
+
+def _measure_fit(subject: _Subject, option: MatchOption) -> float:
+    """Return how far an entry carries over to an option, or 0 if it is about something else."""
+    candidate = option.candidate
+    text = candidate.label if read_label(candidate.description).is_prose else candidate.description
+    fit = _compare(subject.text, text, is_task=option.kind == "task")
+    if isinstance(subject.entry.value, Skill) and option.kind != "task":
+        return _PARTLY if fit >= _KIND else 0
+    return fit
+
+
+def _compare(subject: str, option: str, *, is_task: bool) -> float:
+    wanted, offered = read_label(subject), read_label(option)
+    terms = wanted.terms - {"food", "anything"} or wanted.terms
+    is_denied = any(part.absent & {*terms, *wanted.unrecognised} for part in offered.parts)
+    if is_denied and not terms & offered.contents.certain:
+        return 0
+    if offered.is_prose and not is_task:  # A sentence may say anything about a word in it.
+        return _SAME if split_words(subject) == split_words(option) else 0
+    contained = terms <= offered.contents.certain
+    has_claims = any(part.absent for part in wanted.parts)
+    if measure_overlap(subject, option) == 1 and (contained or is_task or has_claims):
+        return _SAME
+    if terms and contained and not has_claims and set(wanted.unrecognised) <= set(offered.unrecognised):
+        return _SYNONYM if terms <= offered.terms else _KIND
+    if is_task:
+        return _PARTLY if _is_same_work(wanted, offered) else 0
+    dishes = [term for term in offered.terms & wanted.contents.possible if load_tables().sections[term] == "dish"]
+    return _PARTLY if "menu" in wanted.contents.certain and dishes else 0  # a typical dish of a cuisine
+
+
+def _is_same_work(wanted: ParsedLabel, offered: ParsedLabel) -> bool:
+    """Whether one names a kind of work that the other is: Python is programming, but not a website."""
+    shared = (wanted.terms & offered.contents.certain) | (offered.terms & wanted.contents.certain)
+    return any(load_tables().sections[term] == "task" for term in shared)
+
+
+def _says_more(option: MatchOption, subject: str) -> bool:
+    """Whether a label has a word that neither the subject nor the tables account for, as "Jazz at Mia's" does."""
+    unread = " ".join(read_label(option.candidate.label).unrecognised)
+    return option.kind != "task" and not collect_stems(unread) <= collect_stems(normalise(subject))
+
+
+def _rate_by_opinion(entry: ProfileEntry, option: MatchOption) -> Estimate | None:
+    """An opinion rates only an option that says the same, or the same with "not"."""
+    opinion = entry.value
+    if not isinstance(opinion, Opinion) or not opinion.agreement:
+        return None
+    held, offered = _reduce(opinion.statement), _reduce(option.candidate.label)
+    if [word for word in held if word != "not"] != [word for word in offered if word != "not"]:
+        return None
+    sign = 1 if held == offered else -1
+    if not held or abs(len(held) - len(offered)) != (sign < 0):
+        return None
+    return _cite(entry, sign * opinion.weigh(opinion.agreement), _SAME)
+
+
+def _reduce(statement: str) -> list[str]:
+    """Make "We should use Postgres" equal to "Postgres"."""
+    return [stem(word) for word in split_words(statement) if word not in _FILLERS]
+
+
+def _cite(entry: ProfileEntry, weight: float, fit: float) -> Estimate:
+    """Nothing here can tell whether a condition holds, so an entry with one only fits partly."""
+    value = entry.value
+    reason = value.explain_score(1 if isinstance(value, Opinion) and not derive_preferences(value) else weight)
+    if isinstance(value, Leaning) and value.condition:
+        fit = min(fit, _PARTLY)
+    if fit > _PARTLY:
+        return cite(entry.id, weight * fit, reason, quote_person(entry.quote), confidence=_STATED_CONFIDENCE)
+    confidence = EVEN_ODDS + 0.3 * abs(weight)
+    inferred = cite(entry.id, weight * _INFERRED_WEIGHT, reason, quote_person(entry.quote), confidence=confidence)
+    return inferred._replace(basis="inferred")
