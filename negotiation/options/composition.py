@@ -89,10 +89,10 @@ def compose_options(opinions: Opinions, combined: Combinations) -> list[Option]:
     if not len(combined):
         return []
     points = _score_combinations(opinions, combined).round(9)
-    return [combined.build_option(at) for at in select_best(points)]
+    return [combined.build_option(at) for at in _select_best(points)]
 
 
-def select_best(points: FloatArray) -> list[int]:
+def _select_best(points: FloatArray) -> list[int]:
     """Return the columns of up to 16 combinations, given their scores with shape (people, combinations)."""
     points = np.ascontiguousarray(points)
     total = points.sum(axis=0)

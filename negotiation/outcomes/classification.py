@@ -60,7 +60,7 @@ def _has_opinion(ballot: SealedBallot, inputs: TallyInput) -> bool:
     return any(each.is_opinion for each in stances)
 
 
-def count_needed_opinions(config: RoomConfig, silent: int) -> int:
+def _count_needed_opinions(config: RoomConfig, silent: int) -> int:
     """Scale the quorum to the participants who remain without the `silent` ones, who voted but have no opinion."""
     people = len(config.proposal.participants)
     others = people - silent
@@ -79,7 +79,7 @@ def _check_opinions(inputs: TallyInput, tally: Tally, answered: int, silent: int
         return "no_opinion", f"{HEADLINES['no_opinion']}."
     if any(_do_all_abstain(issue, inputs.opinions) for issue in inputs.proposal.issues):
         return "no_opinion", "Nothing was decided: everybody who answered has abstained."
-    needed = count_needed_opinions(config, silent)
+    needed = _count_needed_opinions(config, silent)
     if answered < needed:
         voters = f"{answered} of the {len(config.proposal.participants) - silent} who may have an opinion"
         return "no_quorum", f"Nothing was decided: {voters} voted, {needed} are needed."
