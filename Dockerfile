@@ -13,7 +13,6 @@ RUN pip install --no-cache-dir --no-deps --require-hashes -r requirements.lock \
  && python -m compileall -q -j 0 -x olefile2 /usr/local/lib/python3.12/site-packages
 
 COPY pyproject.toml README.md LICENSE NOTICE serve_app.py ./
-COPY models ./models
 COPY parley ./parley
 COPY memory ./memory
 COPY graph ./graph

@@ -1,1 +1,1 @@
-"""Local inference: the model loader, and the stance model that only offline implementations use."""
+"""Local inference: the model loader, and speech recognition."""

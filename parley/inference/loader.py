@@ -1,7 +1,7 @@
 """Locates, downloads and opens model files.
 
-Stock models are pinned by name and revision and kept in the Hugging Face cache (`HF_HOME`). With `PARLEY_MODELS_DIR`
-they are read from that folder instead, and the Hub is never contacted. Models trained for Parley are in `models/`.
+Models are pinned by name and revision and kept in the Hugging Face cache (`HF_HOME`). With `PARLEY_MODELS_DIR`
+they are read from that folder instead, and the Hub is never contacted.
 """
 
 import ctypes
@@ -17,8 +17,6 @@ from parley.settings import load_models_dir
 
 if TYPE_CHECKING:
     from onnxruntime import InferenceSession
-
-BUNDLED_MODELS = Path(__file__).parents[2] / "models"
 
 _SPACY_MODEL, _SPACY_MODEL_VERSION = "en_core_web_sm", "3.8.0"
 _SLOW_OPTIMISERS = ["SkipLayerNormFusion"]  # findings/onnxruntime-skip-layer-norm-fusion-is-slower.sh

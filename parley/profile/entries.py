@@ -9,7 +9,7 @@ from pydantic import AwareDatetime, Field
 from parley.profile.account import ValueStatement
 from parley.profile.base import Constraint, PrivateMatter
 from parley.profile.calendars import CalendarSpan, KnownBusy
-from parley.profile.conditions import Conditional, Offer, TextConstraint
+from parley.profile.conditions import Conditional, Offer
 from parley.profile.decisions import Decision
 from parley.profile.facts import Knowledge
 from parley.profile.ratings import Manner
@@ -84,12 +84,6 @@ class Statement(Value):
     def is_one_off(self) -> bool:
         """Whether it holds only for one decision."""
         return self.only_for is not None
-
-    @property
-    def is_suspected(self) -> bool:
-        """Whether the offline extractor only flagged the sentence as a possible limit, without understanding it."""
-        is_unparsed = isinstance(self.value, TextConstraint) and not self.value.excludes
-        return is_unparsed and self.origin == "offline" and self.status == "suggested"
 
     @property
     def is_unread(self) -> bool:

@@ -38,7 +38,7 @@ def read_sources() -> dict[str, str]:
 
 
 def read_product_sources() -> dict[str, str]:
-    """Exclude tests, training tools and benchmarks, which must not share word lists with the product."""
+    """Exclude tests, tools and benchmarks, which must not share word lists with the product."""
     return {
         name: text
         for name, text in read_sources().items()

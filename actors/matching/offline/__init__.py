@@ -1,1 +1,1 @@
-"""Matching without an LLM: tables for hard constraints, small models for scores."""
+"""Matching without an LLM: tables check hard constraints, and entries about an option score it."""

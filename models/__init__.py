@@ -1,1 +1,0 @@
-"""Model weights and their model cards. Data only; `parley.inference` loads them."""
