@@ -254,7 +254,9 @@ async def _interpret_words(
     if max(scores.values()) < NO_OPINION:
         return None, dict.fromkeys(scores, 0.0)
     if any(collect_stems(label) <= collect_stems(text) for label in mentioned):
-        raise RequestError("It is not clear which option was chosen.", 422, "Give its label as `option`.")
+        raise RequestError(
+            "It is not clear which option was chosen.", 422, "Pick it from the list, or give its label as `option`."
+        )
     return None, {}
 
 

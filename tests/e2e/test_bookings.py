@@ -162,7 +162,8 @@ def test_decision_moves_only_when_it_is_reopened(team: Team) -> None:
 
 
 def test_plan_takes_its_time_when_its_organiser_closes_it(team: Team) -> None:
-    plan = team.client.api.submit_plan(project=team.project, title="Rowing", items=[{"label": f"Rowing on {EARLY}"}])
+    early = {"start": "2026-06-16T10:00:00Z", "end": "2026-06-16T11:00:00Z"}
+    plan = team.client.api.submit_plan(project=team.project, title="Rowing", items=[{"label": "Rowing"}], **early)
     room = team.wait({"room_id": plan.room_id})
     assert team.vote(room, team.ana, "yes")["status"] == "closed" and not team.is_busy(team.ana)
     team.send(room, "POST", "close")

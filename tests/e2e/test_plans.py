@@ -96,7 +96,9 @@ def test_a_brief_has_open_rooms_and_the_relevant_ones_of_many_decisions(client: 
 
 def test_a_proposal_in_prose_needs_an_llm(client: ApiClient, family: str) -> None:
     with pytest.raises(Problem, match="needs an LLM"):
-        client.api.open_room(family, "Proposal: fly to Crete in July. Do you accept?", list_members(family))
+        client.api.open_room(
+            project=family, question="Proposal: fly to Crete. Do you accept?", participants=list_members(family)
+        )
 
 
 def test_people_answer_for_what_twins_cannot_check(client: ApiClient, family: str) -> None:

@@ -264,7 +264,9 @@ def test_members_see_each_response_to_a_plan(server: RunningServer, client: ApiC
     people = client.create_group("page-plan", notes)
     for uid in people:
         client.opt_in(uid, "page-plan")
-    room = client.api.submit_plan("page-plan", "Dinner", items=[{"label": "Peanut curry on Friday"}]).room_id
+    room = client.api.submit_plan(
+        project="page-plan", title="Dinner", items=[{"label": "Peanut curry on Friday"}]
+    ).room_id
     tab.page.goto(f"{server.url}/#/rooms/{room}")
     tab.expect_text("The plan is not possible for everybody")
     tab.expect_text("Bria accepts")
@@ -272,7 +274,9 @@ def test_members_see_each_response_to_a_plan(server: RunningServer, client: ApiC
     tab.expect_text("Must change (1)")
     tab.expect_text("Change: Replace it")
     tab.check_layout("plan")
-    room = client.api.submit_plan("page-plan", "Dinner", items=[{"label": "Peanut-free curry on Saturday"}]).room_id
+    room = client.api.submit_plan(
+        project="page-plan", title="Dinner", items=[{"label": "Peanut-free curry on Saturday"}]
+    ).room_id
     tab.page.goto(f"{server.url}/#/rooms/{room}")
     tab.press("Accept the plan")
     tab.expect_text("Closed by the organiser")
