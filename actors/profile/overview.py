@@ -17,7 +17,6 @@ class EntryDisclosure(Value):
     Attributes:
         level: The level that applies now.
         chosen: The person has ticked or unticked it.
-        sensitive: It can only be ticked by itself.
         listed: With `speak_for_me`, the twin may repeat it.
         words: Exactly what it may repeat then or, if the entry is not listed, once it is set to `quoted`.
     """
@@ -25,7 +24,6 @@ class EntryDisclosure(Value):
     id: str
     level: DisclosureLevel
     chosen: bool
-    sensitive: bool
     listed: bool = False
     words: str = ""
 
@@ -51,7 +49,6 @@ def build_overview(policy: DisclosurePolicy, names: Sequence[str]) -> Disclosure
             id=entry.id,
             level=policy.find_level(entry.id),
             chosen=policy.find_choice(entry) is not None,
-            sensitive=policy.find_sensitivity(entry) == "sensitive",
             listed=is_listed,
             words=speaking.find_words(entry, if_ticked=not is_listed),
         )

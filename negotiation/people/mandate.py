@@ -176,12 +176,6 @@ def _make_blank_stance(option: str) -> SealedStance:
     return SealedStance(option=option, score=NO_OPINION, confidence=EVEN_ODDS, basis="stated")
 
 
-def _drop_score(stance: SealedStance) -> SealedStance:
-    if stance.veto:
-        return stance
-    return _make_blank_stance(stance.option).add_unknown_constraints(stance.unknown_constraints)
-
-
 def _make_own_stance(option: str, score: float, evidence: str, veto: Veto | None = None) -> SealedStance:
     return SealedStance(
         option=option, score=score, confidence=1, reasons=(OWN_VOTE_REASON,), evidence=(evidence,), veto=veto

@@ -7,12 +7,7 @@ from negotiation.options.compromises import keeps_supporters
 from negotiation.tally.inputs import TallyInput
 from negotiation.tally.plans import list_contenders
 from negotiation.voting.registry import select_winner
-from negotiation.voting.rules import (
-    BallotMatrix,
-    RuleResult,
-    TieBreaker,
-    build_matrix,
-)
+from negotiation.voting.rules import BallotMatrix, RuleResult, TieBreaker, build_matrix
 from parley.ballots import Absence
 from parley.options import Option
 from parley.outcomes import Outcome
@@ -26,8 +21,6 @@ class Tally:
 
     outcome: Outcome
     result: RuleResult | None
-    matrix: BallotMatrix
-    tie_breaker: TieBreaker
 
 
 def tally_ballots(inputs: TallyInput) -> Tally:
@@ -37,7 +30,7 @@ def tally_ballots(inputs: TallyInput) -> Tally:
     tie_breaker = TieBreaker(ids, inputs.config.make_rng("lot"))
     outcome = _determine_outcome(inputs, matrix)
     result = _apply_rule(inputs, matrix, tie_breaker) if outcome == "decided" else None
-    return Tally(outcome, result, matrix, tie_breaker)
+    return Tally(outcome, result)
 
 
 def _apply_rule(inputs: TallyInput, matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:

@@ -588,14 +588,13 @@ class EntryDisclosure(Model):
     """How one entry is treated in one project.
 
     Attributes:     level: The level that applies now.     chosen: The person has ticked or unticked it.
-    sensitive: It can only be ticked by itself.     listed: With `speak_for_me`, the twin may repeat it.
-    words: Exactly what it may repeat then or, if the entry is not listed, once it is set to `quoted`.
+    listed: With `speak_for_me`, the twin may repeat it.     words: Exactly what it may repeat then or, if the
+    entry is not listed, once it is set to `quoted`.
     """
 
     id: str
     level: Literal["named", "counts", "unused"]
     chosen: bool
-    sensitive: bool
     listed: bool = False
     words: str = ""
 

@@ -270,7 +270,7 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
 ) -> None:
     with create_club(repeating, "I love zorblatt.\n\nI love sushi, because it reminds me of Plimsor.") as club:
         ana, http = club.uid("ana"), club.ana.http
-        club.allow(mode="speak_for_me", entries={each["id"]: "quoted" for each in club.ana.profile(ana)["entries"]})
+        club.allow(mode="speak_for_me", entries={club.find_entry("zorblatt"): "quoted"})
         club.ben.api.add_context(club.project, text="We meet outdoors.")
         room = club.decide("Sushi", "Pizza")
         asked = {"person": ana, "project": club.project, "context": "What shall we do?"}

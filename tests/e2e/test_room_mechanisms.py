@@ -23,7 +23,7 @@ def people(client: ApiClient) -> list[str]:
 
 @pytest.fixture(scope="module")
 def dinner(client: ApiClient, people: list[str]) -> dict[str, Any]:
-    return client.decide("modes", "What shall we eat?", people, issues=DINNER)
+    return client.decide("modes", "What shall we eat?", people, mode="poll", issues=DINNER)
 
 
 def test_tasks_are_assigned_by_skill_within_capacity(client: ApiClient, people: list[str]) -> None:

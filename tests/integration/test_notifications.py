@@ -236,15 +236,16 @@ async def test_own_time_is_added_unless_the_result_states_it(group: Group, zone:
 
 
 async def test_awaited_person_is_reminded_once(group: Group) -> None:
+    in_doubt = frozenset({"fri", "sun"})
     group.configure(closes_at=OPENED_AT + timedelta(hours=1))
-    await group.count("fri", "sun")
+    await group.count("fri", "sun", unchecked=in_doubt)
     assert summarise(await group.deliver()) == [("Question for you",)]
     assert derive_notifications(await group.room.events(), OPENED_AT).remind_in_s == 45 * 60
     await group.skip_waits()
     [reminder] = await group.deliver(minutes=45)
     assert reminder["Subject"] == "Deadline near: Café?"
     assert "your answer until Monday 1 June, 19:00 (Asia/Tokyo)" in read_text(reminder)
-    await group.count("fri", "sun", submission=ProfileChanged(person=group.ben))
+    await group.count("fri", "sun", submission=ProfileChanged(person=group.ben), unchecked=in_doubt)
     assert (await group.deliver(minutes=50), await group.list_kinds(group.ben)) == ([], ["invited"])
 
 

@@ -106,7 +106,8 @@ def test_ratings_move_a_guess_but_no_stated_view() -> None:
 
 def test_a_majority_does_not_turn_a_confident_minority() -> None:
     inputs = build_inputs([guess(1, 4, confidence=0.85)] * 3 + [state(5, 0)] * 10)
-    assert sorted(tally_ballots(inputs).matrix.pairwise.flat) == [0, 0, 3, 10]
+    matrix = build_matrix(inputs.eligibility.ids, inputs.ballots)
+    assert sorted(matrix.pairwise.flat) == [0, 0, 3, 10]
 
 
 @pytest.mark.parametrize(
