@@ -44,7 +44,7 @@ from parley.identity import derive_id, new_transaction, twin_address
 from parley.journal import Episode, select
 from serving.composition import Adapters
 from serving.portability.manifest import FORMAT, JOURNAL, MANIFEST, ExportedUpload, Manifest, ManifestHeader
-from serving.portability.older_exports import DROPPED_KINDS, convert_event
+from serving.portability.older_exports import OLDER_FORMAT, convert_episode
 
 _MB = 1024 * 1024
 _MAX_EVENT_BYTES = 4 * _MB
@@ -191,9 +191,12 @@ class ExportImporter:
                         f"The export has more than {_MAX_EVENTS} events.", 413, "Upload its files instead."
                     )
                 episode = from_json(line)
-                if episode["event"]["kind"] not in _LOCAL_KINDS | DROPPED_KINDS:
-                    episode["event"] = convert_event(episode["event"])
-                    yield Episode.model_validate_json(to_json(episode))
+                if episode["event"]["kind"] in _LOCAL_KINDS:
+                    continue
+                if self.manifest.format == FORMAT:
+                    yield Episode.model_validate_json(line)
+                elif converted := convert_episode(episode):
+                    yield converted
 
     def _convert_events(self) -> Iterator[Episode]:
         for exported in self._read_events():
@@ -222,9 +225,9 @@ class ExportImporter:
 
 def _parse_manifest(data: bytes) -> Manifest:
     version = ManifestHeader.model_validate_json(data).format
-    if version != FORMAT:
+    if version not in (OLDER_FORMAT, FORMAT):
         raise RequestError(
-            f"The export has format {version}, and this version of Parley reads only format {FORMAT}.",
+            f"The export has format {version}, and this version of Parley reads only {OLDER_FORMAT} and {FORMAT}.",
             422,
             "Unpack it and upload what is in `files/`. Its `profile.md` lists the entries from chats and forms.",
         )

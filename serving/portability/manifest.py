@@ -12,8 +12,8 @@ from memory.journal.uploads import FileState
 MANIFEST, JOURNAL = "parley.json", "journal.jsonl"
 
 
-FORMAT = 2
-"""The version of the archive's layout and events. No other version can be imported."""
+FORMAT = 3
+"""The version of the archive's layout and events."""
 
 
 class ExportedFile(BaseModel):

@@ -1,47 +1,49 @@
-"""Convert the events in an export of version 0.2.0 to today's."""
+"""Read the events in an export of version 0.2.0. Fields that were removed since are ignored."""
 
 from typing import Any
 
+from pydantic_core import to_json
+
 from parley.events.project import CONVERSATION
+from parley.journal import Episode
 from parley.profile.withheld import fingerprint_sentence
 
 type Payload = dict[str, Any]
 
-DROPPED_KINDS = {"interview_answered"}
-"""It only counted an interview's steps. The answers are messages and choices, and their entries are events too."""
-
-_DROPPED_FIELDS = {
-    "message_sent": ("question", "question_sources", "previews_questions"),
-    "words_posted": ("is_claimed", "dated_by"),
-}
+OLDER_FORMAT = 2
+"""The `format` in the manifest of such an export."""
 
 
-def convert_event(event: Payload) -> Payload:
-    """Return an exported event's payload in today's form. A current one is returned as it is."""
-    dropped = _DROPPED_FIELDS.get(event["kind"], ())
-    event = {name: value for name, value in event.items() if name not in dropped}
-    if event["kind"] == "preference_stated" and event["statement"].get("source_file") == "a shared chat":
-        # Another member uploaded these words. Like a project's message, they must never end an allergy.
-        event["statement"] = event["statement"] | {"source_file": CONVERSATION}
+def convert_episode(episode: Payload) -> Episode | None:
+    """Return a line of the exported journal in today's form, or None if nothing of it remains.
+
+    Raises:
+        ValueError, LookupError, TypeError, AttributeError: It is malformed.
+    """
+    event = episode["event"]
+    if event["kind"] == "interview_answered":  # It only counted steps. The answers are messages and choices.
+        return None
     if event["kind"] == "preference_stated":
         event["statement"] = _convert_statement(event["statement"])
     if event["kind"] == "corrected":
         event["statements"] = {id: _convert_statement(each) for id, each in event["statements"].items()}
-    if event["kind"] == "message_answered":
-        event["answer"] = {name: x for name, x in event["answer"].items() if name not in ("pending", "proposed")}
-    if event["kind"] in ("choice_made", "corrected") and event.get("decision"):
-        # A number that the person voted for is also its option's label.
-        event["decision"] = {name: x for name, x in event["decision"].items() if name not in ("figures", "shared_in")}
-    return event
+    return Episode.model_validate_json(to_json(episode), extra="ignore")
 
 
 def _convert_statement(statement: Payload) -> Payload:
-    """A sentence that was only suspected to be a limit is none, until a later correction confirms it."""
-    if (statement.get("origin"), statement.get("status")) != ("offline", "suggested"):
+    if statement.get("source_file") == "a shared chat":
+        # Another member uploaded these words. Like a project's message, they must never end an allergy.
+        statement = statement | {"source_file": CONVERSATION}
+    if not _is_suspected_limit(statement):
         return statement
     value = statement["value"]
-    if value["type"] != "constraint" or value["excludes"]:
-        return statement
     if value["topic"] in ("food", "access") and statement["valid_until"] is None:
         return statement | {"value": {"type": "unread", "fingerprint": fingerprint_sentence(value["text"])}}
     return statement | {"value": {"type": "fact", "text": value["text"]}}
+
+
+def _is_suspected_limit(statement: Payload) -> bool:
+    """0.2.0 kept a sentence that sounded like a limit as one, although it had not understood it."""
+    value = statement["value"]
+    is_unconfirmed = (statement.get("origin"), statement.get("status")) == ("offline", "suggested")
+    return is_unconfirmed and value["type"] == "constraint" and not value["excludes"]

@@ -1,26 +1,33 @@
 """The events of an export from version 0.2.0 are converted to today's."""
 
-import pytest
+from typing import Any
+from zipfile import ZipFile
 
-from parley.events.chat import MessageSent
+import pytest
+from pydantic_core import from_json
+
 from parley.events.project import CONVERSATION
-from parley.events.twin import ChoiceMade, Corrected, PreferenceStated, WordsPosted
-from serving.portability.older_exports import convert_event
+from serving.portability.older_exports import convert_episode
+from tests.e2e.test_export import SAVED_EXPORT
 
 ID = "0b9f6c1e-52a4-5d0e-9c57-3f1d2a7e8b40"
 
 
-def test_an_answer_in_an_interview_becomes_a_chat_message() -> None:
-    turn = {"session_id": "interview-1", "message_id": "m", "turn": 1, "role": "person", "sender": "ana"}
-    answer = {"kind": "message_sent", "content": "Sesame", "question": "Any allergies?", "question_sources": []}
-    assert MessageSent.model_validate(convert_event(turn | answer)).content == "Sesame"
+def read_saved_episodes() -> list[dict[str, Any]]:
+    with ZipFile(SAVED_EXPORT) as archive:
+        return [from_json(line) for line in archive.read("journal.jsonl").splitlines()]
 
 
-def test_a_line_of_a_shared_chat_and_its_entry_count_as_posted() -> None:
-    line = {"kind": "words_posted", "text": "I love tea.", "is_claimed": True, "dated_by": "message"}
-    assert WordsPosted.model_validate(convert_event(line)).text == "I love tea."
-    entry = {"kind": "preference_stated", "statement": {"source_file": "a shared chat"}}
-    assert convert_event(entry)["statement"] == {"source_file": CONVERSATION}
+def convert_event(event: dict[str, Any]) -> Any:
+    episode = convert_episode(read_saved_episodes()[0] | {"event": event})
+    assert episode
+    return episode.event
+
+
+def test_an_entry_from_a_claimed_line_counts_as_posted() -> None:
+    events = [each["event"] for each in read_saved_episodes() if each["event"]["kind"] == "preference_stated"]
+    [claimed] = [each for each in events if each["statement"]["quote"] == "I love chess"]
+    assert convert_event(claimed).statement.source_file == CONVERSATION
 
 
 def test_a_vote_for_a_number_keeps_its_label() -> None:
@@ -31,7 +38,7 @@ def test_a_vote_for_a_number_keeps_its_label() -> None:
         "at": "2026-12-01T12:00:00Z",
         "figures": [{"issue": "fund", "role": "value", "amount": 20, "unit": "EUR"}],
     }
-    event = ChoiceMade.model_validate(convert_event({"kind": "choice_made", "decision": decision}))
+    event = convert_event({"kind": "choice_made", "decision": decision})
     assert event.decision.best.label == "20 EUR"
 
 
@@ -44,7 +51,7 @@ def test_a_suspected_limit_is_none_unless_it_was_confirmed(topic: str, status: s
     value = {"type": "constraint", "text": words, "topic": topic, "excludes": [], "skippable": False}
     dates = {"stated_at": at, "valid_from": at, "valid_until": None}
     statement = {"value": value, "quote": words, "origin": "offline", "status": status, **dates}
-    stated = PreferenceStated.model_validate(convert_event({"kind": "preference_stated", "statement": statement}))
+    stated = convert_event({"kind": "preference_stated", "statement": statement})
     correction = {"kind": "corrected", "ids": [ID], "change": "private", "statements": {ID: statement}}
-    corrected = Corrected.model_validate(convert_event(correction))
+    corrected = convert_event(correction)
     assert stated.statement.value.type == corrected.statements[ID].value.type == expected
