@@ -143,8 +143,6 @@ class CommandRunner:
         action, targets = self.command.action, selection.targets
         if targets and selection.certain and action != "share":  # Only a pick lifts a secret.
             return await self._carry_out(targets, candidates, sources)
-        if action == "keep_private" and self._restated:
-            return self._keep_private([])
         if not targets and not self.command.topic and action in ("keep_private", "do_not_use"):
             return self._withhold_last_words()
         return self._decline(self._ask_to_pick(targets or self._list_likeliest(candidates), sources))
@@ -271,8 +269,10 @@ class CommandRunner:
         """Change no target. The request may repeat one, so it is itself forgotten, or at least kept out of rooms."""
         if self.command.action == "forget":
             return CommandResult(answer, self._retract(Forgotten()))
-        if self.command.action == "keep_private" and len(self.turns) >= 2:  # The secret may be in no entry.
-            return CommandResult(answer, self._withhold_messages(str(self.turns[-2].id)))
+        if self.command.action == "keep_private":  # The secret may be in these words, or in the previous message's.
+            previous = [str(turn.id) for turn in self.turns[-2:-1]]
+            drafts = [*self._correct(self._restated, "private"), *self._withhold_messages(*previous)]
+            return CommandResult(answer, drafts)
         return CommandResult(answer, self._withhold_messages())
 
     def _ask_to_pick(self, targets: Sequence[CommandTarget], sources: Sequence[_Source]) -> Answer:

@@ -4,6 +4,7 @@ from contextlib import closing
 from typing import Any
 
 from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options, wait_for
+from serving.auth.tokens import issue_local_token
 from tests.e2e.test_guests import Choir
 from tests.mail import MailServer, find_link, read_calendar, read_text
 
@@ -42,7 +43,7 @@ def decide(client: ApiClient, project: str, winner: str) -> tuple[str, list[str]
     return room, people
 
 
-def test_a_dinner_poll_sends_one_calendar_mail_for_each_decision(client: ApiClient, mail: MailServer) -> None:
+def test_a_dinner_poll_sends_one_calendar_mail_for_each_decision(server: RunningServer, client: ApiClient, mail: MailServer) -> None:
     def list_invitations() -> list[tuple[str, str]]:
         calendars = filter(None, (read_calendar(each) for each in mail.messages if each["To"].startswith(ben)))
         return [(each.events[0].status, each.events[0]["description"]) for each in calendars]
@@ -65,7 +66,9 @@ def test_a_dinner_poll_sends_one_calendar_mail_for_each_decision(client: ApiClie
     assert client.room(room) == decided and not list_notices(client, ben)
     assert list_invitations() == [("CONFIRMED", "pizza")]
 
-    client.reopen(room)
+    as_ana = ApiClient.at(server.url, issue_local_token(server.state, ana))
+    with as_ana.http:
+        as_ana.reopen(room)
     state = wait_for_count(client, room)
     while state["verdict"]["provisional"]:
         [question] = client.http.get(f"/rooms/{room}/questions/{ana}").json()

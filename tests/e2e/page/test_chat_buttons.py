@@ -39,7 +39,7 @@ def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, t
     use("Recommend", "Ask for advice", fields={"What are you choosing?": "What should I cook tonight?"}, gives="Thai")
     hobby = {"What are you choosing?": "A hobby", "Options": "origami\nbouldering"}
     use("Recommend", "Ask for advice", fields=hobby, gives="I don't know which you would prefer")
-    tab.type("Message", "Keep my medical stuff between us")
+    tab.type("Message", "Keep the boiler stuff between us")
     use("Send", gives="not private yet")
     page.reload()
     tab.expect_text("not private yet")
