@@ -16,6 +16,7 @@ from actors.chat.interface import AnswerRequest, CommandTarget, Selection
 from actors.chat.retraction import build_forgetting_drafts, list_exchange_ids, preview_drafts
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import TwinDependencies
+from actors.matching.similarity import SimilarityService
 from actors.profile.attribution import may_answer_for_owner
 from actors.profile.citations import cite_entries, contains_words, describe_entry, is_source
 from actors.profile.corrections import build_correction, plan_correction, plan_dismissal
@@ -60,7 +61,7 @@ _WHICH = {
     "share": "Nothing has changed yet. Pick what need no longer be private, by its number:",
 }
 _MAX_LISTED, _MAX_PICKABLE, _MAX_LINE_CHARS = 4, 8, 160
-_MAX_SIMILAR = 20
+_MAX_SIMILAR, _MAX_COMPARED = 20, 150
 
 
 class CommandResult(NamedTuple):
@@ -145,7 +146,7 @@ class CommandRunner:
             return await self._carry_out(targets, candidates, sources)
         if not targets and not self.command.topic and action in ("keep_private", "do_not_use"):
             return self._withhold_last_words()
-        return self._decline(self._ask_to_pick(targets or self._list_likeliest(candidates), sources))
+        return self._decline(self._ask_to_pick(targets or await self._list_likeliest(candidates), sources))
 
     async def _carry_out(
         self, targets: Sequence[CommandTarget], candidates: Sequence[CommandTarget], sources: Sequence[_Source]
@@ -230,8 +231,8 @@ class CommandRunner:
         marked = (replace(target, recent=target.key in recent) for target in targets)
         return sorted(marked, key=rank, reverse=True)
 
-    def _list_likeliest(self, candidates: Sequence[CommandTarget]) -> list[CommandTarget]:
-        """Leave out what the command would not change, entries that have ended, and questions."""
+    async def _list_likeliest(self, candidates: Sequence[CommandTarget]) -> list[CommandTarget]:
+        """List what is closest to the topic first, without questions, ended entries and what would not change."""
         likeliest = []
         for target in candidates:
             if target.entry is None:
@@ -242,7 +243,15 @@ class CommandRunner:
                 is_pointless = is_hidden or is_unused or target.entry.superseded_at is not None
             if not is_pointless:
                 likeliest.append(target)
-        return likeliest
+        likeliest = likeliest[:_MAX_COMPARED]
+        if not self.command.topic:
+            return likeliest
+        texts = [f"{each.text}. {each.entry.quote}" if each.entry else each.text for each in likeliest]
+        try:
+            [cosines] = await SimilarityService(self.dependencies.embedder).compare([self.command.topic], texts)
+        except RetrievalError:
+            return likeliest
+        return [target for _, target in sorted(zip(cosines, likeliest, strict=True), key=lambda pair: -pair[0])]
 
     def _find_recent(self) -> set[str]:
         """Return the keys that "that" may mean: what was stated just now, or used in the last answer."""

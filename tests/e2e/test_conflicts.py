@@ -3,8 +3,8 @@
 from contextlib import closing
 from typing import Any
 
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options, wait_for
 from serving.auth.tokens import issue_local_token
+from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options, wait_for
 from tests.e2e.test_guests import Choir
 from tests.mail import MailServer, find_link, read_calendar, read_text
 
@@ -43,7 +43,9 @@ def decide(client: ApiClient, project: str, winner: str) -> tuple[str, list[str]
     return room, people
 
 
-def test_a_dinner_poll_sends_one_calendar_mail_for_each_decision(server: RunningServer, client: ApiClient, mail: MailServer) -> None:
+def test_a_dinner_poll_sends_one_calendar_mail_for_each_decision(
+    server: RunningServer, client: ApiClient, mail: MailServer
+) -> None:
     def list_invitations() -> list[tuple[str, str]]:
         calendars = filter(None, (read_calendar(each) for each in mail.messages if each["To"].startswith(ben)))
         return [(each.events[0].status, each.events[0]["description"]) for each in calendars]

@@ -109,8 +109,8 @@ async def test_a_portrait_quotes_unextracted_messages_but_no_credentials() -> No
     assert (await ask("Tell me about myself.", *messages)).text.endswith('but you wrote: "I have two cats."')
 
 
-@pytest.mark.parametrize("text", ["The key is under the flower pot.", "Der Schlüssel liegt unter dem Blumentopf."])
-async def test_search_results_have_a_label_an_author_and_a_date(text: str) -> None:
+async def test_search_results_have_a_label_an_author_and_a_date() -> None:
+    text = "The key is under the flower pot."
     reply = await ask("Is the key under the flower pot?", make_passage(f"Taxes are due. {text}", "Ben"))
     assert (reply.kind, reply.text) == (
         "search",

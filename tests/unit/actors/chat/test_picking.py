@@ -42,6 +42,12 @@ async def test_a_secret_that_names_no_entry_is_picked_from_a_list(world: TwinWor
     assert await list_private(world) == {BUDGET}
 
 
+async def test_the_list_begins_with_the_sentence_that_is_closest_to_the_request(world: TwinWorld) -> None:
+    await world.upload("ana", "diary.md", "The key is in the jug. Dr Patel wants a blood test. The bus was late.")
+    asked = await send(world, *STATEMENTS, "Forget what I said about the doctor")
+    assert asked.pick_list.lines[0] == '1. "Dr Patel wants a blood test."'
+
+
 async def test_several_entries_can_be_picked(world: TwinWorld) -> None:
     asked = await send(world, *STATEMENTS, VAGUE)
     await send(world, f"{find_number(asked, BUDGET)} and {find_number(asked, HIKING)}")
