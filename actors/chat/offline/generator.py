@@ -66,7 +66,7 @@ class OfflineAnswerGenerator:
         may_be_query = message[-1:].isalnum() and not request.recorded  # keywords, or a question without its mark
         only_states = (is_statement and not asked) or any(asked in entry.quote for entry in request.recorded)
         if may_be_query or not only_states:
-            reply = await search_everything(question, request, self._similarity)
+            reply = await search_everything(question, request, self._similarity, with_calendar=not only_states)
         if only_states:
             return (reply or Reply(kind="recorded")).replace(is_statement=is_statement)
         if reply is None:
@@ -89,11 +89,17 @@ class OfflineAnswerGenerator:
         return reply.replace(text=text)
 
 
-async def search_everything(query: str, request: AnswerRequest, similarity: SimilarityService) -> Reply | None:
-    """Search the decisions, the calendar and the texts. Return None if nothing is close, or the query has no topic."""
+async def search_everything(
+    query: str, request: AnswerRequest, similarity: SimilarityService, *, with_calendar: bool = True
+) -> Reply | None:
+    """Search the decisions, the calendar and the texts. Return None if nothing is close, or the query has no topic.
+
+    Args:
+        with_calendar: False for a statement, since "You're free on Friday" would seem to contradict an unread one.
+    """
     if not collect_stems(query):
         return None
-    calendar = search_calendar(query, request)
+    calendar = search_calendar(query, request) if with_calendar else None
     if calendar:  # Its file would give the same appointments again.
         files = {each.source_file for each in request.profile.calendars}
         request = replace(request, passages=[x for x in request.passages if x.evidence.source_file not in files])

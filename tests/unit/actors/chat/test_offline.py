@@ -84,6 +84,10 @@ async def test_the_calendar_is_searched_by_day_and_by_title_for_the_owner_only(q
     assert (guest.kind, guest.evidence) == ("unknown", ())
 
 
+async def test_a_statement_about_a_day_does_not_get_the_calendar() -> None:
+    assert (await ask("Sunday is looking dicey for me")).kind == "recorded"
+
+
 async def test_a_question_without_a_topic_is_told_what_the_chat_can_do() -> None:
     reply = await ask("what can you do?", make_passage("I can do anything."))
     assert reply.text == ABILITIES and reply.links
