@@ -26,6 +26,7 @@ NOTHING_READ = (
     "I changed nothing in your profile. Without an LLM I read only plain statements, such as “I am vegan”, "
     "and only search the rest. To rule something out, use the form for limits."
 )
+NO_ENTRY_CHANGED = "I changed none of your entries."
 NAME_THE_SECRET = 'If you meant something else, name it, as in "Keep my budget private".'
 UNCLEAR_AUTHOR = (
     "Some of that may be somebody else's text, so I left it out of your profile. "

@@ -12,6 +12,7 @@ from actors.chat.confirmation import (
     IMPORT_RUNNING,
     LIMITS_LINK,
     NAME_THE_SECRET,
+    NO_ENTRY_CHANGED,
     NOTHING_READ,
     NOTHING_RECORDED,
     PROFILE_LINK,
@@ -246,6 +247,8 @@ class TwinChat:
         sentences += (each.describe() for each in additions)
         links = [PageLink(label=f"Your list for {x.title}", fragment=f"#/privacy/{x.project}") for x in additions]
         if recorded.unread:
+            if is_statement and not sentences:  # It may have been a request, such as for secrecy.
+                sentences.append(NO_ENTRY_CHANGED)
             sentences.append(describe_unread(recorded.unread))
             links.append(PROFILE_LINK)
         if is_statement and not sentences:

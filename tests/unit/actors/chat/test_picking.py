@@ -3,7 +3,7 @@
 import pytest
 
 from actors.chat.commands import find_picked
-from actors.chat.confirmation import NAME_THE_SECRET, NOTHING_READ, PROFILE_LINK
+from actors.chat.confirmation import NAME_THE_SECRET, NO_ENTRY_CHANGED, NOTHING_READ, PROFILE_LINK
 from parley.answers import Answer
 from tests.unit.actors.chat.support import ScriptedModel, list_profile, make_world, read_items, script_command, send
 from tests.unit.actors.world import TwinWorld
@@ -85,6 +85,10 @@ async def test_what_is_hidden_as_a_precaution_is_not_reported_as_what_was_asked(
 
 async def test_a_request_that_was_not_understood_is_told_that_nothing_changed(world: TwinWorld) -> None:
     assert (await send(world, *STATEMENTS, "please don't share my budget")).text.endswith(NOTHING_READ)
+
+
+async def test_a_request_that_is_listed_as_unread_is_told_so_too(world: TwinWorld) -> None:
+    assert NO_ENTRY_CHANGED in (await send(world, *STATEMENTS, "I'd prefer Bea didn't hear about my allergy")).text
 
 
 async def test_a_request_for_secrecy_stands_if_the_llm_misses_it() -> None:
