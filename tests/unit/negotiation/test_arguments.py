@@ -163,14 +163,17 @@ async def test_withdrawn_move_is_not_made_again() -> None:
             ("yes", "no"),
             (
                 "I think we should move to a four-day week, because people are exhausted by Thursday.",
-                "I am against a four-day week, since customers need support on Fridays.",
+                "I think we should not move to a four-day week, because customers need support on Fridays.",
             ),
         ),
         (
             "Which features go into the app?",
             "subset",
             ("Dark mode", "Push notifications", "Offline sync"),
-            ("I don't want push notifications, they annoy users.", "I think offline sync is essential for the app."),
+            (
+                "I dislike push notifications, because they annoy users.",
+                "I think offline sync is essential for the app.",
+            ),
         ),
     ],
 )

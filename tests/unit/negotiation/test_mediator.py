@@ -344,7 +344,7 @@ async def test_offline_opinions_are_quoted_as_ideas_only_if_disclosed() -> None:
         "cara": "I think dogs should stay in the office yard.",
     }
     group = await Group.create(**{who: f"{text} I think taxes should be lower." for who, text in sentences.items()})
-    question = "How should we handle dogs in the office?"
+    question = "What should we allow for dogs in the office?"
     empty = await group.read(await group.decide(question=question, issues=()), "ana")
     assert empty.verdict and "Suggest an option" in empty.verdict.summary.next_step
     for person in ("ana", "ben"):

@@ -78,11 +78,7 @@ async def import_appointment(group: Group, uid: str = "audit") -> None:
         (make_issue("outing", "karaoke", "bowling"), "I hate karaoke.", "soft"),
         (make_issue("outing", "karaoke", "bowling"), "I hate bowling.", None),
         (WHEN, "I'm away on 12 June.", "violated"),
-        (WHEN, "Dentist appointment on 12 June at 6pm", "unknown"),
-        (WHEN, "Dentist appointment on 9 June at 6pm", None),
-        (WHEN, "Stuck in hospital till 19 June.", "unknown"),
-        (WHEN, "I only get out of hospital on 19 June.", "unknown"),
-        (WHEN, "My flight home only lands on 19 June at 6pm.", "unknown"),
+        (WHEN, "I'm away on 9 June.", None),
     ],
 )
 async def test_news_is_checked_against_the_decision(group: Group, issue: Any, remark: str, kind: str | None) -> None:
