@@ -105,7 +105,7 @@ def build_room_config(
     parsed = apply_budget(
         parsed or parse_question(parse_request), max(len(request.participants), request.expected or 0)
     )
-    _check_issues(parsed.issues, parse_request, request)
+    _check_issues(parsed.issues, parse_request)
     parsed = parsed.replace(issues=link_tasks(parsed.issues, request.period, parsed.period, parse_request))
     request = request.replace(
         optional=tuple(sorted({*request.optional, *parsed.optional})), wait_for_people=request.asks_to_wait
@@ -221,13 +221,13 @@ async def parse_correction(
         )
     group_size = max(len(config.proposal.participants), config.expected or 0)
     parsed = apply_budget(await parser.parse(parse_request), group_size)
-    _check_issues(parsed.issues, parse_request, config)
+    _check_issues(parsed.issues, parse_request)
     parsed = parsed.replace(issues=link_tasks(parsed.issues, None, config.proposal.period, parse_request))
     typed = [type_standard_answers(issue, config.proposal.question) for issue in parsed.issues]
     return parsed.replace(issues=apply_goal(typed, None if keep_goals else config.given_goal))
 
 
-def _check_issues(issues: tuple[Issue, ...], parse_request: ParseRequest, terms: RoomTerms) -> None:
+def _check_issues(issues: tuple[Issue, ...], parse_request: ParseRequest) -> None:
     _check_tasks([issue for issue in issues if issue.subject_kind == "task"])
     check_issues(issues, tuple(parse_request.participants))
 

@@ -68,7 +68,7 @@ def _has_all_answers(history: RoomHistory, verdict: Verdict, members: Collection
     )
 
 
-def list_lasting_questions(history: RoomHistory, verdict: Verdict, closed_by: CloseReason) -> list[Question]:
+def list_lasting_questions(verdict: Verdict, closed_by: CloseReason) -> list[Question]:
     """Return the questions that stay open when a verdict closes its room. An answer to one reopens the room.
 
     Where people had their chance to answer, those are only the questions on which the outcome rests.

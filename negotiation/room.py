@@ -322,7 +322,7 @@ class Room:
             verdict = verdict.replace(questions=keep_most_urgent(verdict.interim_questions))
             await self._journal.write(VerdictReached(round=record.number, verdict=verdict))
             return
-        final = verdict.replace(questions=keep_most_urgent(list_lasting_questions(history, verdict, closed_by)))
+        final = verdict.replace(questions=keep_most_urgent(list_lasting_questions(verdict, closed_by)))
         related = book_verdict(history, final, self._participants)
         if with_memories:
             related += build_verdict_memories(history, final, self._participants)

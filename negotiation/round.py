@@ -305,14 +305,13 @@ class VotingRound:
     async def _tally(self, inputs: TallyInput) -> Verdict:
         if self._record.tally:
             return self._record.tally
-        now = self._journal.clock.now()
-        inputs = replace(inputs, now=now)
+        inputs = replace(inputs, now=self._journal.clock.now())
         verdict = build_verdict(self._context.complete(inputs), self._submissions, self._build_report())
         if self._config.wait_for_people:
             turnout = count_turnout(self._journal.history, verdict, self._members)
             verdict = verdict.replace(turnout=turnout)
         verdict = await self._context.advise_on_plan(verdict)
-        await self._journal.write(VotesTallied(verdict=verdict, counted_at=now))
+        await self._journal.write(VotesTallied(verdict=verdict))
         return verdict
 
     def _build_report(self) -> RoundReport:

@@ -85,7 +85,7 @@ MAX_ANSWERED_COMMENTS = 5
 class RoundRecord:
     """What has happened in one round. Twins' answers are by person ID, in the order of their arrival.
 
-    Positions, pool, ballots and groups are those of the proposal's latest version.
+    Positions, pool and ballots are those of the proposal's latest version.
 
     Attributes:
         number: The round number, from 1.

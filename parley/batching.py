@@ -32,10 +32,6 @@ class Batcher[Item, Result]:
         self._next.append((item, result))
         return await result
 
-    async def drain(self) -> None:
-        """Wait for the batches so far, even if their callers have been cancelled."""
-        await asyncio.gather(*self._tasks)
-
     async def _flush(self, batch: list[tuple[Item, asyncio.Future[Result]]], ahead: list[asyncio.Task[None]]) -> None:
         if ahead:
             await asyncio.wait(ahead, timeout=_LINGER_S)

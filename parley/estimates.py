@@ -19,9 +19,6 @@ MIN_FIRM_CONFIDENCE = 0.75
 Basis = Literal["stated", "inferred", "unknown"]
 """What a score rests on: what the person said about this very thing, other evidence about them, or none."""
 
-PLAIN_INTENSITY = 0.6
-"""That of "I like it", which scores 4, and of "I dislike it", which scores 1."""
-
 _MIN_REASON_WEIGHT = 0.1
 _OPPOSING_WEIGHT = -0.3
 _MAX_QUOTED_CHARS = 300
@@ -78,21 +75,10 @@ def to_probability(log_odds: float) -> float:
     return 1 / (1 + exp(-log_odds))
 
 
-def expect_score(in_favour: float, intensity: float = PLAIN_INTENSITY) -> float:
-    """Return the expected score, from 0 to 5, of somebody who is for an option with the probability `in_favour`.
-
-    Args:
-        intensity: How strongly they would feel either way, from 0 to 1.
-    """
-    return round(NO_OPINION * (1 + intensity * (2 * in_favour - 1)), 3)
-
-
-def quote_person(words: str, question: str = "") -> str:
-    """Return the explanation that consists of the person's own words, and of what they reply to. No words give ""."""
+def quote_person(words: str) -> str:
+    """Return the explanation that consists of the person's own words. No words give ""."""
     if not words:
         return ""
-    if question:
-        return f"In reply to {_quote(question)} you said: {_quote(words)}"
     return f"You said: {_quote(words)}"
 
 

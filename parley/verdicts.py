@@ -46,15 +46,6 @@ class VetoRecord(Value):
     parts: tuple[VetoedPart, ...] = ()
 
 
-class Prediction(Value):
-    """A predicted score (0-5) that was tallied, with the twin's confidence (0-1)."""
-
-    person: PersonId
-    option: str
-    score: float
-    confidence: float
-
-
 class Certificate(Value):
     """The figures with which anybody can verify a verdict.
 
@@ -77,7 +68,6 @@ class Certificate(Value):
     tied: tuple[str, ...]
     config_hash: str
     predicted_share: float
-    predictions: tuple[Prediction, ...] = ()
     struck: tuple[VetoRecord, ...] = ()
 
 

@@ -89,9 +89,9 @@ class OwnInput:
             return Consent.join([consent, self.scores[option].consent])
         return consent
 
-    def list_unaccepted(self, target: Target, stance: SealedStance, option: str = "") -> frozenset[str]:
+    def list_unaccepted(self, target: Target, stance: SealedStance) -> frozenset[str]:
         """Return the evidence IDs of the constraints in the twin's `stance` that `get_consent` does not cover."""
-        consent = self.get_consent(target, option)
+        consent = self.get_consent(target)
         return (stance.violations - consent.violations) | (set(stance.unknown_constraints) - consent.doubts)
 
     def has_chosen_in(self, issue: str) -> bool:

@@ -15,7 +15,6 @@ from parley.public.verdicts import (
     PublicCertificate,
     PublicMember,
     PublicPendingCheck,
-    PublicPrediction,
     PublicQuestion,
     PublicQuestionPart,
     PublicVetoRecord,
@@ -88,7 +87,6 @@ def publish_certificate(visibility: Visibility, certificate: Certificate) -> Pub
         # Of the visible ballots:
         vetoes=tuple(_publish_vetoes(visibility, certificate.vetoes)),
         struck=tuple(_publish_vetoes(visibility, certificate.struck)),
-        predictions=PublicPrediction.pick_each(x for x in certificate.predictions if x.person not in hidden),
         predicted_share=predicted_share,
         # What follows from every ballot:
         tied=() if visibility.total_step is None else certificate.tied,

@@ -171,10 +171,7 @@ def suggest_next_step(config: RoomConfig, verdict: PublicResult, *, is_open: boo
     if verdict.outcome == "no_candidates" and is_open and config.proposal.open_issues:
         return "Anybody in the room can suggest an option."
     if verdict.outcome == "no_candidates" and config.proposal.open_issues:
-        step = "Suggest an option on your ballot, send your twin's draft, or let your twin speak for you."
-        return (
-            f"{step} If the answer is a number, ask again with “Number:” in front." if config.is_read_offline else step
-        )
+        return "Suggest an option on your ballot, send your twin's draft, or let your twin speak for you."
     if verdict.outcome == "no_candidates" and config.proposal.is_left_to_solver:
         return "The organiser can allow more time, or plan fewer tasks at once."
     if verdict.outcome == "all_vetoed" and config.proposal.tasks:

@@ -12,7 +12,7 @@ from parley.ballots import Absence
 from parley.options import Option
 from parley.outcomes import Outcome
 from parley.rooms.config import RoomConfig
-from parley.verdicts import Certificate, Prediction, VetoedPart, VetoRecord
+from parley.verdicts import Certificate, VetoedPart, VetoRecord
 
 
 @dataclass(frozen=True)
@@ -107,7 +107,6 @@ def build_certificate(inputs: TallyInput, tally: Tally, *, has_winner: bool) -> 
         tied=() if result is None else result.drawn,
         config_hash=inputs.config.hash,
         predicted_share=sum(ballot.predicted for ballot in ballots) / len(ballots) if ballots else 0.0,
-        predictions=_list_predictions(inputs),
         struck=_list_struck(inputs),
     )
 
@@ -151,13 +150,3 @@ def _find_vetoed_parts(inputs: TallyInput, person: str, option: Option) -> tuple
     if len(parts) > 1:
         parts = [part for part in parts if inputs.opinions.find_veto_reason(person, *part) is not None]
     return tuple(VetoedPart(issue=issue, candidate=candidate) for issue, candidate in parts)
-
-
-def _list_predictions(inputs: TallyInput) -> tuple[Prediction, ...]:
-    predicted = {
-        (ballot.person, each.option): each for ballot in inputs.ballots for each in ballot.stances if each.predicted
-    }
-    return tuple(
-        Prediction(person=person, option=option, score=each.score, confidence=each.confidence)
-        for (person, option), each in sorted(predicted.items())
-    )

@@ -141,7 +141,6 @@ class VotesTallied(Event):
 
     kind: Literal["tally"] = "tally"
     verdict: Verdict
-    counted_at: AwareDatetime | None = None  # no time that had passed by then could win
 
 
 class RoundFailed(Event):

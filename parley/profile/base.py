@@ -14,7 +14,7 @@ from parley.options import Candidate
 from parley.records import Value
 from parley.text.quotation import quote_text
 
-DisclosureCategory = Literal["food", "access", "time", "money", "work", "tastes", "opinions", "notes"]
+DisclosureCategory = Literal["food", "access", "time", "money", "work", "notes"]
 """`notes` is everything else, such as facts."""
 
 ConstraintTopic = Literal["food", "access", "time", "money", "travel", "other"]

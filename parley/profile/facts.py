@@ -73,7 +73,6 @@ class Knowledge(BaseValue, title="Something I know about a place or thing"):
         price: What it costs per person.
     """
 
-    _disclosure: ClassVar = "opinions"
     repeatable: ClassVar = True
 
     type: Literal["knowledge"] = "knowledge"

@@ -60,7 +60,6 @@ class Preference(Leaning, title="Like or dislike"):
         category: What kind of thing it is, if known.
     """
 
-    _disclosure: ClassVar = "tastes"
 
     type: Literal["preference"] = "preference"
     subject: Phrase
@@ -118,7 +117,6 @@ class Preference(Leaning, title="Like or dislike"):
 class Opinion(Leaning):
     """A claim, and the person's `agreement` with it from -1 to 1."""
 
-    _disclosure: ClassVar = "opinions"
 
     type: Literal["opinion"] = "opinion"
     statement: Phrase

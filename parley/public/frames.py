@@ -16,7 +16,7 @@ from parley.rooms.lifecycle import CloseReason
 
 
 class Frame(Public):
-    """`project_context`, `turn`, `groups`: something happened of which only the effects show."""
+    """`project_context`, `turn`: something happened of which only the effects show."""
 
     at: datetime
 

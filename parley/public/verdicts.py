@@ -15,15 +15,6 @@ from parley.public.moves import PublicClaim, PublicCommitment
 from parley.verdicts import Rule
 
 
-class PublicPrediction(Public):
-    """A predicted score (0-5) that was tallied, with the twin's confidence (0-1)."""
-
-    person: str
-    option: str
-    score: float
-    confidence: float
-
-
 class PublicVetoRecord(Public):
     """A veto against an option, or against a candidate that is in no option."""
 
@@ -51,7 +42,6 @@ class PublicCertificate(Public):
     tied: tuple[str, ...]
     config_hash: str
     predicted_share: float
-    predictions: tuple[PublicPrediction, ...] = ()
     struck: tuple[PublicVetoRecord, ...] = ()
 
 

@@ -81,7 +81,7 @@ class CandidateAnswer(RoomAnswer):
 
 
 class ConfirmationAnswer(RoomAnswer):
-    """Whether the person confirms a claim or a commitment, or consents to a room that is held."""
+    """Whether the person confirms a claim or a commitment."""
 
     about: Literal["confirmation"] = "confirmation"
     confirms: bool

@@ -48,21 +48,16 @@ class Delegate:
         self.importance = {issue: each / self.max_points for issue, each in self.maxima.items()}
         self.vetoes: dict[tuple[str, str], Veto] = {}
 
-    def rule_out(self, issue: str, candidate: str, busy: Busy | None = None) -> None:
-        """Veto a candidate, citing the appointment `busy` if given, or else a new dealbreaker.
+    def rule_out(self, issue: str, candidate: str) -> None:
+        """Veto a candidate, citing a new dealbreaker.
 
         Args:
             issue: The issue's name.
             candidate: The candidate's ID.
         """
-        reason = "not free at that time" if busy else "a dealbreaker"
-        self.vetoes[issue, candidate] = self._record_veto(busy or build_dealbreaker(f"{issue} {candidate}"), reason)
-
-    def _record_veto(self, evidence: Statement | Busy, reason: str) -> Veto:
-        event = build_profile_draft(self.person, str(len(self.memory)), evidence)
+        event = build_profile_draft(self.person, str(len(self.memory)), build_dealbreaker(f"{issue} {candidate}"))
         self.memory.append(build_episode(event, NOW))
-        kind = "calendar" if isinstance(evidence, Busy) else "dealbreaker"
-        return Veto(kind=kind, evidence_id=str(event.id), reason=reason)
+        self.vetoes[issue, candidate] = Veto(kind="dealbreaker", evidence_id=str(event.id), reason="a dealbreaker")
 
     async def read_trail(self, evidence_id: str) -> Sequence[Episode]:
         """Return all of the delegate's events, whichever evidence the veto audit asks about."""

@@ -1,6 +1,6 @@
 """A twin without stores: a profile plus the production code for matching, voting and debating.
 
-It retrieves by keyword only and does not predict from other people's votes.
+It retrieves by keyword only.
 """
 
 from collections.abc import Iterable, Mapping, Sequence

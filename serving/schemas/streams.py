@@ -37,5 +37,5 @@ type RoomStreamEvent = (
     | SentEvent[Literal["round"], frames.RoundFrame]
     | SentEvent[Literal["failure"], frames.FailureFrame]
     | SentEvent[Literal["action"], frames.ActionFrame]
-    | SentEvent[Literal["project_context", "turn", "groups"], frames.Frame]
+    | SentEvent[Literal["project_context", "turn"], frames.Frame]
 )

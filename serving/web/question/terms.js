@@ -16,7 +16,7 @@ const MODES = [
 export const expectedField = (value) =>
   field(
     "How many are you? (optional)",
-    input("expected", { type: "number", min: 2, max: 2000, value }),
+    input("expected", { type: "number", min: 2, max: 200, value }),
     "Count yourself. The vote closes once that many have answered. More can join only if you approve.",
   );
 

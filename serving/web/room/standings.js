@@ -11,7 +11,7 @@ const INITIAL_ROWS = 5;
 const findStance = (ballot, option) => ballot?.stances.find((stance) => stance.option === option);
 
 /** @param {Room} state @param {string} uid */
-export const findBallot = ({ ballots }, uid) => ballots.find(({ person }) => person === uid);
+const findBallot = ({ ballots }, uid) => ballots.find(({ person }) => person === uid);
 
 /** @param {Room} state @param {string} option */
 const findTotal = ({ totals }, option) => totals.find((total) => total.option === option);
