@@ -515,8 +515,8 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
         case BallotsUnsealed():
             record.is_unsealed = True
         case MoveMade(move=move):
-            record.moves += (move if move.id else move.replace(id=str(episode.id)),)  # older moves have no ID
-            history.said_at.setdefault(record.moves[-1].id, episode.version)
+            record.moves += (move,)
+            history.said_at.setdefault(move.id, episode.version)
         case TurnTaken():
             record.turns += (event,)
             record.is_debated = False

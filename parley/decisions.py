@@ -88,7 +88,7 @@ class LogEntry(Value):
         options: The labels of the options and tasks that its question listed.
         voters: The IDs of the people whose scores counted.
         is_by_few: Fewer than half of them had an opinion.
-        is_unchecked: Its room was checked against no decision, as before there was a log.
+        is_unchecked: Its room was checked against no decision.
         over_at: When the time that it chose ends, if it chose one.
         reasons: The IDs of the remarks that its record gives as reasons. People can withdraw their words.
     """

@@ -86,13 +86,7 @@ class Need(Term):
     """
 
     text: str = Field(default="", max_length=300)
-    outline: str = Field(default="", max_length=300, validation_alias=AliasChoices("outline", "kind"))
-
-    @field_validator("outline")
-    @classmethod
-    def _read_older_kind(cls, given: str) -> str:
-        """Older journals have the entry's `kind` instead."""
-        return "" if given == "other" else OUTLINES.get(given, given)
+    outline: str = Field(default="", max_length=300)
 
     @property
     def condition(self) -> str:

@@ -19,7 +19,7 @@ def remove_taken_back(episodes: Sequence[Episode], history: RoomHistory, taken_b
     if taken_back.is_empty:
         return episodes
     opening, *later = episodes
-    later = [each.with_event(remove_words(_identify_move(each), taken_back)) for each in later]
+    later = [each.with_event(remove_words(each.event, taken_back)) for each in later]
     chosen = _list_chosen(history)
     paragraphs = taken_back.reduce_paragraphs(chosen)
     if taken_back.candidates or paragraphs:
@@ -44,14 +44,6 @@ def remove_words(event: JournalEvent, taken_back: TakenBack) -> JournalEvent:
             return RecordWritten()
         case _:
             return event
-
-
-def _identify_move(episode: Episode) -> JournalEvent:
-    """A move from before moves had IDs goes by that of its event."""
-    event = episode.event
-    if isinstance(event, MoveMade) and not event.move.id:
-        return MoveMade(move=event.move.replace(id=str(episode.id)))
-    return event
 
 
 def _list_chosen(history: RoomHistory) -> set[str]:

@@ -15,7 +15,7 @@ from parley.records import Value
 from parley.text.quotation import quote_text
 
 DisclosureCategory = Literal["food", "access", "time", "money", "work", "notes"]
-"""`notes` is everything else, such as facts."""
+"""`notes` is everything else, such as tastes and facts."""
 
 ConstraintTopic = Literal["food", "access", "time", "money", "travel", "other"]
 PrivateMatter = Literal["health", "money", "beliefs", "law", "other"]

@@ -90,7 +90,7 @@ class StudyCondition(Value):
     @model_validator(mode="after")
     def _check_settings(self) -> Self:
         kind, fields = self.population.kind, self.request_fields
-        has_profiles = kind in ("files", "profiles", "cards", "invented")
+        has_profiles = kind in ("files", "profiles", "invented")
         known = set(RoomRequest.model_fields) - _RESERVED_FIELDS - (set() if has_profiles else {"issues"})
         if unknown := fields.keys() - known:
             choices = ", ".join(sorted(known | StudyCondition.model_fields.keys() - {"metrics"}))

@@ -30,7 +30,7 @@ from scenarios.worlds.families import FAMILIES, generate_world
 from scenarios.worlds.rooms import build_request_fields, build_twin, read_result
 from scenarios.worlds.world import World
 
-type PopulationKind = Literal["random", "invented", "tasks", "polis", "files", "profiles", "cards"]
+type PopulationKind = Literal["random", "invented", "tasks", "polis", "files", "profiles"]
 
 _GENERATED_KINDS = ("random", "invented", "tasks")
 _POLIS_STATEMENTS = 8
@@ -43,7 +43,7 @@ class PopulationSource:
     Attributes:
         kind: `random` generates utility tables, `invented` twins with preferences about `things`, and `tasks` a group
             and a question of one `family` for each room. The others read `path`: `polis` one Polis export, `files` a
-            folder per person, and `profiles` (formerly `cards`) a JSON profile per person.
+            folder per person, and `profiles` a JSON profile per person.
         people: The size of a random or invented population.
         path: A folder, relative to the study file.
     """
@@ -138,7 +138,7 @@ def load_population(source: PopulationSource, seed: int, now: datetime) -> Popul
         case "files":
             folders = [each for each in path.iterdir() if each.is_dir()]
             return _Twins({each.name: _read_folder(each, now - timedelta(hours=1)) for each in folders}, now)
-        case "profiles" | "cards":
+        case "profiles":
             profiles = [Profile.model_validate_json(file.read_bytes()) for file in path.glob("*.json")]
             return _Twins({profile.person: _build_journal(profile) for profile in profiles}, now)
 

@@ -307,11 +307,6 @@ async def test_a_delegated_offer_is_promised_only_for_a_need_that_it_meets(offer
     assert [move.commitment.status for move in (await room.history()).current.moves if move.commitment] == [status]
 
 
-@pytest.mark.parametrize(("kind", "outline"), [("lift", "give a lift"), ("other", "")])
-def test_a_need_from_an_older_journal_loads(kind: str, outline: str) -> None:
-    assert Need.model_validate({"evidence_id": "e", "kind": kind}) == Need(evidence_id="e", outline=outline)
-
-
 async def test_after_reopening_an_unmet_condition_calls_only_a_twin_with_a_new_offer() -> None:
     model = make_model(ana=lambda data: [call("ask_for_help", candidate=1, evidence=find(data["evidence"], "only if"))])
     room = make_room(model, Conditional(subject="heat pump", condition="somebody pays"))
