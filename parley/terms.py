@@ -2,7 +2,7 @@
 
 from typing import Literal, Self
 
-from pydantic import AliasChoices, Field, field_validator
+from pydantic import Field
 
 from parley.identity import derive_id
 from parley.options import Candidate

@@ -103,7 +103,6 @@ class BallotPaper:
 
     def __init__(self, issues: Sequence[Issue], options: Sequence[Option]) -> None:
         self.issues, self.options = issues, options
-        self._marks: dict[str, list[Mark]] = {}  # by name; imported votes repeat each name many times
 
     def parse_vote(self, person: str, chosen: str | None, scores: Mapping[str, float]) -> Vote:
         """Convert a person's own vote into a submission.
@@ -162,11 +161,6 @@ class BallotPaper:
         return next((o for o in self.options if wanted in (o.id, format_option(o, self.issues).casefold())), None)
 
     def _resolve_marks(self, name: str) -> list[Mark]:
-        if name not in self._marks:
-            self._marks[name] = self._find_marks(name)
-        return list(self._marks[name])
-
-    def _find_marks(self, name: str) -> list[Mark]:
         if (option := self._find_option(name)) is not None:
             return [
                 Mark(issue=c.issue, candidate=one.id, says="chosen") for c in option.choices for one in c.candidates

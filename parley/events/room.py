@@ -2,8 +2,6 @@
 
 from typing import Literal
 
-from pydantic import AwareDatetime
-
 from parley.ballots import Absence, Move, ProposalVersion, SealedBallot, SealedCandidates, SealedPosition
 from parley.context import ProjectContext
 from parley.cost import Cost

@@ -60,7 +60,6 @@ class Preference(Leaning, title="Like or dislike"):
         category: What kind of thing it is, if known.
     """
 
-
     type: Literal["preference"] = "preference"
     subject: Phrase
     score: float = Field(ge=-1, le=1, title="How I feel", json_schema_extra=label_choices(_FEELINGS))
@@ -116,7 +115,6 @@ class Preference(Leaning, title="Like or dislike"):
 
 class Opinion(Leaning):
     """A claim, and the person's `agreement` with it from -1 to 1."""
-
 
     type: Literal["opinion"] = "opinion"
     statement: Phrase

@@ -13,7 +13,6 @@ from parley.ballots import IssueStance, SealedBallot, SealedCandidates, SealedPo
 from parley.debate import Speech, Turn
 from parley.journal import Episode
 from parley.options import Candidate, Choice, Option, make_option
-from parley.profile.calendars import Busy
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Statement
 from parley.proposals import Proposal
