@@ -101,7 +101,8 @@ class _Checker:
             case PriceLimit():
                 return self._check_price(entry, value)
             case Capacity():
-                is_work = bool(candidate.has_hours or parse_minutes(self._text)) and not self._is_time
+                has_duration = bool(candidate.has_hours or parse_minutes(self._text))
+                is_work = (has_duration or self._may_be_work()) and not self._is_time
                 status = "unknown" if is_work and not self._fits_capacity(value) else "met"
             case TextConstraint(topic="time") if self._is_delegated:
                 status = "met"
@@ -168,6 +169,11 @@ class _Checker:
         is_something_else = bool(self._named) and self._named <= MEALS | {"item"} and not self.label.unrecognised
         return not (is_something_else or self._is_inedible_item)
 
+    def _may_be_work(self) -> bool:
+        """Whether it is called a task, or names physical work. "React" alone may be a framework."""
+        is_physical = "task" in self._named and "tracked" in self.label.contents.possible
+        return is_physical or "task" in self._asked | find_categories(self._option.candidate.label)
+
     def _may_concern(self, words: str, *, or_time: bool = False) -> bool:
         """Whether a limit in the person's own words, with no topic, may be about the option.
 
@@ -182,7 +188,7 @@ class _Checker:
             return self._may_be_food()
         if categories & OUTINGS and not label.unrecognised:
             return self._may_be_outing()
-        is_physical = self._is_task or self._may_be_outing() or (not categories and self._may_be_food())
+        is_physical = self._may_be_work() or self._may_be_outing() or (not categories and self._may_be_food())
         return is_physical or (or_time and has_time(self._option))
 
     def _names_any(self, words: str) -> bool:
@@ -369,7 +375,7 @@ class _Checker:
             case "travel":
                 return self._may_be_outing()
             case _ if constraint.topic == "access" or constraint.excludes:
-                return self._is_task or self._may_be_outing()
+                return self._may_be_work() or self._may_be_outing()
             case _:
                 return self._may_concern(constraint.text)
 

@@ -48,6 +48,7 @@ def check(proposal: Proposal, label: str, *values: ProfileValue) -> tuple[Constr
         ("Sage green or off-white?", "Sage green", ""),
         ("Ndole or pizza?", "Ndole", "allergy diet back"),
         ("Dinner: Roma or Lotus?", "Roma", "allergy diet access cats price flying back lift"),
+        ("Which: Carrying slabs or Sowing?", "Carrying slabs", "hours back"),
         ("Zorbing or bowling?", "Bowling", "access price back lift"),
     ],
 )
