@@ -85,7 +85,7 @@ def ray_startup(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Startup]:
 
 @pytest.fixture(scope="session")
 def ray_server(ray_startup: Startup) -> RunningServer:
-    """A second server, with the July clock, whose processes tests may kill or suspend."""
+    """The slow suite's server on Ray, with the July clock, whose processes tests may kill or suspend."""
     return ray_startup.server
 
 

@@ -13,6 +13,8 @@ from parley.events.chat import MessageAnswered, MessageSent
 from tests.e2e import stores
 from tests.e2e.server import ApiClient, RunningServer, assert_accepted, assert_problem, make_options, wait_for
 
+pytestmark = pytest.mark.slow
+
 LIKES_SUSHI = "Date: 2026-05-20\n\nI love sushi.\nI like pizza.\n"
 QUESTION = "What do you like to eat?"
 ROUNDS = 3
@@ -23,7 +25,6 @@ def kill(*pids: int) -> None:
         os.kill(pid, signal.SIGKILL)
 
 
-@pytest.mark.slow
 def test_killed_twins_answer_every_message_once(ray_client: ApiClient, ray_server: RunningServer) -> None:
     uid = ray_client.create_person("hydra")
     ray_client.upload(uid, {"a.md": LIKES_SUSHI})
@@ -44,7 +45,6 @@ def test_killed_twins_answer_every_message_once(ray_client: ApiClient, ray_serve
     assert ray_client.profile(uid)["stats"]["chat_turns"] == before + 2 * len(messages)
 
 
-@pytest.mark.slow
 def test_killed_replica_gives_503_and_the_retry_is_answered(ray_client: ApiClient, ray_server: RunningServer) -> None:
     uid = ray_client.create_person("orpheus")
     ray_client.ask(uid, QUESTION)
@@ -69,7 +69,6 @@ def test_killed_replica_gives_503_and_the_retry_is_answered(ray_client: ApiClien
     assert len(stores.read_events(ray_server, uid, MessageSent, MessageAnswered)) == 4
 
 
-@pytest.mark.slow
 def test_killed_proxy_is_replaced_on_the_same_port(ray_client: ApiClient, ray_server: RunningServer) -> None:
     [proxy] = ray_server.descendants("ray::ProxyActor")
     kill(proxy)
@@ -78,7 +77,6 @@ def test_killed_proxy_is_replaced_on_the_same_port(ray_client: ApiClient, ray_se
     assert_problem(ray_client.http.get("/healthz", headers={"Host": "other.example"}), 403)
 
 
-@pytest.mark.slow
 def test_unread_streams_do_not_block_requests(ray_client: ApiClient, ray_server: RunningServer) -> None:
     people = ray_client.create_group("watched", {"ana": {}, "ben": {}})
     request = {
@@ -94,7 +92,6 @@ def test_unread_streams_do_not_block_requests(ray_client: ApiClient, ray_server:
         assert ray_client.room(room)["verdict"] is None
 
 
-@pytest.mark.slow
 def test_killed_projector_resumes(ray_client: ApiClient, ray_server: RunningServer) -> None:
     uid = ray_client.create_person("sisyphus")
     ray_client.upload(uid, {"a.md": LIKES_SUSHI})
@@ -105,7 +102,6 @@ def test_killed_projector_resumes(ray_client: ApiClient, ray_server: RunningServ
     assert stats["position"] == stats["head"]
 
 
-@pytest.mark.slow
 def test_stream_ends_once_when_its_twin_is_killed(ray_client: ApiClient, ray_server: RunningServer) -> None:
     uid = ray_client.create_person("phoenix")
     ray_client.upload(uid, {"a.md": LIKES_SUSHI})
@@ -145,7 +141,6 @@ def test_killed_room_resumes_and_counts_every_ballot_once(ray_client: ApiClient,
     assert state["verdict"] == undisturbed["verdict"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("store", ["postgres", "graph"])
 def test_killed_store_restarts_with_nothing_lost_or_doubled(
     ray_client: ApiClient, ray_server: RunningServer, store: str

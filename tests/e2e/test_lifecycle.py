@@ -16,6 +16,8 @@ from parley.processes import ProcessId, list_process_tree, read_command_line
 from tests.e2e.conftest import Startup
 from tests.e2e.server import ApiClient, RunningServer, start_server, wait_for
 
+pytestmark = pytest.mark.slow
+
 GCS, RAYLET = "/ray.rpc.NodeInfoGcsService/GetAllNodeInfo", "/ray.rpc.NodeManagerService/GetSystemConfig"
 
 
@@ -95,7 +97,6 @@ def test_state_folder_is_private_after_use(ray_server: RunningServer, ray_client
     assert [path for path in (ray_server.state, *ray_server.state.rglob("*")) if is_accessible_to_others(path)] == []
 
 
-@pytest.mark.slow
 def test_killed_ray_is_restarted_without_data_loss(ray_server: RunningServer, ray_client: ApiClient) -> None:
     message = {"session_id": "before", "message_id": "m1"}
     before = ray_client.ask(ray_client.create_person("otto"), "I love sushi.", **message)

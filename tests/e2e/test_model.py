@@ -1,7 +1,9 @@
-"""A server with an LLM: a scripted OpenAI-compatible endpoint, called over HTTP."""
+"""A server on Ray with an LLM: a scripted OpenAI-compatible endpoint, called over HTTP."""
 
 import json
+import os
 import re
+import signal
 from collections.abc import Iterator
 from io import BytesIO
 from typing import Any
@@ -382,3 +384,16 @@ def test_values_are_written_by_a_job_exported_and_erased_with_uncited_evidence(
 
     [written] = client.api.refresh_values(ana).values
     assert client.api.delete_value(ana, written.id).values == []
+
+
+def test_a_killed_twin_returns_with_its_memory_and_its_answers(client: ApiClient, model_server: RunningServer) -> None:
+    message = {"session_id": "killed", "message_id": "m1"}
+    answer, entries = client.ask("ana-dinner", "Do you love sushi?", **message), client.list_preferences("ana-dinner")
+    hosts = model_server.descendants("ray::TwinActor")
+    assert hosts
+    for pid in hosts:
+        os.kill(pid, signal.SIGKILL)
+
+    assert client.ask("ana-dinner", "Do you love sushi?", **message) == answer
+    assert client.list_preferences("ana-dinner") == entries
+    assert set(model_server.descendants("ray::TwinActor")).isdisjoint(hosts)

@@ -4,6 +4,7 @@ import json
 import re
 
 import psycopg
+import pytest
 import redis
 import yaml
 from prometheus_client.parser import text_string_to_metric_families
@@ -62,6 +63,7 @@ def run_reconciliation(client: ApiClient, person: str) -> ReconciliationReport:
     return next(each for each in client.api.get_job_counts().reconciliations if each.person == person)
 
 
+@pytest.mark.slow
 def test_damaged_projections_are_repaired_without_restoring_forgotten_data(
     ray_server: RunningServer, ray_client: ApiClient
 ) -> None:

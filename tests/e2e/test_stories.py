@@ -3,6 +3,7 @@
 import re
 from pathlib import Path
 
+import pytest
 from rich.console import Console
 
 from parley.client import Client
@@ -44,5 +45,6 @@ def test_the_tasks_are_split_by_skill(server: RunningServer, tmp_path: Path) -> 
     assert room.verdict and not room.verdict.provisional
 
 
+@pytest.mark.slow
 def test_vacation_passes_on_ray(ray_server: RunningServer, tmp_path: Path) -> None:
     run_and_check("vacation", ray_server, tmp_path)

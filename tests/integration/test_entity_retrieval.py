@@ -18,8 +18,6 @@ from parley.journal import Draft
 from parley.profile.withheld import fingerprint_sentence
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
-pytestmark = pytest.mark.slow
-
 SISTER, BAKERY = "Maria Lindqvist is my sister.", "Maria Lindqvist sells sourdough."
 PLACE = "The umbrella broke in Lisbon."
 SISTER_QUESTION, PLACE_QUESTION = "What job does my sister have?", "Which cities have I been to?"

@@ -44,7 +44,6 @@ def test_missing_extra_gives_its_install_command(name: str, extra: str, monkeypa
     assert f"pip install '.[{extra}]'" in rejection.value.what_to_do
 
 
-@pytest.mark.slow
 @pytest.mark.lacking("" if shutil.which("espeak-ng") else "Install espeak-ng.")
 def test_voice_note_is_transcribed() -> None:
     speech = subprocess.check_output(["espeak-ng", "-v", "en-us", "-s", "140", "--stdout", "I love the mountains."])

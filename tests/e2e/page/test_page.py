@@ -17,6 +17,8 @@ from tests.e2e.server import SINGLE_PROCESS, ApiClient, assert_problem, running_
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.identity_provider import CLIENT, IdentityProvider
 
+pytestmark = pytest.mark.slow
+
 STORY = load_story("barbecue")
 MARKUP = "<img src=x onerror=alert(1)>"
 HOME_PAGE = b"<!doctype html><html><body><main><p>Welcome to my page. I love kayaking.</p></main></body></html>"

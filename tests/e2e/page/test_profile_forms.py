@@ -63,6 +63,7 @@ def test_the_first_run_form_rules_out_options(server: RunningServer, client: Api
     assert {each["option"] for each in ranked if each["status"] == "violated"} == set(impossible)
 
 
+@pytest.mark.slow
 def test_a_provisional_verdict_asks_and_becomes_firm(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     begin(tab, server, "Pilar")
     tab.page.get_by_label("Sesame").check()
@@ -81,6 +82,7 @@ def test_a_provisional_verdict_asks_and_becomes_firm(server: RunningServer, clie
     expect(tab.page.get_by_role("heading", name="Provisional")).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_an_unused_part_of_a_question_is_shown_and_can_be_dropped(
     server: RunningServer, client: ApiClient, tab: Tab
 ) -> None:
@@ -94,6 +96,7 @@ def test_an_unused_part_of_a_question_is_shown_and_can_be_dropped(
     expect(tab.page.get_by_role("heading", name="Provisional")).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_every_type_can_be_created_and_edited(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     begin(tab, server, "Edith")
     tab.press("Skip")
@@ -122,6 +125,7 @@ def test_every_type_can_be_created_and_edited(server: RunningServer, client: Api
     assert (by_type["knowledge"]["available"], by_type["offer"]["delegated"]) == (False, True)
 
 
+@pytest.mark.slow
 def test_a_reason_becomes_a_value_that_can_be_rewritten(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     begin(tab, server, "Valerie")
     tab.press("Skip")
@@ -154,6 +158,7 @@ def failing_llm(client: ApiClient) -> Iterator[None]:
         client.http.delete("/settings/llm").raise_for_status()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("failing_llm")
 def test_fallbacks_are_shown(server: RunningServer, tab: Tab) -> None:
     begin(tab, server, "Falk")
@@ -169,6 +174,7 @@ def test_fallbacks_are_shown(server: RunningServer, tab: Tab) -> None:
     tab.expect_text("Offline mode was used for judging options")
 
 
+@pytest.mark.slow
 def test_project_rules_can_be_added_and_changed(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     begin(tab, server, "Rula")
     tab.expect_text("Our projects")

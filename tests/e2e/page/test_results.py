@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import expect
 from rich.console import Console
 
@@ -12,6 +13,7 @@ from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer
 
 
+@pytest.mark.slow
 def test_a_task_split_is_a_table_of_people(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     notes = {"wren": {"notes.md": "I love cooking."}, "xan": {"notes.md": "I love driving."}, "yara": {}}
     people = client.create_group("page-tasks", notes)
@@ -23,6 +25,7 @@ def test_a_task_split_is_a_table_of_people(server: RunningServer, client: ApiCli
     tab.check_layout("tasks")
 
 
+@pytest.mark.slow
 def test_the_record_links_to_its_sources_and_is_exported(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     notes = {"uma": "I love pizza because it is easy to share.", "vic": "I like pizza.", "wim": "I hate pizza."}
     people = client.create_group("page-record", {name: {"notes.md": text} for name, text in notes.items()})
@@ -59,6 +62,7 @@ def test_a_card_turns_a_best_guess_into_a_decision(server: RunningServer, client
     expect(tab.page.get_by_role("definition")).to_contain_text("sushi")
 
 
+@pytest.mark.slow
 def test_a_proposal_is_read_in_full(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     wording = "New members send a selfie, which we compare with their photos. Until then, they cannot write to anybody."
     uma, vic = people = client.create_group("page-wording", {"uma": {}, "vic": {}})
@@ -74,6 +78,7 @@ def test_a_proposal_is_read_in_full(server: RunningServer, client: ApiClient, ta
     tab.check_layout("wording-decided")
 
 
+@pytest.mark.slow
 def test_a_draft_is_sent_from_the_page(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     ilse, jon = people = client.create_group("page-drafts", {"ilse": {}, "jon": {}})
     client.api.chat(ilse, message="I love sushi, because it is light. I like tacos.")
@@ -113,6 +118,7 @@ def test_an_unread_sentence_is_linked_from_a_room_and_settled(
     expect(tab.page.get_by_role("heading", name="Allergic to prawn")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_an_option_is_ruled_out_on_the_card(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     notes = {"access.md": "I use a wheelchair."}
     sefa, _ = people = client.create_group("page-limits", {"sefa": notes, "tove": {"notes.md": "I love bowling."}})
@@ -127,6 +133,7 @@ def test_an_option_is_ruled_out_on_the_card(server: RunningServer, client: ApiCl
     expect(tab.page.get_by_role("definition")).to_contain_text("karaoke")
 
 
+@pytest.mark.slow
 def test_the_ballot_replaces_the_card_and_moves_a_guessed_time(
     server: RunningServer, client: ApiClient, tab: Tab
 ) -> None:
@@ -164,6 +171,7 @@ def test_the_demo_goes_as_the_readme_shows(server: RunningServer, tab: Tab, tmp_
     tab.check_layout("room", height=1290)
 
 
+@pytest.mark.slow
 def test_changes_are_attributed_and_a_commitment_is_approved(
     server: RunningServer, client: ApiClient, tab: Tab
 ) -> None:
@@ -245,6 +253,7 @@ def test_changes_are_attributed_and_a_commitment_is_approved(
     tab.check_layout("folded-fact")
 
 
+@pytest.mark.slow
 def test_the_context_that_rules_out_an_option_is_cited(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     people = client.create_group(
         "page-context", {uid: {"notes.md": "I love sushi. I like pizza."} for uid in ("zara", "zeno")}
@@ -259,6 +268,7 @@ def test_the_context_that_rules_out_an_option_is_cited(server: RunningServer, cl
     tab.check_layout("context")
 
 
+@pytest.mark.slow
 def test_members_see_each_response_to_a_plan(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     notes = {"abel": {"notes.md": "I am allergic to peanuts."}, "bria": {"notes.md": "I love curry."}}
     people = client.create_group("page-plan", notes)
@@ -282,6 +292,7 @@ def test_members_see_each_response_to_a_plan(server: RunningServer, client: ApiC
     tab.expect_text("Closed by the organiser")
 
 
+@pytest.mark.slow
 def test_times_are_on_the_viewers_clock_and_follow_their_hours(
     server: RunningServer, client: ApiClient, tab: Tab
 ) -> None:
@@ -307,6 +318,7 @@ def test_times_are_on_the_viewers_clock_and_follow_their_hours(
     assert "11:00" in client.decide("page-zones", question.replace("Mondays", "Fridays"), people)["winner"]
 
 
+@pytest.mark.slow
 def test_a_related_decision_is_replaced_in_one_step(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     people = client.create_group("page-log", {"ida": {}, "jo": {}})
     for person in people:

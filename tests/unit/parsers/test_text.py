@@ -73,6 +73,7 @@ def test_form_feeds_line_ends_and_very_long_lines_stay_as_they_are() -> None:
     assert (document.text_is_upload, document.text.encode() == data) == (True, True)
 
 
+@pytest.mark.slow
 def test_twenty_megabytes_are_read_to_the_last_byte() -> None:
     data = ("I like tea and long walks by the sea, ação. \n" * 430_000).encode()
     document = parse_file("long.md", data, make_parse_options())

@@ -21,8 +21,6 @@ from scenarios.demo.runner import run_story
 from scenarios.demo.story import Story, list_stories, load_story
 from tests.unit.scenarios.story_sample import AT, BALLOTS, CORN, DECISION, FIRST_BALLOTS, REPLIES, ROOM, make_votes
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def story(tmp_path: Path) -> Story:

@@ -139,7 +139,6 @@ async def find_misattributions(world: TwinWorld) -> list[tuple[str, str]]:
     return found
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("source", SOURCES, ids=lambda source: source.__name__)
 async def test_offline_answers_attribute_foreign_sentences(source: Source) -> None:
     world = TwinWorld(dict(NAMES))
@@ -147,7 +146,6 @@ async def test_offline_answers_attribute_foreign_sentences(source: Source) -> No
     assert await find_misattributions(world) == []
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("source", SOURCES, ids=lambda source: source.__name__)
 async def test_llm_answers_attribute_foreign_sentences(source: Source) -> None:
     world = TwinWorld(dict(NAMES), model := EchoModel())
