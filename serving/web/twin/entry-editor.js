@@ -38,9 +38,9 @@ async function selectScope(me, current) {
 /**
  * Open the editor for `entry`, or for a new one. `onSaved` runs once the server has stored it.
  * @param {Session} me @param {Api.ProfileEntryOut} entry @param {Action} onSaved
- * @param {boolean} isPrivate The new entry is private.
+ * @param {Api.UnreadSentence} [sentence] What the new entry stands for. It is shown, and a secret stays one.
  */
-export async function editEntry(me, entry, onSaved, isPrivate = false) {
+export async function editEntry(me, entry, onSaved, sentence) {
   const schemas = await loadValueSchemas();
   const fields = h(".stack");
   const scope = await selectScope(me, entry?.only_for ?? null);
@@ -66,7 +66,7 @@ export async function editEntry(me, entry, onSaved, isPrivate = false) {
       value: editor.read(),
       reason: (hasReason() && reason.value.trim()) || null,
       only_for: JSON.parse(scope.value),
-      private: isPrivate || undefined,
+      private: sentence?.confidential || undefined,
       ...validity.read(),
     };
     const { conflicts } = await post("/twin/{uid}/profile/entries", {
@@ -86,6 +86,7 @@ export async function editEntry(me, entry, onSaved, isPrivate = false) {
   openFormDialog(
     entry ? "Edit entry" : "Add an entry",
     save,
+    sentence && h("q", sentence.quote),
     field("Type", types),
     fields,
     field("Counts", scope),

@@ -19,7 +19,7 @@ export function renderUnread(me, sentences, reload) {
       { "aria-label": sentence.quote },
       h("p", h("q", sentence.quote), " ", h("small", sentence.source_file)),
       actions(
-        button("Enter it", () => editEntry(me, null, () => dismiss([sentence]), sentence.confidential)),
+        button("Enter it", () => editEntry(me, null, () => dismiss([sentence]), sentence)),
         quietButton("Dismiss", () => dismiss([sentence])),
       ),
     );
