@@ -1,4 +1,4 @@
-"""What commands print while the LLM is slow or down."""
+"""What commands send, and what they print while the LLM is slow or down."""
 
 from unittest.mock import MagicMock
 
@@ -45,6 +45,21 @@ def test_decide_says_what_it_waits_for_and_how_to_return(
     assert run_cli(["decide", "Bach or Verdi?", "--with", "ana"]) == 130
     err = capsys.readouterr().err
     assert "Reading the question" in err and "http://parley.test/#/rooms/r1" in err
+
+
+@pytest.mark.parametrize(
+    ("words", "topics"), [("", None), ("neither", []), ("food", ["food"]), ("place food", ["food", "place"])]
+)
+def test_decide_sends_what_the_room_is_about(client: MagicMock, words: str, topics: list[str] | None) -> None:
+    client.get_room.side_effect = KeyboardInterrupt
+    run_cli(["decide", "Mafe or yassa?", "--with", "ana", *(f"--about={each}" for each in words.split())])
+    assert client.open_room.call_args.kwargs["topics"] == topics
+
+
+def test_decide_refuses_an_unknown_topic(client: MagicMock, capsys: pytest.CaptureFixture[str]) -> None:
+    assert run_cli(["decide", "Alien or Up?", "--with", "ana", "--about", "films"]) != 0
+    assert "--about takes food, place or neither." in capsys.readouterr().err
+    client.open_room.assert_not_called()
 
 
 def test_one_outage_is_one_warning(client: MagicMock, capsys: pytest.CaptureFixture[str]) -> None:
