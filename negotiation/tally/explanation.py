@@ -107,13 +107,21 @@ def describe_pending(config: RoomConfig, verdict: RoundResult | PublicResult) ->
     """Return a sentence for each reason that makes the verdict provisional."""
     sentences = [LLM_UNAVAILABLE] if is_degraded(verdict.fallbacks) else []
     for reason, sentence in PENDING_SENTENCES.items():
-        people = [each.person or "somebody" for each in verdict.pending if each.kind == reason]
+        people = [each.person for each in verdict.pending if each.kind == reason]
         if people and reason == "claim":
             sentences.append(name_doubts(verdict) or sentence)
         elif people:
-            sentences.append(sentence.format(config.format_names(people)))
+            sentences.append(sentence.format(_name_people(config, people)))
     sentences += (_CONTEXT_PENDING for each in verdict.pending if each.kind == "context")
     return sentences + [_describe_unused(config) for each in verdict.pending if each.kind == "unused"]
+
+
+def _name_people(config: RoomConfig, people: list[str | None]) -> str:
+    """None stands for a person whose name the reader may not learn."""
+    named = [each for each in people if each]
+    if not named:
+        return "somebody"
+    return config.format_names(named) + ("" if all(people) else " and somebody else")
 
 
 def name_doubts(verdict: RoundResult | PublicResult) -> str:

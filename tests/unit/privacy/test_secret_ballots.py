@@ -55,6 +55,12 @@ async def test_a_provisional_verdict_does_not_say_whose_constraint_is_unknown() 
     assert [each.person for each in for_ana.questions] == ["ana"]
 
 
+async def test_a_provisional_verdict_names_its_reader_before_somebody_else() -> None:
+    group = await Group.create(ana="I am allergic to peanuts.", tom="I am allergic to peanuts.")
+    verdict = (await group.read(await group.decide("Kwarkoo stew", "Peanut curry"), "tom")).verdict
+    assert "It may not be possible for Tom and somebody else." in verdict.explanation
+
+
 @pytest.mark.parametrize(("terms", "scores", "reasons"), [({}, 1, 1), ({"secret": True}, 0, 0)])
 async def test_the_opener_can_only_narrow_what_a_person_allows(terms: dict, scores: int, reasons: int) -> None:
     group = await Group.create(ana=ANA, ben=BEN, cleo="")
