@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from itertools import chain
 
-from parley.attributes import TOPICS, OptionAttributes, Topic
+from parley.attributes import TOPICS, Topic
 from parley.options import Candidate
 from parley.proposals import Proposal
 from parley.questions import Issue
@@ -30,12 +30,9 @@ def find_topics(proposal: Proposal) -> tuple[Topic, ...]:
         return proposal.topics
     if not proposal.shared_issues:  # nobody eats or visits a task
         return ()
-    found, question = set(proposal.topics), proposal.question
+    found = {*proposal.topics, *_read_question(proposal.question)}
     for issue in proposal.issues:
         found |= _read_issue(issue, proposal.question)
-        for title in _list_titles(issue, proposal.question):
-            question = question.replace(title.label, "")
-    found |= _read_question(question)
     if "food" in found and _may_be_restaurants(proposal):
         found.add("place")
     return tuple(topic for topic in TOPICS if topic in found)
@@ -71,43 +68,17 @@ def _read_issue(issue: Issue, question: str) -> set[Topic]:
     if issue.subject_kind == "task":
         return set()
     topics = set[Topic]() if isinstance(issue, PlanIssue) else _read_question(issue.name)
-    titles = _list_titles(issue, question)
     for option in _list_options(issue):
-        if option not in titles:
-            topics |= _read_option(option)
+        attributes = option.attributes
+        topics |= _select_topics(attributes.categories) | _read_name(option.description)
+        if attributes.diets or _is_dish(option):
+            topics.add("food")
+        if attributes.access:
+            topics.add("place")
     asked = find_issue_categories(issue.name, question)
     if asked & TRIPS and not asked & MEALS and not isinstance(issue, PlanIssue):  # Turkey is a destination here
         topics.discard("food")
     return topics
-
-
-def _read_option(option: Candidate) -> set[Topic]:
-    attributes = option.attributes
-    topics = _select_topics(attributes.categories) | _read_name(option.description)
-    if attributes.diets or _is_dish(option):
-        topics.add("food")
-    if attributes.access:
-        topics.add("place")
-    return topics
-
-
-def _list_titles(issue: Issue, question: str) -> list[Candidate]:
-    """Return the options that only sound like food or a place, as "Jurassic Park" does beside "Alien" and "Up".
-
-    Only those that the question lists are compared, so an option that is added later always counts.
-    """
-    listed = [each for each in _list_options(issue) if each.label in question]
-    named = [_read_option(each) for each in listed]
-    rare = {topic for topic in TOPICS if 2 * sum(topic in each for each in named) < len(listed)}
-    pairs = zip(listed, named, strict=True)
-    return [option for option, topics in pairs if topics and topics <= rare and _may_be_title(option)]
-
-
-def _may_be_title(option: Candidate) -> bool:
-    """Whether it is a bare name with an unknown word. One that ends in a food, like "Priya's curry", is that food."""
-    label = read_label(option.description)
-    has_details = len(label.parts) > 1 or option.attributes != OptionAttributes()
-    return bool(label.unrecognised) and not has_details and "food" not in _read_name(option.description)
 
 
 def _read_name(text: str) -> set[Topic]:
