@@ -64,8 +64,6 @@ class RetrievalRequest:
     def allows(self, memory: Memory) -> bool:
         """Whether the sender may see a memory. Guests never see chat messages, private text or credentials."""
         data = memory.metadata
-        if data["source"] == "verdict":  # stored before there was a decision log, and perhaps superseded
-            return False
         if self.projects is None:
             return data["journal_id"] != self.event_id
         is_shared = data["source"] != "chat" and not data.get("private") and data.get("project") in self.projects

@@ -40,7 +40,7 @@ async def run_tool_round(
     today = format_day(request.now.astimezone(request.zone))
     prompt = TOOLS_PROMPT.format(name=request.profile.name, today=today, data="\n".join(map(encode_line, data)))
     messages = [ChatMessage(role="system", content=prompt), *list_turns(request)]
-    for call in (await call_tools(model, messages, tools, required=True)).calls[:_MAX_CALLS]:
+    for call in (await call_tools(model, messages, tools)).calls[:_MAX_CALLS]:
         try:
             tool = parse_call(call, tools)
         except ValueError as error:

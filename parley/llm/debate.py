@@ -93,7 +93,7 @@ class DebatePrompt:
             content = json.dumps({**self._present_debate(shown), **data}, ensure_ascii=False, separators=(",", ":"))
             messages = [system, ChatMessage(role="user", content=content)]
             try:
-                calls = (await call_tools(model, messages, (*tools, StaySilent), required=True)).calls
+                calls = (await call_tools(model, messages, (*tools, StaySilent))).calls
                 break
             except LlmTooLarge:
                 if shown <= 1:

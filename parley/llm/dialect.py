@@ -52,8 +52,7 @@ class Dialect:
         limit = "max_completion_tokens" if "max_tokens" in self.refused else "max_tokens"
         request: dict[str, Any] = {limit: max_tokens}
         if schema is not None and issubclass(schema, ToolReply) and "tools" not in self.refused:
-            choice = "required" if schema.is_call_required else "auto"
-            request |= {"tools": list(map(describe_tool, schema.tools)), "tool_choice": choice, "temperature": 0}
+            request |= {"tools": list(map(describe_tool, schema.tools)), "tool_choice": "required", "temperature": 0}
         elif schema is not None:
             messages = [describe_schema(schema), *messages]  # Providers cache a prefix that does not change.
             request |= {"response_format": build_response_format(schema), "temperature": 0}

@@ -127,9 +127,9 @@ class OpenAIEndpoint:
                     if schema:
                         raise LlmTooLarge(f"{self.model} reached its output limit (PARLEY_MODEL__TOKENS_PER_ANSWER)")
                 if "tools" in request:
-                    text = output.answer if output.tool_calls else self._require_answer(output.answer, output)
-                    if output.tool_calls or request["tool_choice"] == "auto":
-                        return ToolReply(text=text, calls=tuple(output.tool_calls)).model_dump_json()
+                    if output.tool_calls:
+                        return ToolReply(text=output.answer, calls=tuple(output.tool_calls)).model_dump_json()
+                    self._require_answer(output.answer, output)
                     self._dialect = self._dialect.without({"tools"})  # it ignores them
                     continue
                 # Ollama returns the constrained output of some models in the reasoning field.

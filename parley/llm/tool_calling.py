@@ -21,23 +21,18 @@ class ToolReply(Value):
     """The output schema of a request with tools."""
 
     tools: ClassVar[tuple[type[Tool], ...]] = ()
-    is_call_required: ClassVar[bool] = False
 
     text: str = ""
     calls: tuple[ToolCall, ...] = ()
 
 
-async def call_tools(
-    model: ChatModel, messages: Sequence[ChatMessage], tools: Sequence[type[Tool]], *, required: bool = False
-) -> ToolReply:
-    """Let the model call tools, in one request. Nothing is executed.
+async def call_tools(model: ChatModel, messages: Sequence[ChatMessage], tools: Sequence[type[Tool]]) -> ToolReply:
+    """Ask the model for at least one tool call, in one request. Nothing is executed.
 
     Args:
         model: The LLM.
         messages: The conversation so far.
         tools: What the model may call; at least one.
-        required: Ask for at least one call instead of a text. Only then is an endpoint detected that ignores tools
-            without an error.
 
     Returns:
         The reply. Validate each of its `calls` with `parse_call`.
@@ -45,7 +40,7 @@ async def call_tools(
     Raises:
         LlmError: The request failed.
     """
-    schema = _build_reply_schema(tuple(tools), required=required)
+    schema = _build_reply_schema(tuple(tools))
     return schema.model_validate_json(await model.complete(messages, schema=schema))
 
 
@@ -78,17 +73,17 @@ def decode_call(encoded: dict[str, Any]) -> ToolCall:
 
 
 @cache
-def _build_reply_schema(tools: tuple[type[Tool], ...], *, required: bool) -> type[ToolReply]:
+def _build_reply_schema(tools: tuple[type[Tool], ...]) -> type[ToolReply]:
     """The JSON schema lists each tool's arguments, but they are not validated: one bad call must not lose the rest."""
     shapes = (create_model(f"{tool.__name__}Call", name=_fix_name(tool), arguments=tool) for tool in tools)
     described = BeforeValidator(lambda call: call, json_schema_input_type=reduce(operator.or_, shapes))
     schema = create_model(
         "ToolReply",
         __base__=ToolReply,
-        __doc__="At least one tool call." if required else "Tool calls, whose results you will get, or a final text.",
+        __doc__="At least one tool call.",
         calls=(tuple[Annotated[ToolCall, described], ...], ()),
     )
-    schema.tools, schema.is_call_required = tools, required
+    schema.tools = tools
     return schema
 
 

@@ -202,8 +202,8 @@ async def test_tool_calls_use_the_openai_format() -> None:
 async def test_endpoint_without_tools_gets_structured_output(reaction: Json) -> None:
     answer = '{"calls":[{"name":"book_table","arguments":{"seats":4}}]}'
     async with connect(lambda body: dict(reaction) if "tools" in body else {"content": answer}) as (model, requests):
-        reply = await call_tools(model, MESSAGES, [BookTable], required=True)
-        await call_tools(model, [*MESSAGES, ChatMessage(role="user", content="Again.")], [BookTable], required=True)
+        reply = await call_tools(model, MESSAGES, [BookTable])
+        await call_tools(model, [*MESSAGES, ChatMessage(role="user", content="Again.")], [BookTable])
     assert parse_call(reply.calls[0], [BookTable]) == BookTable(seats=4)
     assert ["tools" in each for each in requests[-3:]] == [True, False, False]
     assert "How many people come" in requests[-2]["messages"][0]["content"]
