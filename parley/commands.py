@@ -39,6 +39,11 @@ class Command(Value):
     )
     question: str = Field(default="", description="A separate question in the same message, verbatim. Usually empty.")
 
+    @property
+    def is_bare_forget(self) -> bool:
+        """Whether it asks to forget, but names nothing: "Forget it"."""
+        return self.action == "forget" and not self.topic
+
 
 def parse_command(text: str) -> Command | None:
     """Find a command at the start of a sentence in the first line, outside quotation marks. It has no `question`."""

@@ -11,18 +11,25 @@ from itertools import islice
 from textwrap import shorten
 from typing import NamedTuple
 
-from actors.chat.confirmation import PROFILE_LINK, describe_confidential, describe_entries, describe_unused
+from actors.chat.confirmation import (
+    LIMITS_LINK,
+    PROFILE_LINK,
+    REST_NOT_RECORDED,
+    describe_confidential,
+    describe_entries,
+    describe_unused,
+)
 from actors.chat.interface import AnswerRequest, CommandTarget, Selection
 from actors.chat.retraction import build_forgetting_drafts, list_exchange_ids, preview_drafts
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import TwinDependencies
 from actors.matching.similarity import SimilarityService
 from actors.profile.attribution import may_answer_for_owner
-from actors.profile.citations import cite_entries, contains_words, describe_entry, is_source
+from actors.profile.citations import cite_entries, cite_unread, contains_words, describe_entry, is_source
 from actors.profile.corrections import build_correction, plan_correction, plan_dismissal
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
-from actors.profile.sentence_types import is_question_sentence
+from actors.profile.sentence_types import is_question_sentence, keep_statements
 from actors.profile.validity import is_outdated
 from parley.answers import Answer, PickList
 from parley.commands import Command
@@ -37,7 +44,7 @@ from parley.profile.unread import UnreadSentence
 from parley.profile.withheld import fingerprint_sentence, fingerprint_statements
 from parley.records import Evidence, Memory
 from parley.text.quotation import quote_text, split_quotable
-from parley.text.words import measure_overlap, split_words
+from parley.text.words import collect_stems, measure_overlap, split_words
 
 CAN_BE_UNDONE = 'Say "undo" next to bring it back.'
 
@@ -123,6 +130,8 @@ class CommandRunner:
             selection = await self.dependencies.answerer.select_targets(self.request, self.command, candidates)
         answer, drafts = await self._apply(selection, candidates, sources)
         drafts = [*drafts, *self._settle_unread(selection)]
+        if self._has_unrecorded_rest():
+            answer = answer.replace(text=f"{answer.text}\n{REST_NOT_RECORDED}", links=(*answer.links, LIMITS_LINK))
         fallbacks = [selection.fallback] if selection.fallback else []
         return CommandResult(answer.replace(rejected=selection.rejected, fallbacks=fallbacks), drafts)
 
@@ -156,7 +165,7 @@ class CommandRunner:
             case "forget":
                 return await self._forget(targets, candidates, sources)
             case "keep_private":
-                return self._keep_private(entries)
+                return self._keep_private(targets)
             case "share":
                 drafts = self._correct(entries, "not_private")
                 text = f"This is no longer private: {_list_targets(targets)}. {_NAMING}"
@@ -164,6 +173,12 @@ class CommandRunner:
                 drafts = [*self._correct(entries, "do_not_use"), *self._withhold_messages()]
                 text = describe_unused(entries, self.fold)
         return CommandResult(Answer(text=text, evidence=cite_entries(entries)), drafts)
+
+    def _has_unrecorded_rest(self) -> bool:
+        """Whether the message also tells something that gave no entry, and that is not itself to be forgotten."""
+        if self.recorded.entries or self.recorded.unread or self.command.is_bare_forget:
+            return False
+        return bool(collect_stems(keep_statements(self._rest)))
 
     def _settle_unread(self, selection: Selection) -> list[Draft]:
         """A command such as "Do not use my allergy" states no limit. A secret that names nothing known may."""
@@ -223,6 +238,9 @@ class CommandRunner:
                 for key, text in sentences.items()
                 if key not in self.fold.silenced
             ]
+        elif self.command.action == "keep_private":
+            unread = (each for each in self.fold.profile.unread if each not in self.recorded.unread)
+            targets += [CommandTarget(each.id, each.quote, frozenset([each.id])) for each in unread]
 
         def rank(target: CommandTarget) -> tuple[bool, float]:
             cosine = max((similar.get(key, 0.0) for key in target.sentences), default=0.0)
@@ -233,10 +251,10 @@ class CommandRunner:
 
     async def _list_likeliest(self, candidates: Sequence[CommandTarget]) -> list[CommandTarget]:
         """List what is closest to the topic first, without questions, ended entries and what would not change."""
-        likeliest = []
+        likeliest, hidden = [], {each.id for each in self.fold.profile.unread if each.confidential}
         for target in candidates:
             if target.entry is None:
-                is_pointless = is_question_sentence(target.text)
+                is_pointless = target.key in hidden or is_question_sentence(target.text)
             else:
                 is_hidden = self.command.action == "keep_private" and target.entry.confidential
                 is_unused = self.command.action == "do_not_use" and target.entry.unused
@@ -294,17 +312,24 @@ class CommandRunner:
         quoting = (source.evidence for source in sources if not source.sentences.keys().isdisjoint(keys))
         return Answer(
             text="\n".join([_WHICH[action], *lines]),
-            evidence=(*cite_entries(_list_entries(named.values())), *quoting),
+            evidence=(*cite_entries(_list_entries(named.values())), *self._cite_unread(keys), *quoting),
             pick_list=PickList(action=action, keys=tuple(keys), lines=tuple(lines)),
             links=(PROFILE_LINK,),
         )
 
-    def _keep_private(self, selected: Sequence[ProfileEntry]) -> CommandResult:
-        """Hide the entries, with whatever the command itself states."""
-        entries = {entry.id: entry for entry in (*selected, *self._restated)}
-        drafts = [*self._correct(entries.values(), "private"), *self._withhold_messages()]
-        text = describe_confidential(list(entries.values()), preview_drafts(self.fold, self.message, drafts)[0])
-        return CommandResult(Answer(text=text, evidence=cite_entries(entries.values())), drafts)
+    def _keep_private(self, targets: Sequence[CommandTarget]) -> CommandResult:
+        """Hide the entries and unread sentences, with whatever the command itself states."""
+        entries = list({entry.id: entry for entry in (*_list_entries(targets), *self._restated)}.values())
+        unread = self._cite_unread([target.key for target in targets])
+        drafts = [*self._correct(entries, "private"), *self._withhold_messages()]
+        for each in unread:
+            key = f"{self.message.id}:{each.id}"
+            drafts += build_correction(self.fold, [each.id], "private", key, self.message.occurred_at)
+        text = describe_confidential(entries, preview_drafts(self.fold, self.message, drafts)[0], unread=unread)
+        return CommandResult(Answer(text=text, evidence=(*cite_entries(entries), *unread)), drafts)
+
+    def _cite_unread(self, keys: Sequence[str]) -> list[Evidence]:
+        return [cite_unread(each) for each in self.fold.profile.unread if each.id in keys]
 
     @property
     def _restated(self) -> list[ProfileEntry]:

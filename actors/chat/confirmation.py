@@ -14,6 +14,8 @@ from parley.profile.claims import identify_claim
 from parley.profile.entries import ProfileEntry
 from parley.profile.tastes import Leaning
 from parley.profile.unread import UnreadSentence
+from parley.records import Evidence
+from parley.text.quotation import quote_text
 
 PROFILE_LINK = PageLink(label="Your profile", fragment="#/profile")
 LIMITS_LINK = PageLink(label="The form for limits", fragment="#/limits")
@@ -23,9 +25,10 @@ NOTHING_RECORDED = (
     "If it should rule options out, use the form for limits."
 )
 NOTHING_READ = (
-    "I changed nothing in your profile. Without an LLM I read only plain statements, such as “I am vegan”, "
-    "and only search the rest. To rule something out, use the form for limits."
+    "I changed nothing in your profile. Without an LLM I read only plain statements, such as “I am vegan”. "
+    "To rule something out, use the form for limits. To search, ask a question."
 )
+REST_NOT_RECORDED = "I recorded nothing from the rest of your message. To rule something out, use the form for limits."
 NO_ENTRY_CHANGED = "I changed none of your entries."
 NAME_THE_SECRET = 'If you meant something else, name it, as in "Keep my budget private".'
 UNCLEAR_AUTHOR = (
@@ -88,10 +91,14 @@ def describe_unread(sentences: Sequence[UnreadSentence]) -> str:
 
 
 def describe_confidential(
-    entries: Sequence[ProfileEntry], fold: ProfileFold, opening: str = "I'll keep this private"
+    entries: Sequence[ProfileEntry],
+    fold: ProfileFold,
+    opening: str = "I'll keep this private",
+    unread: Sequence[Evidence] = (),
 ) -> str:
-    """Name the entries that have become confidential, and say whether their constraints still count."""
-    descriptions = dict.fromkeys(describe_entry(entry, fold.timezone) for entry in entries)
+    """Name the entries and sentences that have become confidential, and say whether constraints still count."""
+    descriptions = [*dict.fromkeys(describe_entry(entry, fold.timezone) for entry in entries)]
+    descriptions += [quote_text(each.quote) for each in unread]
     text = f"{opening}: {'; '.join(descriptions)}."
     if _find_muted(entries, fold):
         return f"{text} {VETOES_NOTHING}"

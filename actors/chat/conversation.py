@@ -30,10 +30,12 @@ from actors.chat.tool_schemas import OWNER_TOOLS
 from actors.chat.toolbox import Toolbox
 from actors.chat.visibility import build_request, redact_memory
 from actors.dependencies import Principal, TwinDependencies
-from actors.profile.citations import cite_entries
+from actors.profile.citations import cite_entries, describe_entry
+from actors.profile.corrections import plan_dismissal
 from actors.profile.fold import ProfileFold
 from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile.memories import as_stored, build_memories, cite_memory
+from actors.profile.sentence_types import keep_statements
 from parley.answers import Answer, PageLink
 from parley.commands import Command, find_named_secret
 from parley.disclosure import ListAddition
@@ -47,6 +49,7 @@ from parley.ports import ToolCall
 from parley.profile.entries import ProfileEntry
 from parley.records import Evidence, Memory
 from parley.text.quotation import split_by_author
+from parley.text.words import collect_stems, split_words
 
 _MAX_FRESH = 40  # unindexed messages that are added to the evidence
 _RECALL_DEPTH = 5  # passages in which a self-test looks for its fact
@@ -145,6 +148,9 @@ class TwinChat:
                 answer = _join_answers(
                     answer, await self._ask(replace(search, text=command.question), fresh, fold, sink)
                 )
+        elif recorded.unread and _only_asks_about_known(event.content, recorded, fold):
+            drafts = plan_dismissal(fold, [each.id for each in recorded.unread], str(message.id), message.occurred_at)
+            recorded = recorded.replace(unread=())
         if request.is_owner:
             hidden = _find_newly_confidential(message, turns, fold, reported=answer.evidence if command else ())
             is_statement = reply.is_statement and not (command or hidden)
@@ -274,6 +280,16 @@ def _find_command(reply: Reply, request: AnswerRequest, message: MessageSent) ->
     if reply.command is None and message.private:
         return find_named_secret(request.command_text)
     return reply.command
+
+
+def _only_asks_about_known(message: str, recorded: ProfileUpdate, fold: ProfileFold) -> bool:
+    """A request such as "Remind me what I'm allergic to" states no limit, if a known one has all but its first word."""
+    topic = collect_stems(" ".join(word for word in split_words(message)[1:] if "'" not in word))
+    if keep_statements(message) or not topic:
+        return False
+    known = [describe_entry(entry, fold.timezone) for entry in fold.profile.constraints]
+    known += [each.quote for each in fold.profile.unread if each not in recorded.unread]
+    return any(topic <= collect_stems(text) for text in known)
 
 
 def _precedes(turn: Episode[ChatTurn], message: Episode[MessageSent]) -> bool:

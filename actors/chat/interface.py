@@ -148,7 +148,7 @@ class CommandTarget:
     """Something that a command may apply to: a profile entry, or a sentence of the owner.
 
     Attributes:
-        key: The entry's ID or the sentence's fingerprint.
+        key: The ID of the entry or of the unread sentence, or any other sentence's fingerprint.
         text: The entry's description, or the sentence.
         sentences: Fingerprints of the sentences that state it.
         entry: The entry, if it is one.

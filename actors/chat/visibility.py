@@ -67,7 +67,8 @@ class _View:
             for entry in fold.profile.entries
             if fold.profile.corrected.get(entry.id) == "not_any_more" or (entry.private and not self._is_owner)
         ]
-        self._withheld = fold.silenced | fingerprint_statements(self._hidden)
+        secrets = [each for each in fold.statements.values() if each.is_unread and each.private and not self._is_owner]
+        self._withheld = fold.silenced | fingerprint_statements([*self._hidden, *secrets])
         self.profile = self._select_profile(fold.profile if projects is None else fold.build_shared_profile(projects))
 
     def build_passages(self, found: Retrieved) -> list[ChatPassage]:
@@ -124,6 +125,7 @@ class _View:
             corrected=profile.corrected,
             tuning=profile.tuning,
             account=profile.account,
+            unread=profile.unread if self._is_owner else (),
         )
 
     def _quote_entry(self, entry: ProfileEntry, timezone: str) -> ProfileEntry:

@@ -9,6 +9,7 @@ from parley.profile.account import ValueStatement
 from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.decisions import Decision
 from parley.profile.entries import ProfileEntry
+from parley.profile.unread import UnreadSentence
 from parley.records import Evidence, Span
 from parley.text.quotation import sanitise_name
 from parley.text.words import split_words
@@ -28,6 +29,12 @@ def cite_entries(entries: Iterable[ProfileEntry]) -> tuple[Evidence, ...]:
         )
         for entry in {entry.id: entry for entry in entries}.values()
     )
+
+
+def cite_unread(sentence: UnreadSentence) -> Evidence:
+    """Cite a sentence that gave no entry."""
+    source = "document" if sentence.source_file else "chat"
+    return Evidence(id=sentence.id, source=source, quote=sentence.quote, whose="own", source_file=sentence.source_file)
 
 
 def cite_decision(evidence_id: str, decision: Decision) -> Evidence:

@@ -7,14 +7,16 @@ from actors.chat.interface import AnswerRequest, Reply, TextSink
 from actors.chat.offline.availability import search_calendar
 from actors.chat.offline.commands import read_command
 from actors.chat.offline.decisions import asks_for_decision, look_up_decisions, search_with_decisions
-from actors.chat.offline.lookup import ProfileLookup, asks_about_profile, simplify_question
+from actors.chat.offline.lookup import ProfileLookup, asks_about_limits, simplify_question
 from actors.chat.tool_schemas import ListWaiting
 from actors.chat.workspace import join_results
 from actors.matching.similarity import SimilarityService
+from actors.profile.citations import contains_words
 from actors.profile.sentence_types import keep_statements
 from actors.profile.voice import apply_style
 from memory.retrieval.query import to_first_person
 from parley.answers import PageLink
+from parley.commands import Command
 from parley.ports import Embedder
 from parley.text.quotation import split_quotable
 from parley.text.words import collect_stems
@@ -23,7 +25,7 @@ DONT_KNOW = "I don't know: I found nothing about that."
 _USE_THE_PAGE = "To ask a group, vote, get advice or change your profile, use the page."
 ONLY_SEARCHED = f"Without an LLM I can only search. {_USE_THE_PAGE}"
 ABILITIES = (
-    "Without an LLM I answer plain questions, such as “What do you know about me?”, “Am I free on Friday?”, "
+    "Without an LLM I answer plain questions, such as “What do you know about me?”, “Am I free on 16 May?”, "
     f"“What did we decide?” or “What is waiting?”, and only search for the rest. {_USE_THE_PAGE}"
 )
 
@@ -31,6 +33,7 @@ _PAGES = (
     PageLink(label="Ask a group", fragment="#/ask"),
     PageLink(label="Advice", fragment="#/advice"),
     PROFILE_LINK,
+    PageLink(label="Your inbox", fragment="#/inbox"),
 )
 _NOT_DECIDED = "I found nothing on that in the decision log."
 _WAITING_FORMS = ("what is waiting", "what is waiting for me")
@@ -45,7 +48,8 @@ class OfflineAnswerGenerator:
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
         """Return a command, a lookup or search results. Any text goes to `sink` in one piece."""
-        if command := read_command(request.command_text):
+        command = read_command(request.command_text)
+        if command and not _opens_statement(command, request):
             return Reply(kind="command", command=command)
         reply = await self._compose_reply(request)
         if reply.kind == "unknown" and not request.is_owner:
@@ -61,19 +65,24 @@ class OfflineAnswerGenerator:
         is_statement = request.is_owner and bool(keep_statements(message))
         reply = await self._look_up(question, request)
         if reply:
-            return reply.replace(is_statement=is_statement and bool(asked))
-
-        may_be_query = message[-1:].isalnum() and not request.recorded  # keywords, or a question without its mark
-        only_states = (is_statement and not asked) or any(asked in entry.quote for entry in request.recorded)
-        if may_be_query or not only_states:
-            reply = await search_everything(question, request, self._similarity, with_calendar=not only_states)
-        if only_states:
-            return (reply or Reply(kind="recorded")).replace(is_statement=is_statement)
-        if reply is None:
-            reply = _admit_no_result(question, request)
-        elif request.is_owner:  # The question may have been a request, which must not seem to be carried out.
-            reply = reply.replace(text=f"{reply.text}\n{ONLY_SEARCHED}")
+            is_statement = is_statement and bool(asked)
+        elif (is_statement and not asked) or any(asked in entry.quote for entry in request.recorded):
+            return Reply(kind="recorded", is_statement=is_statement)
+        else:
+            reply = await self._search(question, request)
+        if request.profile.unread and (reply.kind == "unknown" or asks_about_limits(question)):
+            note = f"Sentences that may state a limit, but that I could not read: {len(request.profile.unread)}."
+            reply = reply.replace(
+                text=f"{reply.text}\n{note} Check them in your profile.", links=(*reply.links, PROFILE_LINK)
+            )
         return reply.replace(is_statement=is_statement)
+
+    async def _search(self, question: str, request: AnswerRequest) -> Reply:
+        """The question may have been a request, which must not seem to be carried out."""
+        reply = await search_everything(question, request, self._similarity)
+        if reply is None:
+            return _admit_no_result(question, request)
+        return reply.replace(text=f"{reply.text}\n{ONLY_SEARCHED}") if request.is_owner else reply
 
     async def _look_up(self, question: str, request: AnswerRequest) -> Reply | None:
         """Answer a question of a known form from the inbox, the decision log, the profile or the calendar."""
@@ -89,17 +98,11 @@ class OfflineAnswerGenerator:
         return reply.replace(text=text)
 
 
-async def search_everything(
-    query: str, request: AnswerRequest, similarity: SimilarityService, *, with_calendar: bool = True
-) -> Reply | None:
-    """Search the decisions, the calendar and the texts. Return None if nothing is close, or the query has no topic.
-
-    Args:
-        with_calendar: False for a statement, since "You're free on Friday" would seem to contradict an unread one.
-    """
+async def search_everything(query: str, request: AnswerRequest, similarity: SimilarityService) -> Reply | None:
+    """Search the decisions, the calendar and the texts. Return None if nothing is close, or the query has no topic."""
     if not collect_stems(query):
         return None
-    calendar = search_calendar(query, request) if with_calendar else None
+    calendar = search_calendar(query, request)
     if calendar:  # Its file would give the same appointments again.
         files = {each.source_file for each in request.profile.calendars}
         request = replace(request, passages=[x for x in request.passages if x.evidence.source_file not in files])
@@ -115,11 +118,17 @@ async def search_everything(
     )
 
 
+def _opens_statement(command: Command, request: AnswerRequest) -> bool:
+    """In "Forget it, I love jazz now" it is a figure of speech: the whole sentence was recorded."""
+    return command.is_bare_forget and any(contains_words(entry.quote, command.quote) for entry in request.recorded)
+
+
 def _admit_no_result(question: str, request: AnswerRequest) -> Reply:
-    """A question of an unknown form may have been a request, so the owner is told what the chat can do."""
+    """Give what needs no guess: what the chat can do, how much the profile holds, and where to go on."""
     if request.decisions and asks_for_decision(question):
         return Reply(kind="unknown", text=_NOT_DECIDED)
-    if asks_about_profile(question) or not request.is_owner:
-        return Reply(kind="unknown", text=DONT_KNOW)
     text = f"{DONT_KNOW} {ABILITIES}" if collect_stems(question) else ABILITIES
-    return Reply(kind="unknown", text=text, links=_PAGES)
+    counts = (
+        f"Entries in your profile: {len(request.profile.current)}. Hard limits: {len(request.profile.constraints)}."
+    )
+    return Reply(kind="unknown", text=f"{text}\n{counts}", links=_PAGES)

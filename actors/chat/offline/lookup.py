@@ -203,9 +203,10 @@ class ProfileLookup:
         return text if text.endswith((".", "!")) else f"{text}."
 
 
-def asks_about_profile(question: str) -> bool:
-    """Return whether a question in the first person has a known form, even if no entry answers it."""
-    return any(pattern.fullmatch(simplify_question(question)) for pattern in _PATTERNS.values())
+def asks_about_limits(question: str) -> bool:
+    """Return whether a question in the first person has a form that an unread sentence might answer."""
+    forms = ("portrait", "allergies", "food_limits", "limits", "food")
+    return any(_PATTERNS[form].fullmatch(simplify_question(question)) for form in forms)
 
 
 def find_decision_topic(question: str) -> str | None:

@@ -44,6 +44,7 @@ from ingestion.extraction.offline.values import (
     read_times,
 )
 from ingestion.extraction.privacy import requests_secrecy
+from parley.commands import parse_command
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, TextConstraint
 from parley.profile.food import Allergy, Diet
@@ -76,7 +77,7 @@ def _read_opinion(agreement: float, text: str, _: ExtractionContext) -> list[Fin
     parts = [word.partition("'")[0] for word in split_words(text)]
     non_subjects = (PRONOUNS | AUXILIARIES | PREPOSITIONS | {"my", "your", "maybe", "if"}) - {"we", "there"}
     is_claim = len(parts) >= 3 and parts[0] not in non_subjects and len(text) <= MAX_PHRASE_CHARS
-    return [Finding(Opinion(statement=text, agreement=agreement))] if is_claim else []
+    return [Finding(Opinion(statement=text, agreement=agreement))] if is_claim and not requests_secrecy(text) else []
 
 
 def _read_conditional(text: str, context: ExtractionContext) -> list[Finding]:
@@ -177,11 +178,14 @@ _REASON = re.compile(r"\b(?:because|so that)\b")
 def read_sentence(sentence: str, context: ExtractionContext) -> list[Finding]:
     """Return what a sentence states, or nothing unless the table understands each of its clauses.
 
-    Only a request for secrecy and a reason need not be understood. Neither changes what is stated.
+    Only a request for secrecy, a reason and an opening "forget it" need not be understood. None changes what is stated.
     """
     statement, reason = split_reason(sentence)
     findings: list[Finding] = []
-    for clause in split_clauses(statement):
+    clauses = split_clauses(statement)
+    if clauses and (command := parse_command(clauses[0].text)) and command.is_bare_forget:
+        clauses = clauses[1:]
+    for clause in clauses:
         found = _read_next_clause(clause, findings, context)
         if not (found or requests_secrecy(clause.text)):
             return []

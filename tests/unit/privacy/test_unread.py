@@ -95,6 +95,55 @@ async def test_a_command_about_a_known_limit_is_not_listed(command: str) -> None
     assert await list_unread(group) == []
 
 
+async def test_it_is_erased_with_its_file() -> None:
+    group = await Group.create(ana=DIARY)
+    [sentence] = (await group.twins["ana"].profile()).unread
+    kept = []
+    for each in await group.world.journal.read(twin_address("ana")):
+        payload = each.event.model_dump()  # The query `file_events` finds a file's events by these fields.
+        file = payload.get("sha256") or payload.get("statement", {}).get("span", {}).get("document")
+        if file != sentence.span.document:
+            kept.append(each)
+    fold = ProfileFold("ana", "Ana", "UTC")
+    fold.read(kept)
+    assert not fold.profile.unread and "zqxpen" not in str(kept)
+
+
+async def test_a_request_for_secrecy_can_name_it() -> None:
+    world = (await Group.create(ana="I love pizza.", ben="")).world
+    text, question = "The zqxpen stairs are a nightmare.", "Are the zqxpen stairs a nightmare?"
+    await world.upload("ana", "shared.md", text)
+    assert all(["zqxpen" in await world.ask(twin, question, "m1", "ben") for twin in ("ana", "ben")])
+    answer = await send(world, "Keep the stairs thing private")
+    [sentence] = (await (await world.twin("ana")).profile()).unread
+    assert sentence.confidential and [each.id for each in answer.evidence] == [sentence.id]
+    assert answer.text == f'I\'ll keep this private: "{text}".'
+    assert not any(["zqxpen" in await world.ask(twin, question, "m2", "ben") for twin in ("ana", "ben")])
+
+
+@pytest.mark.parametrize(
+    ("message", "is_listed"),
+    [
+        ("Remind me what I'm allergic to", False),
+        ("what am i allergic to", False),
+        ("Tell me where to eat with my latex allergy", True),
+        ("Find me a pub without stairs", True),
+        ("Keep this private: I carry an EpiPen for sesame", True),
+    ],
+)
+async def test_a_request_is_listed_only_if_it_may_tell_something_new(message: str, is_listed: bool) -> None:
+    group = await Group.create(ana="I'm allergic to peanuts.")
+    assert ("cannot read" in (await send(group.world, message)).text) == is_listed
+    assert await list_unread(group) == [message] * is_listed
+
+
+@pytest.mark.parametrize("question", ["what can't I eat?", "anything I need to answer?"])
+async def test_only_its_author_is_reminded_of_it(question: str) -> None:
+    group = await Group.create(ana=f"I'm vegan.\n\n{SENTENCE}", ben="")
+    assert "could not read: 1." in (await send(group.world, question)).text
+    assert "could not read" not in await group.world.ask("ana", question, "m1", "ben")
+
+
 async def test_a_limit_beside_a_request_to_forget_stays_listed_without_it() -> None:
     group = await Group.create(ana="I like olives.")
     await send(group.world, f"Forget what I said about olives. {SENTENCE}")

@@ -34,6 +34,7 @@ PROFILE = make_profile(
     busy=[KnownBusy(evidence_id="busy", busy=Busy(start=SATURDAY, end=SATURDAY + timedelta(hours=2), title="Dentist"))],
     calendars=[CalendarSpan(evidence_id="ics", start=NOW, end=NOW + timedelta(days=30))],
 )
+COUNTS = "Entries in your profile: 7. Hard limits: 4."
 
 
 async def ask(question: str, *passages: ChatPassage, asker: str = "ana") -> Reply:
@@ -88,9 +89,14 @@ async def test_a_statement_about_a_day_does_not_get_the_calendar() -> None:
     assert (await ask("Sunday is looking dicey for me")).kind == "recorded"
 
 
+async def test_a_statement_is_not_searched() -> None:
+    reply = await ask("My throat closes up if I eat sesame", make_passage("We eat sesame noodles for lunch."))
+    assert (reply.kind, reply.text, reply.evidence, reply.is_statement) == ("recorded", "", (), True)
+
+
 async def test_a_question_without_a_topic_is_told_what_the_chat_can_do() -> None:
     reply = await ask("what can you do?", make_passage("I can do anything."))
-    assert reply.text == ABILITIES and reply.links
+    assert reply.text == f"{ABILITIES}\n{COUNTS}" and {"#/profile", "#/inbox"} <= {x.fragment for x in reply.links}
 
 
 async def test_liked_food_is_found_by_the_tables_unless_a_constraint_rules_it_out() -> None:
@@ -130,7 +136,7 @@ async def test_search_result_keeps_the_denial_that_follows_it() -> None:
 async def test_unrelated_text_and_earlier_questions_are_no_results() -> None:
     earlier = make_passage("whats my shoe size", source="chat")
     reply = await ask("What is my shoe size?", make_passage("Taxes are due."), earlier)
-    assert (reply.kind, reply.text, reply.evidence) == ("unknown", f"{DONT_KNOW} {ABILITIES}", ())
+    assert (reply.kind, reply.text, reply.evidence) == ("unknown", f"{DONT_KNOW} {ABILITIES}\n{COUNTS}", ())
 
 
 async def test_search_goes_by_words_while_the_embedder_is_unavailable() -> None:

@@ -3,7 +3,14 @@
 import pytest
 
 from actors.chat.commands import find_picked
-from actors.chat.confirmation import NAME_THE_SECRET, NO_ENTRY_CHANGED, NOTHING_READ, PROFILE_LINK
+from actors.chat.confirmation import (
+    LIMITS_LINK,
+    NAME_THE_SECRET,
+    NO_ENTRY_CHANGED,
+    NOTHING_READ,
+    PROFILE_LINK,
+    REST_NOT_RECORDED,
+)
 from parley.answers import Answer
 from tests.unit.actors.chat.support import ScriptedModel, list_profile, make_world, read_items, script_command, send
 from tests.unit.actors.world import TwinWorld
@@ -85,6 +92,21 @@ async def test_what_is_hidden_as_a_precaution_is_not_reported_as_what_was_asked(
 
 async def test_a_request_that_was_not_understood_is_told_that_nothing_changed(world: TwinWorld) -> None:
     assert (await send(world, *STATEMENTS, "please don't share my budget")).text.endswith(NOTHING_READ)
+
+
+async def test_a_request_for_secrecy_is_no_opinion(world: TwinWorld) -> None:
+    answer = await send(world, STATEMENTS[0], "Hello", "Nobody should know about my budget")
+    assert answer.text.startswith("I changed nothing") and await list_profile(world) == {BUDGET}
+
+
+async def test_a_secret_that_gave_no_entry_is_sent_to_the_form(world: TwinWorld) -> None:
+    answer = await send(world, "I'm skint, max £15 this month. don't tell anyone")
+    assert answer.text.endswith(REST_NOT_RECORDED) and LIMITS_LINK in answer.links
+
+
+async def test_forget_it_before_a_plain_statement_is_a_figure_of_speech(world: TwinWorld) -> None:
+    assert (await send(world, "I like hiking.", "forget it, I love karaoke now")).text == "Recorded: Loves karaoke."
+    assert (await send(world, "forget it, I was joking")).pick_list
 
 
 async def test_a_request_that_is_listed_as_unread_is_told_so_too(world: TwinWorld) -> None:
