@@ -48,7 +48,7 @@ _TABLE: list[tuple[str, Reader]] = [
     (r"likes|loves|(?:things )?i (?:like|love|enjoy)|favou?rites?(?: \w+)?|hobby|hobbies|interests", LIKE),
     ("skills|strengths|good at|languages|expertise", SKILLED),
 ]
-_LABELS = [(re.compile(f"(?:my |your |any )?(?:{pattern})"), reader) for pattern, reader in _TABLE]
+_LABELS = [(re.compile(f"(?:what is )?(?:my |your |any )?(?:{pattern})"), reader) for pattern, reader in _TABLE]
 
 
 def is_field(label: str) -> bool:

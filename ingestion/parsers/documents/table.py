@@ -131,7 +131,7 @@ def _add_rows(builder: TextBuilder, table: Sequence[Cells], options: ParseOption
 def _format_row(header: Cells, row: Cells) -> str:
     cells = [(column, cell) for column, cell in zip_longest(header[: len(row)], row, fillvalue="") if cell]
     if is_form(header):
-        return "\n".join(f"{key} {cell}" if key.endswith("?") else f"{key}: {cell}" for key, cell in cells)
+        return "\n".join(f"{key.removesuffix('?')}: {cell}" for key, cell in cells)
     return ", ".join(f"{column[:_MAX_COLUMN_LENGTH].strip()}: {cell}" if column else cell for column, cell in cells)
 
 
