@@ -103,7 +103,7 @@ def is_current(history: RoomHistory, now: datetime) -> bool:
     winner = closing.event.verdict.winner
     if winner is None:
         return False
-    end = _find_end(winner.choices, history.build_proposal(history.current), now)
+    end = _find_end(winner.choices, history.get_config().proposal, now)
     return now < (end or closing.occurred_at + _UNDATED_LIFETIME)
 
 
@@ -118,9 +118,11 @@ def _build_query(history: RoomHistory, person: str, own: OwnInput, now: datetime
         choices = _drop_past(_list_favoured(own, proposal, record), proposal, now)
         return ConflictQuery(proposal=proposal, choices=choices, against="vote", since=_find_vote_time(history, person))
     position = record.positions.get(person)
+    issues = {issue.name for issue in proposal.issues}  # one is missing if the list of its options was erased
+    decided = [choice for choice in _list_decided(history, person) if choice.issue in issues]
     return ConflictQuery(
         proposal=proposal,
-        choices=_drop_past(_list_decided(history, person), proposal, now),
+        choices=_drop_past(decided, proposal, now),
         against="decision",
         since=proposal.asked_at,
         counted_digest=position.limits_digest if position else None,

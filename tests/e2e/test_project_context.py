@@ -82,8 +82,10 @@ def test_shortlist_supplies_options_and_later_rooms_cite_the_verdict(client: Api
     assert {x["option"] for x in recommend(client, people[0], "listed", question)["recommendations"]} == set(options)
     client.http.delete(f"/projects/listed/context/{entry}").raise_for_status()
     assert client.room(room["room_id"])["winner"] == "Brittany"
+    client.ask(people[0], "I use a wheelchair.")
+    client.wait_for_projections()  # They check the decision for conflicts, although its list is gone.
 
-    later = client.decide("listed", "Hotel Brittany or Hotel Alpina?", people)
+    later = client.decide("listed", "Where next: Brittany or Tuscany?", people)
     assert f"{question} Decided: Brittany" in later["verdict"]["explanation"]
     client.http.delete(f"/rooms/{room['room_id']}").raise_for_status()
     assert question not in str(client.room(later["room_id"]))
