@@ -54,7 +54,7 @@ def test_room_waits_for_correction(client: ApiClient) -> None:
     assert (done["status"], done["winner"], done["verdict"]["without_opinion"]) == ("closed", "Tacos", [])
 
 
-def test_ingredient_added_needs_a_new_vote_and_a_removal_keeps_the_veto(client: ApiClient) -> None:
+def test_an_option_is_not_edited_after_a_vote_and_a_removal_keeps_the_veto(client: ApiClient) -> None:
     ana, *_ = people = create_group(
         client, "edited", ana="I am allergic to peanuts.", ben="I love curry.", cleo="I love curry."
     )
@@ -67,17 +67,10 @@ def test_ingredient_added_needs_a_new_vote_and_a_removal_keeps_the_veto(client: 
         client.http.request(method, f"/rooms/{room}{path}", json=body or None).raise_for_status()
         return wait_for_phase(client, room)["verdict"]["winner"]["choices"][0]["candidates"][0]["label"]
 
-    room = client.open_room("edited", "Dinner?", people, issues=list_issues("free_from"), wait_for_people=True)[
-        "room_id"
-    ]
-    stale = {"option": "Curry", "version": client.http.get(f"/rooms/{room}/ballots/{ana}").json()["version"]}
-    assert send("PUT", f"/votes/{ana}", **stale) == "Curry"
-    assert send("PATCH", "", issues=list_issues("contains")) == "Rice"
-    [question] = client.http.get(f"/rooms/{room}/questions/{ana}").json()
-    assert "changed after you answered" in question["text"] and "peanuts" in question["text"]
-    assert_problem(client.http.put(f"/rooms/{room}/votes/{ana}", json=stale), 409)
-    assert send("PUT", f"/votes/{ana}", option="Curry") == "Curry"
+    opened = client.open_room("edited", "Dinner?", people, issues=list_issues("contains"), wait_for_people=True)
+    room = opened["room_id"]
     assert send("PUT", f"/votes/{ana}", option="Rice") == "Rice"
+    assert_problem(client.http.patch(f"/rooms/{room}", json={"issues": list_issues("free_from")}), 409)
     assert send("DELETE", f"/participants/{ana}") == "Rice"
     assert send("DELETE", f"/participants/{ana}?discard_vetoes=true") == "Curry"
 

@@ -217,8 +217,8 @@ async def test_own_website_is_attributed_to_user(harness: TwinHarness) -> None:
     uid = await harness.person("ugo")
     page = (
         "<html><head><title>About me</title><link rel=canonical href='https://ugo.example/about'></head><body><main>"
-        "<h1>About me</h1><p>I love alpine flowers, and I have drawn them for twenty years in many valleys.</p>"
-        "<p>I am allergic to hazelnuts, so keep them out of the cakes.</p></main></body></html>"
+        "<h1>About me</h1><p>I love alpine flowers. I have drawn them for twenty years in many valleys.</p>"
+        "<p>I am allergic to hazelnuts. Please keep them out of the cakes.</p></main></body></html>"
     )
     await harness.upload(uid, "https://ugo.example/about", page, own=True)
     entries, _, _ = await load_knowledge(harness, uid)

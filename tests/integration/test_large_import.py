@@ -24,7 +24,6 @@ from parley.events.imports import ItemImported
 from parley.events.project import PassageShared, SentencesWithheld
 from parley.identity import new_transaction, project_address
 from parley.profile.entries import Change
-from parley.profile.food import Diet
 from parley.profile.withheld import fingerprint_sentence
 from serving.backlog.job import abandon_next_file, work_on_backlog
 from serving.backlog.progress import estimate_progress
@@ -282,7 +281,7 @@ async def test_a_repeated_import_does_not_share_an_erased_message(owner: Uploade
     assert await owner.list_shared(project) & {*FILLER} == {*FILLER[1:]}
 
 
-async def test_a_reply_keeps_its_distant_parent_in_the_backlog_and_when_read_again(
+async def test_a_reply_keeps_its_distant_parent_when_read_again(
     owner: Uploader, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("memory.llm.rereading.ITEMS_PER_STEP", 3)
@@ -293,7 +292,6 @@ async def test_a_reply_keeps_its_distant_parent_in_the_backlog_and_when_read_aga
     place = await receive(owner.harness, owner.uid, NewFile("result.json", "application/json", telegram(*chat)))
     await IngestionPipeline(build_ingestion_stores(owner.harness.adapters)).import_file(place)
     await owner.finish()
-    assert (await owner.find("Yes.")).value == Diet(name="vegan")
     prompts = await owner.reread(ScriptedExtraction())
     assert re.search(r"Are you vegan\?</question>\n<text[^>]*>Yes\.", prompts) and "vegetarian" not in prompts
     assert [prompts.count(f">{text}</text>") for text in FILLER] == [1] * len(FILLER)

@@ -36,9 +36,9 @@ class FakeServer:
             self.uploads.append(names)
             return {"upload_id": str(len(self.uploads) - 1)}
         if path.endswith("/review"):
-            parts = ("authorship", "learned", "totals", "ended", "replacements", "failed")
+            parts = ("authorship", "learned", "totals", "ended", "replacements", "failed", "unread")
             review = {"upload_id": path.split("/")[2], "person": "ana", "done": True, "skipped": self.skipped}
-            return review | {part: [] for part in parts}
+            return review | {"notice": ""} | {part: [] for part in parts}
         if path.startswith("/uploads/"):
             return self.build_status(self.uploads[int(path.removeprefix("/uploads/"))], "ingested")
         return {
