@@ -118,7 +118,8 @@ class RoomRedaction:
                 part["working_hours"] = part["coarse_hours"] = None
         for candidate in list(_find_candidates(payload)):
             if candidate["id"] in self._ids:
-                candidate["text"] = candidate.get("text", "") and LOST_WORDING
+                if candidate.get("text"):
+                    candidate["text"] = LOST_WORDING
                 candidate.pop("attributes", None)
                 candidate.pop("facts", None)
         redacted = map_texts(event.model_validate(payload), self._redact_text, self._redact_key)

@@ -10,14 +10,17 @@ from negotiation.tally.certificate import build_blank_certificate
 from parley.ballots import SealedBallot, SealedCandidates, SealedStance
 from parley.events.room import BallotCast, CandidatesParsed, CandidatesProposed, RoomOpened, VerdictReached
 from parley.events.twin import ChoiceMade
+from parley.identity import room_address
 from parley.journal import Episode
 from parley.options import Candidate
+from parley.questions.request import IssueRequest
 from parley.verdicts import Verdict
 from serving.erasure.logs import erase_from_logs
 from serving.erasure.payloads import dump_event
 from serving.erasure.redaction import RoomRedaction
 from serving.erasure.sentences import SentenceRedactor
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, issue, make_config, make_room_stream
+from tests.unit.privacy.group import Group
 
 
 def erase(person: str, room: Sequence[Episode]) -> RoomHistory:
@@ -109,3 +112,12 @@ def test_nested_and_rotated_logs_are_erased(tmp_path: Path) -> None:
     (tmp_path / "empty.log").touch()
     assert erase_from_logs(tmp_path, "ana") == 2
     assert {log.read_text() for log in logs} == {"Created 0 virtual keys for graph person-***\n"}
+
+
+async def test_a_persons_idea_that_was_left_out_of_a_set_is_erased_with_them() -> None:
+    group = await Group.create(ana="I love sushi. I love pizza.", ben="I am allergic to fish. I love pizza.")
+    await group.allow_everything("ana")
+    room = await group.decide(issues=(IssueRequest(name="food", kind="subset"),), question="What food shall we serve?")
+    episodes = await group.world.journal.read(room_address(room))
+    assert "sushi" in str(RoomHistory(episodes).current.verdict.members).lower()
+    assert "sushi" not in str(erase("ana", episodes).current.verdict).lower()
