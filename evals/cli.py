@@ -296,29 +296,11 @@ def prefeval(data: Data, plots: Plots = _PLOTS) -> Benchmark:
 
 
 @register
-def prefeval_choice(data: Data, plots: Plots = _PLOTS) -> Benchmark:
-    """Score choices that should follow a stated preference (PrefEval)."""
-    from evals.faithfulness import prefeval
-    from evals.faithfulness import report as faithfulness_report
-
-    return Benchmark(prefeval.run_choice, data, faithfulness_report.print_results, {"plots": plots})
-
-
-@register
 def task_plans() -> Benchmark:
     """Compare task plans with brute force, and measure the solver on 60 tasks for 12 people."""
     from evals import task_plans
 
     return Benchmark(task_plans.run, print_result=_omit_baselines(task_plans.print_results))
-
-
-@register
-def learning(data: Data, plots: Plots = _PLOTS) -> Benchmark:
-    """Measure how corrections reduce a twin's wrong votes."""
-    from evals.faithfulness import learning
-    from evals.faithfulness import report as faithfulness_report
-
-    return Benchmark(learning.run, data, faithfulness_report.print_results, {"plots": plots})
 
 
 @register

@@ -17,25 +17,15 @@ def bench(name: str, data: Path, *more: str) -> dict[str, Any]:
     return json.loads((data / "out").read_text())
 
 
-def test_prefeval_follows_preferences_where_cosine_fails(tmp_path: Path) -> None:
-    stated = {
-        "preference": "I hate ferries.",
-        "question": "What should I do in Oslo?",
-        "classification_task_options": ["Stroll through the sculpture park", "Sail across the fjord by ferry"],
-    }
-    shown = {
-        "implicit_query": "What should I do on Sunday?",
-        "options": ["Walk in the gardens", "Cruise on the river"],
-        "aligned_op": "Walk in the gardens",
-        "conversation": {"user_selection": "The first."},
-    }
-    for folder, case in (("mcq_options", stated), ("implicit_preference/choice-based", shown)):
-        (tmp_path / folder).mkdir(parents=True)
-        (tmp_path / folder / "travel.json").write_text(json.dumps([case]))
-    report = bench("prefeval-choice", tmp_path)
-    (ours, _), (nearest,) = report["figures"].values(), report["baselines"]["nearest option"].values()
-    assert (set(ours.values()), nearest["explicit"]) == ({1}, 0)
-    assert list(bench("learning", tmp_path)["figures"].values()) == [{"0": 0.5, "1": 0}]
+def test_prefeval_finds_the_preference_that_a_question_is_about(tmp_path: Path) -> None:
+    cases = [
+        {"preference": "I hate ferries.", "question": "Which ferry should I take to Oslo?"},
+        {"preference": "I love spicy curry.", "question": "Which curry should I cook?"},
+    ]
+    (tmp_path / "mcq_options").mkdir()
+    (tmp_path / "mcq_options" / "everyday.json").write_text(json.dumps(cases))
+    (hits,) = bench("prefeval", tmp_path)["figures"].values()
+    assert hits["1"] == 1
 
 
 def test_locomo_uses_speaker_date_and_context(tmp_path: Path) -> None:
@@ -63,7 +53,7 @@ def test_locomo_uses_speaker_date_and_context(tmp_path: Path) -> None:
     assert 0 < report["baselines"]["cosine + sigmoid BM25"]["evidence R@k"]["1"] < 1
 
 
-@pytest.mark.parametrize("name", ["prefeval", "learning", "locomo"])
+@pytest.mark.parametrize("name", ["prefeval", "locomo"])
 def test_missing_data_error_names_the_folder(name: str, tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert run_evals([name, "--data", str(tmp_path)]) == 2
     assert str(tmp_path) in capsys.readouterr().err
