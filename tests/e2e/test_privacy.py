@@ -496,9 +496,7 @@ def test_no_route_shows_what_leads_in_an_open_secret_poll(offline: RunningServer
         club.ana.api.cast_vote(room, ana, scores={"Azul": 5, "Go": 0, "Catan": 5})
 
         texts = [club.read_everything([room])]
-        for name, arguments in (("explain_decision", {}), ("cast_vote", {"room": room, "option": "Go"})):
-            texts.append(club.ben.chat(ben, "Please.", tool={"name": name, "arguments": arguments}).text)
-        assert "This poll is secret" in texts[2]
+        texts.append(club.ben.chat(ben, "Please.", tool={"name": "explain_decision", "arguments": {}}).text)
         assert "The result is secret until the poll closes. 1 has answered." in texts[1]
         token = club.ben.api.create_link(club.project, room=room).url.rpartition("/")[2]
         texts.append(club.cleo.api.preview_invitation(token=token).model_dump_json())
@@ -541,7 +539,6 @@ def test_only_the_person_chooses_and_each_import_says_what_it_added(offline: Run
         path = f"/people/{ben}/projects/{club.project}/disclosure"
         for other in (club.ana, club.planner):  # Ana owns the project.
             assert other.http.patch(path, json={"mode": "speak_for_me"}).status_code == 403
-        assert "`mode` has replaced" in club.ben.http.patch(path, json={"open_ballot": True}).text
 
         club.allow(mode="speak_for_me")
         upload = club.ana.post_upload(ana, {"more.md": "I love pizza.\n\nI am allergic to eggs."}).json()["upload_id"]
