@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from io import StringIO
 from itertools import islice, zip_longest
 
+from ingestion.extraction.offline.fields import is_field
 from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError, StructuredFact
 from ingestion.parsers.documents.csv_tables import decode_csv
 from ingestion.parsers.documents.forms import Cells, build_response_items, is_form, transpose_questions
@@ -131,8 +132,15 @@ def _add_rows(builder: TextBuilder, table: Sequence[Cells], options: ParseOption
 def _format_row(header: Cells, row: Cells) -> str:
     cells = [(column, cell) for column, cell in zip_longest(header[: len(row)], row, fillvalue="") if cell]
     if is_form(header):
-        return "\n".join(f"{key.removesuffix('?')}: {cell}" for key, cell in cells)
+        return "\n".join(_format_answer(column, cell) for column, cell in cells)
     return ", ".join(f"{column[:_MAX_COLUMN_LENGTH].strip()}: {cell}" if column else cell for column, cell in cells)
+
+
+def _format_answer(column: str, cell: str) -> str:
+    """A question for a known field, such as "Any allergies?", becomes its label. Any other stays a sentence."""
+    if column.endswith("?") and not is_field(column):
+        return f"{column} {cell}"
+    return f"{column.removesuffix('?')}: {cell}"
 
 
 def _detect_dialect(text: str) -> type[csv.Dialect] | str:

@@ -53,6 +53,7 @@ def extract_values(table: str, **overrides: object) -> list[str]:
     [
         "Any allergies?,What is your budget?\nsesame,40 euros",
         "Question,Answer\nAny allergies?,sesame\nWhat is your budget?,40 euros",
+        "Anything we should know?,Budget\nI am allergic to sesame.,40 euros",
         "Any allergies?,sesame\nWhat is your budget?,40 euros",
         "Question,Tom,Ana\nAny allergies?,eggs,sesame\nWhat is your budget?,90 euros,40 euros",
         "Your name,Any allergies?,What is your budget?\nAna Costa,eggs,90 euros\nAna Sousa,sesame,40 euros",
