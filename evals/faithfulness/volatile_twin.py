@@ -16,6 +16,7 @@ from actors.moves.job import build_policy
 from actors.profile.golden import GoldenFact
 from actors.profile.memories import as_stored
 from actors.twin import Twin
+from actors.voting.recommendation import record_choice
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import ChatTurnInput, build_document_drafts, build_message_draft
@@ -210,6 +211,10 @@ class VolatileTwin:
             id=self._next_id(), context=question, options=tuple(options), project=None, asked_at=self._now
         )
         return await self.twin.recommend(request)
+
+    async def choose(self, recommendation: RecommendationRecord, option: str, reason: str = "") -> None:
+        """Record the option that the person chose after a recommendation, with an optional reason."""
+        await self._record(record_choice(recommendation, option, reason, self._now))
 
     async def rate(self, question: str, scores: Mapping[str, float]) -> None:
         """Record the person's own scores, from 0 to 5 by label."""
