@@ -8,6 +8,8 @@ import pytest
 
 from tests.e2e.server import ApiClient, assert_problem, wait_for
 
+pytestmark = pytest.mark.slow
+
 EARLY, LATE, NEXT_DAY = "16 June 2026 10:00-11:00", "16 June 2026 15:00-16:00", "17 June 2026 10:00-11:00"
 type State = dict[str, Any]
 

@@ -57,6 +57,7 @@ def test_the_example_decides_dinner(checkout: Path, server: RunningServer) -> No
     assert "pizza" in answer and winner.lower() == "pizza\n"
 
 
+@pytest.mark.slow
 def test_the_type_check_finds_each_mistake_in_a_view(checkout: Path) -> None:
     (checkout / "serving/web/view.js").write_text(VIEW)
     errors = run_node(checkout, TSC, "-p", "serving/web").stdout
