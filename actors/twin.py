@@ -522,7 +522,7 @@ class Twin:
             writer = AccountWriter(self._fold, dependencies.clock.now())
             await self._index_backlog()
             material = await writer.gather(self._retrieval.load_namespace)
-            result = await WRITE_VALUES.run(dependencies.model, material)
+            result = await WRITE_VALUES.run_or_fall_back(dependencies.model, material)
             if result.fallback is None:
                 transaction = new_transaction()
                 draft = writer.build_draft(material, result.value, transaction)

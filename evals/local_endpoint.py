@@ -1,6 +1,7 @@
 """A local OpenAI-compatible endpoint whose responses a benchmark controls."""
 
 import json
+import re
 import threading
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
@@ -54,6 +55,17 @@ class LocalEndpoint(ThreadingHTTPServer):
         return build_completion(request, content)
 
 
+def find_schema_name(request: Mapping[str, Any]) -> str | None:
+    """Return the type of the JSON that a request's prompt asks for, or None if it asks for text."""
+    found = re.match(r"Answer with one JSON object .*? of the type (\w+)", request["messages"][0]["content"])
+    return found[1] if found else None
+
+
+def list_tool_names(request: Mapping[str, Any]) -> list[str]:
+    """Return the tools that a request's prompt offers."""
+    return re.findall(r'Call = \{name: "(\w+)"', request["messages"][0]["content"])
+
+
 def build_error(status: int, message: str, retry_after_s: int | None = None) -> EndpointResponse:
     """Build an error response in OpenAI's format."""
     headers = {"content-type": "application/json"}
@@ -66,9 +78,9 @@ def build_completion(
     request: Mapping[str, Any], content: str | list[ToolCall], usage: Mapping[str, int] | None = None
 ) -> EndpointResponse:
     """Build a response with text or tool calls. If the request asks for a stream, that has one chunk."""
-    message: dict[str, object] = {"role": "assistant", "content": content}
     if not isinstance(content, str):
-        message |= {"content": None, "tool_calls": list(map(_encode_call, content))}
+        content = json.dumps({"calls": [{"name": call.name, "arguments": call.arguments} for call in content]})
+    message = {"role": "assistant", "content": content}
     if request.get("stream"):
         chunk = encode_chunk(message, is_last=True, usage=usage)
         return EndpointResponse(200, {"content-type": "text/event-stream"}, [chunk])
@@ -100,7 +112,3 @@ class _Handler(BaseHTTPRequestHandler):
     @override
     def log_message(self, format: str, *args: object) -> None:
         """Nothing is logged."""
-
-
-def _encode_call(call: ToolCall) -> dict[str, Any]:
-    return {"id": call.id, "type": "function", "function": {"name": call.name, "arguments": call.arguments_json}}

@@ -63,17 +63,25 @@ class DownloadError(RetrievalError):
 
 
 class LlmError(TwinError):
-    """An LLM request failed or returned unusable output."""
+    """An LLM request failed. The message is a sentence for any user, and never repeats the provider's words."""
 
     code = ErrorCode.LLM_ERROR
 
 
 class LlmUnavailable(LlmError):
-    """No endpoint answered, as opposed to an answer that cannot be used."""
+    """The LLM is down, late or over budget. Unlike after other errors, the same request is worth making later."""
 
 
 class LlmOverBudget(LlmUnavailable):
     """A request was not sent, because a daily token budget is spent. Budgets renew at 00:00 UTC."""
+
+
+class LlmRefusal(LlmError):
+    """The LLM works, but refuses this request."""
+
+
+class LlmUnusable(LlmError):
+    """The LLM's answer had wrong content, also after a repair."""
 
 
 class LlmTooLarge(LlmError):

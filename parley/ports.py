@@ -325,7 +325,7 @@ class ChatModel(Protocol):
     """An LLM. Its methods raise `LlmError` once retries are exhausted."""
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
-        """Return the complete response. With `schema`, it is JSON that validates as that model."""
+        """Return the complete response. JSON of `schema` is asked for; `parley.llm.answers` checks it."""
         ...
 
     def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:

@@ -33,7 +33,6 @@ from memory.postgres import Postgres
 from memory.streams import RedisStreams
 from negotiation.voting.registry import load_server_rules
 from parley.llm.cached import CachedModel
-from parley.llm.gate import GatedModel
 from parley.log import configure
 from parley.ports import ChatModel, Clock, Embedder
 from parley.settings import Settings, set_mem0_folder
@@ -99,7 +98,7 @@ class Adapters:
         model = self.llm.model
         if model is None:
             return None
-        return GatedModel(model, CachedModel(model, self.ledger, self.llm.settings.model.name), self.abilities.load)
+        return CachedModel(model, self.ledger, self.llm.settings.model.name)
 
     async def close(self) -> None:
         """Close the connections to the LLM, Redis and Postgres."""

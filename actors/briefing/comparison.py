@@ -12,6 +12,7 @@ from actors.briefing.members import MemberBrief
 from actors.moves.citations import is_supported
 from parley.decisions import LoggedDecision
 from parley.errors import LlmError
+from parley.llm.answers import ask
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.tastes import Leaning, Preference
@@ -111,7 +112,7 @@ async def _compare_with_llm(model: ChatModel, request: ComparisonRequest) -> Com
         ChatMessage(role="system", content=_PROMPT),
         ChatMessage(role="user", content=json.dumps(data, ensure_ascii=False)),
     ]
-    draft = ComparedViews.model_validate_json(await model.complete(messages, schema=ComparedViews))
+    draft = await ask(model, messages, ComparedViews)
     points = [_resolve_point(each, quotes, decisions) for each in draft.points]
     if points and not any(points):
         raise LlmError("none of the model's points rested on the members' words")

@@ -16,6 +16,7 @@ from actors.moves.sources import MIN_COSINE, find_echoed, fit_sources
 from actors.profile.disclosure import DisclosurePolicy
 from parley.arguments import Source
 from parley.fallback import Fallback
+from parley.llm.answers import ask
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
@@ -64,7 +65,7 @@ async def answer_inquiry(
     distinct = {each.text: each for each in policy.list_sources()}
     ranked = await rank_sources(list(distinct.values()), question, similarity)
     read = {each: ranked[each] for each in fit_sources(ranked)}
-    result = await _ANSWER.run(model, profile.name, question, read)
+    result = await _ANSWER.run_or_fall_back(model, profile.name, question, read)
     citations, text = result.value
     answer = TwinAnswer(
         person=profile.person, name=profile.name, text=text, citations=citations, fallback=result.fallback
@@ -83,7 +84,7 @@ async def _answer_with_llm(model: ChatModel, name: str, question: str, cosines: 
         ChatMessage(role="system", content=_PROMPT),
         ChatMessage(role="user", content=json.dumps(data, ensure_ascii=False)),
     ]
-    reply = InquiryReply.model_validate_json(await model.complete(messages, schema=InquiryReply))
+    reply = await ask(model, messages, InquiryReply)
     cited = tuple(source for number, source in sources.items() if number in reply.cites)
     if cited and is_supported(reply.answer, [name, question, *(each.text for each in cited)]):
         return _Reply(cited, reply.answer)

@@ -39,13 +39,13 @@ class _Answerer:
     offline: OfflineAnswerGenerator
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
-        result = await ANSWER.run(self.model, self, request, sink)
+        result = await ANSWER.run_or_fall_back(self.model, self, request, sink)
         return result.value.replace(fallback=result.fallback)
 
     async def select_targets(
         self, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
     ) -> Selection:
-        result = await SELECT_TARGETS.run(self.model, request, command, candidates)
+        result = await SELECT_TARGETS.run_or_fall_back(self.model, request, command, candidates)
         return replace(result.value, fallback=result.fallback)
 
 

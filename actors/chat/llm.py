@@ -21,6 +21,7 @@ from actors.profile.citations import introduce_author, normalise_text
 from parley.answers import AnswerKind, PageLink
 from parley.commands import Command
 from parley.errors import LlmError, LlmTooLarge
+from parley.llm.answers import ask
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Evidence, Value
 from parley.settings.groups import EVIDENCE_TOKENS
@@ -135,7 +136,7 @@ class LlmAnswerGenerator:
     async def _ask[T: Value](self, schema: type[T], system: str, user: str) -> T:
         """Get structured output from a prompt that holds nothing but these two texts."""
         messages = [ChatMessage(role="system", content=system), ChatMessage(role="user", content=user)]
-        return schema.model_validate_json(await self._model.complete(messages, schema=schema))
+        return await ask(self._model, messages, schema)
 
     async def _stream(self, request: AnswerRequest, evidence_tokens: int, sink: TextSink) -> "_CheckedOutput":
         items = select_evidence(request, evidence_tokens)

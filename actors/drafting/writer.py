@@ -39,7 +39,7 @@ class DraftWriter:
             return PositionDraft()
         topic = topic.replace(idea_limits=self._limit_ideas(topic))
         material = DraftMaterial(request, topic.idea_limits)
-        result = await DRAFT.run(self.model, material)
+        result = await DRAFT.run_or_fall_back(self.model, material)
         outline = result.value
 
         ideas = _word_ideas(outline, topic, request.replace(profile=policy.profile))

@@ -33,11 +33,11 @@ class _Matcher:
     offline: OfflineMatcher
 
     async def match(self, request: MatchRequest) -> MatchResult:
-        result = await MATCH.run(self.model, self.offline, OptionJudge(request, screen_option))
+        result = await MATCH.run_or_fall_back(self.model, self.offline, OptionJudge(request, screen_option))
         return result.value.replace(fallback=result.fallback)
 
     async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
-        result = await SUGGEST.run(self.model, self.offline, request, issue, limit)
+        result = await SUGGEST.run_or_fall_back(self.model, self.offline, request, issue, limit)
         return result.value.replace(fallback=result.fallback)
 
 

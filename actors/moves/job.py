@@ -39,7 +39,7 @@ class _Policy:
     async def choose(self, request: MoveRequest) -> Speech:
         if request.turn.is_offline:
             return await DEBATE.offline(request)
-        result = await DEBATE.run(self.model, request)
+        result = await DEBATE.run_or_fall_back(self.model, request)
         return result.value.replace(fallback=result.fallback)
 
 

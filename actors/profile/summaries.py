@@ -150,7 +150,7 @@ async def summarise_session(
         return None
     if not select_key_sentences(sentences):
         return None
-    result = await SUMMARISE.run(model, sentences, person_name)
+    result = await SUMMARISE.run_or_fall_back(model, sentences, person_name)
     return None if is_degraded([result.fallback]) else result.value
 
 

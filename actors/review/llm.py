@@ -10,6 +10,7 @@ from pydantic import ValidationError
 
 from parley.disclosure import Screening
 from parley.errors import LlmError
+from parley.llm.answers import ask
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
@@ -88,7 +89,7 @@ async def _ask[T: Value](
         ChatMessage(role="user", content=json.dumps({**context, "items": numbered}, ensure_ascii=False)),
     ]
     try:
-        return schema.model_validate_json(await model.complete(messages, schema=schema))
+        return await ask(model, messages, schema)
     except ValidationError:
         raise LlmError("the model did not return the numbers of entries") from None
 

@@ -102,14 +102,14 @@ class Reviewer:
         return sorted(entries, key=lambda each: (each.quote, each.value.key))
 
     async def _screen(self, entries: Sequence[ProfileEntry]) -> Fallback | None:
-        result = await SCREEN.run(self._dependencies.model, self._present(entries))
+        result = await SCREEN.run_or_fall_back(self._dependencies.model, self._present(entries))
         if result.fallback is None:
             screenings = {entry.id: found for entry, found in zip(entries, result.value, strict=True)}
             await self._save(EntriesReviewed(screenings=screenings))
         return result.fallback
 
     async def _judge_relevance(self, entries: Sequence[ProfileEntry], project: str, topic: str) -> Fallback | None:
-        result = await JUDGE_RELEVANCE.run(self._dependencies.model, self._present(entries), topic)
+        result = await JUDGE_RELEVANCE.run_or_fall_back(self._dependencies.model, self._present(entries), topic)
         if result.fallback is None:
             relevance = {}
             for entry, is_relevant in zip(entries, result.value, strict=True):

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from evals.faithfulness.volatile_twin import NOW, BenchEmbedder, VolatileTwin
 from evals.opinions.data import Respondent
 from parley.estimates import Estimate
+from parley.llm.answers import ask
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE
 from parley.records import Value
@@ -78,7 +79,7 @@ async def read_directly(model: ChatModel, person: Respondent) -> Prediction:
     }
     content = json.dumps(data, ensure_ascii=False)
     messages = [ChatMessage(role="system", content=_DIRECT_PROMPT), ChatMessage(role="user", content=content)]
-    reading = _Reading.model_validate_json(await model.complete(messages, schema=_Reading))
+    reading = await ask(model, messages, _Reading)
     found = {each.option: each.probability for each in reading.predictions}
     return convert_probabilities({text: found.get(number, 0.5) for number, text in options.items()})
 

@@ -48,7 +48,7 @@ class _Extractor:
             with isolate_bugs():
                 if not await asyncio.to_thread(_may_state_allergy, texts, author):
                     return Extraction()
-        result = await EXTRACT.run(self.model, _Reading(texts, author, known, self.report))
+        result = await EXTRACT.run_or_fall_back(self.model, _Reading(texts, author, known, self.report))
         return Extraction(
             statements=result.value.statements,
             rejected=result.value.rejected,

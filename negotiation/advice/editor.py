@@ -15,6 +15,7 @@ from parley.disclosure import Permissions
 from parley.errors import LlmTooLarge
 from parley.events.room import PlanAdvised
 from parley.identity import derive_id
+from parley.llm.answers import ask
 from parley.llm.job import Job
 from parley.plan_findings import PlanAdvice, Suggestion
 from parley.ports import ChatMessage, ChatModel
@@ -172,7 +173,7 @@ async def advise_planner(model: ChatModel, history: RoomHistory, verdict: Verdic
     for earlier in history.rounds:
         if earlier.advised and earlier.advised.advice and earlier.advised.advice.digest == prompt.digest:
             return earlier.advised
-    result = await EDIT_PLAN.run(model, prompt)
+    result = await EDIT_PLAN.run_or_fall_back(model, prompt)
     return PlanAdvised(advice=result.value, fallback=result.fallback)
 
 
@@ -193,7 +194,7 @@ async def _edit_with_llm(model: ChatModel, prompt: EditorPrompt) -> PlanAdvice |
 
 async def _request_edits(model: ChatModel, content: str) -> PlanEdits:
     messages = [ChatMessage(role="system", content=EDITOR_PROMPT), ChatMessage(role="user", content=content)]
-    return PlanEdits.model_validate_json(await model.complete(messages, schema=PlanEdits))
+    return await ask(model, messages, PlanEdits)
 
 
 async def _leave_to_templates(prompt: EditorPrompt) -> None:

@@ -30,6 +30,7 @@ from parley.context import (
 from parley.errors import LlmTooLarge
 from parley.fallback import Fallback
 from parley.identity import derive_id
+from parley.llm.answers import ask
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.proposals import Proposal
@@ -49,7 +50,7 @@ class ContextReader:
         """Find the rules that bind a proposal. `sources` are oldest first."""
         if not fit_prompt(sources):
             return build_context(proposal, sources, None)
-        result = await READ_CONTEXT.run(self.model, proposal, fit_prompt(sources))
+        result = await READ_CONTEXT.run_or_fall_back(self.model, proposal, fit_prompt(sources))
         return _report(build_context(proposal, sources, result.value), result.fallback)
 
     async def judge_new_options(self, proposal: Proposal) -> ProjectContext:
@@ -61,7 +62,7 @@ class ContextReader:
         if self.model is None or context.judged is None or not asked:
             return context
         judged = (*context.judged, *new.values())
-        result = await READ_CONTEXT.run(self.model, proposal, asked)
+        result = await READ_CONTEXT.run_or_fall_back(self.model, proposal, asked)
         drafts = result.value or ()
 
         def extend(rule: ContextRule) -> ContextRule:
@@ -117,7 +118,7 @@ async def _request_rules(
         ChatMessage(role="system", content=PLAN_CONTEXT_PROMPT if proposal.plan else prompt),
         ChatMessage(role="user", content=_write_input(proposal, sources, labels)),
     ]
-    return ContextDraft.model_validate_json(await model.complete(messages, schema=ContextDraft)).context
+    return (await ask(model, messages, ContextDraft)).context
 
 
 async def _leave_unread(proposal: Proposal, sources: Sequence[ContextSource]) -> None:

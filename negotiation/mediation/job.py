@@ -24,7 +24,7 @@ class _Mediator:
         if request.is_offline or not request.extendable:  # Combining listed candidates is arithmetic.
             return await MEDIATE.offline(request)
         job = WRITE_SLATE if request.slate else MEDIATE
-        result = await job.run(self.model, request)
+        result = await job.run_or_fall_back(self.model, request)
         return result.value.replace(fallback=result.fallback)
 
 

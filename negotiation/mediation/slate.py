@@ -13,6 +13,7 @@ from parley.ballots import Move
 from parley.context_checks import fill_shortlists
 from parley.debate import MEDIATOR, Speech
 from parley.events.room import SlateDrafted
+from parley.llm.answers import ask
 from parley.llm.ideas import WORDING_RULES, Ideas
 from parley.options import Choice
 from parley.ports import ChatMessage, ChatModel
@@ -89,5 +90,5 @@ async def _ask(model: ChatModel, proposal: Proposal, issue: Issue, limit: int) -
         ChatMessage(role="system", content=SLATE_PROMPT),
         ChatMessage(role="user", content=json.dumps(data, ensure_ascii=False)),
     ]
-    ideas = Ideas.model_validate_json(await model.complete(messages, schema=Ideas))
+    ideas = await ask(model, messages, Ideas)
     return issue.choose(*ideas.list_candidates()[:limit])

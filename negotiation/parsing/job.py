@@ -24,7 +24,7 @@ class _Parser(QuestionParser):
 
     @override
     async def parse(self, request: ParseRequest) -> ParsedQuestion:
-        result = await PARSE.run(self.model, request)
+        result = await PARSE.run_or_fall_back(self.model, request)
         return result.value.replace(fallback=result.fallback)
 
 

@@ -12,6 +12,7 @@ from negotiation.parsing.llm import DraftOption, convert_option
 from negotiation.plans.interface import ItemVerifier, PlanReading, VerifierFactory
 from negotiation.plans.revision import TextDiff
 from parley.errors import LlmError, LlmTooLarge, RequestError
+from parley.llm.answers import ask
 from parley.llm.structured import request_repair
 from parley.options import MAX_PROPOSAL_LENGTH, Candidate
 from parley.ports import ChatMessage, ChatModel
@@ -120,7 +121,7 @@ async def _read_halves(model: ChatModel, messages: Sequence[ChatMessage], senten
         limit = f"In `items`, list only those whose first sentence is one of {half[0]} to {half[-1]}."
         request = [*earlier, last.replace(content=f"{last.content}\n\n{limit}")]
         try:
-            draft = PlanDraft.model_validate_json(await model.complete(request, schema=PlanDraft))
+            draft = await ask(model, request, PlanDraft)
         except LlmTooLarge:
             draft = await _read_halves(model, messages, half)
         drafts.append(draft.replace(background=[number for number in draft.background if number in half]))

@@ -59,7 +59,7 @@ async def parse_plan(
     check_time(given.title, given.start, given.end)
     request = request.about(given.text)
     earlier, dates = previous.plan if previous else None, _make_dates(given, request.timezone)
-    result = await READ_PLAN.run(model, request, earlier)
+    result = await READ_PLAN.run_or_fall_back(model, request, earlier)
     reading, fallback = result.value, result.fallback
     typed, parsed = await _type_items(given.items, request, model, earlier or Plan())
     rejected = Counter(reading.rejected)

@@ -257,5 +257,5 @@ async def write_minutes(model: ChatModel, proceedings: Proceedings, earlier: Ite
     for minutes in earlier:
         if minutes.fingerprints == prompt.fingerprints:
             return RecordWritten(minutes=minutes)
-    result = await _WRITE_MINUTES.run(model, prompt)
+    result = await _WRITE_MINUTES.run_or_fall_back(model, prompt)
     return RecordWritten(minutes=result.value, fallback=result.fallback)

@@ -1,11 +1,13 @@
-"""A `ChatModel` wrapper that keeps responses, for the twin set by `parley.log.bind_scope`."""
+"""The cache of usable answers, for the twin set by `parley.log.bind_scope`."""
 
 import asyncio
 import hashlib
 import json
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
+from contextlib import suppress
 from contextvars import copy_context
 from functools import partial
+from typing import Any
 from weakref import WeakValueDictionary
 
 from parley.cost import Cost
@@ -13,14 +15,14 @@ from parley.errors import LlmUnavailable
 from parley.llm.cause import Priority, current_cause
 from parley.llm.limiter import ABANDONED, RECHECK
 from parley.llm.metered import Ledger
-from parley.llm.structured import get_json_schema
+from parley.llm.type_notation import get_json_schema
 from parley.log import current_scope
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 
 # Shared by all instances, because each job gets a new one.
 _locks = WeakValueDictionary[tuple[str, str, Priority], asyncio.Lock]()
-_calls: set[asyncio.Task[str]] = set()
+_calls: set[asyncio.Task[Any]] = set()
 
 
 class _PromptErased(Exception):
@@ -28,22 +30,43 @@ class _PromptErased(Exception):
 
 
 class CachedModel:
-    """A `ChatModel` with a separate response cache for each person."""
+    """A `ChatModel` with a separate cache for each person, which `parley.llm.answers` uses."""
 
     def __init__(self, model: ChatModel, ledger: Ledger, name: str) -> None:
-        self._model, self._ledger, self._name = model, ledger, name
+        self.uncached, self._ledger, self._name = model, ledger, name
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
-        """Return the cached response to an identical request, or call the model and cache the result.
+        """Return the response without caching it, because it is not known to be usable."""
+        return await self.uncached.complete(messages, schema=schema)
+
+    def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
+        """Stream the response without caching it."""
+        return self.uncached.stream(messages)
+
+    async def reuse_or_request[R](
+        self,
+        messages: Sequence[ChatMessage],
+        schema: type[Value],
+        interpret: Callable[[str], R],
+        request: Callable[[], Awaitable[tuple[str, R]]],
+    ) -> R:
+        """Interpret the cached answer to an identical prompt, or request an answer and cache it.
 
         If the caller is cancelled, a request that is still in the queue is dropped. One that was sent is paid for, so
         it finishes and is cached. An erasure of any of the person's data also drops their waiting requests.
+
+        Args:
+            interpret: Raises ValueError for an answer that is no longer usable.
+            request: Returns a usable answer and its interpretation.
         """
         if (person := current_scope().twin) is None:
-            return await self._model.complete(messages, schema=schema)
+            _, result = await request()
+            return result
+        prompt = [self._name, [each.model_dump() for each in messages], get_json_schema(schema)]
+        key = hashlib.sha256(json.dumps(prompt).encode()).hexdigest()
         abandoned, context = asyncio.Future[None](), copy_context()
         context.run(ABANDONED.set, abandoned)
-        call = asyncio.create_task(self._load_or_call(person, messages, schema), context=context)
+        call = asyncio.create_task(self._load_or_call(person, key, interpret, request), context=context)
         _calls.add(call)
         call.add_done_callback(_forget_call)
         try:
@@ -51,33 +74,31 @@ class CachedModel:
         finally:
             abandoned.set_result(None)
 
-    def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
-        """Stream the response without caching."""
-        return self._model.stream(messages)
-
-    async def _load_or_call(self, person: str, messages: Sequence[ChatMessage], schema: type[Value] | None) -> str:
-        key = [self._name, [each.model_dump() for each in messages], schema and get_json_schema(schema)]
-        request = hashlib.sha256(json.dumps(key).encode()).hexdigest()
+    async def _load_or_call[R](
+        self, person: str, key: str, interpret: Callable[[str], R], request: Callable[[], Awaitable[tuple[str, R]]]
+    ) -> R:
         # An urgent call must not wait for an equal one that is further back in the queue.
-        async with _locks.setdefault((person, request, current_cause().priority), asyncio.Lock()):
-            if answer := await self._ledger.load_response(person, request):
-                await self._ledger.record(Cost(cached=1))
-                return answer
-            await self._ledger.expect_response(person, request)
-            RECHECK.set(partial(self._require_expected, person, request))
+        async with _locks.setdefault((person, key, current_cause().priority), asyncio.Lock()):
+            if answer := await self._ledger.load_response(person, key):
+                with suppress(ValueError):
+                    result = interpret(answer)
+                    await self._ledger.record(Cost(cached=1))
+                    return result
+            await self._ledger.expect_response(person, key)
+            RECHECK.set(partial(self._require_expected, person, key))
             try:
-                answer = await self._model.complete(messages, schema=schema)
+                answer, result = await request()
             except _PromptErased:
-                raise LlmUnavailable("the request was out of date when its turn came") from None
-            await self._ledger.save_response(person, request, answer)
-            return answer
+                raise LlmUnavailable("The request was out of date when its turn came.") from None
+            await self._ledger.save_response(person, key, answer)
+            return result
 
     async def _require_expected(self, person: str, request: str) -> None:
         if await self._ledger.load_response(person, request) is None:
             raise _PromptErased
 
 
-def _forget_call(call: asyncio.Task[str]) -> None:
+def _forget_call(call: asyncio.Task[Any]) -> None:
     _calls.discard(call)
     if not call.cancelled():
         call.exception()  # Otherwise asyncio logs the failure of an abandoned call, with the provider's text.

@@ -4,8 +4,8 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Self
 
-from parley.llm.structured import build_response_format, describe_schema
-from parley.llm.tool_calling import ToolReply, describe_tool
+from parley.llm.structured import build_response_format
+from parley.llm.type_notation import describe_schema
 from parley.ports import ChatMessage
 from parley.records import Value
 
@@ -51,9 +51,7 @@ class Dialect:
         """
         limit = "max_completion_tokens" if "max_tokens" in self.refused else "max_tokens"
         request: dict[str, Any] = {limit: max_tokens}
-        if schema is not None and issubclass(schema, ToolReply) and "tools" not in self.refused:
-            request |= {"tools": list(map(describe_tool, schema.tools)), "tool_choice": "required", "temperature": 0}
-        elif schema is not None:
+        if schema is not None:
             messages = [describe_schema(schema), *messages]  # Providers cache a prefix that does not change.
             request |= {"response_format": build_response_format(schema), "temperature": 0}
         if stream:

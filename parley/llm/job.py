@@ -1,4 +1,4 @@
-"""A language job: work that an LLM does if it can, and that offline code does otherwise."""
+"""A language job: work that an LLM does, or offline code on a server that has none."""
 
 import logging
 from collections.abc import Awaitable, Callable
@@ -8,8 +8,8 @@ from typing import Concatenate
 from parley.cost import Cost, collect_costs, report_cost
 from parley.errors import LlmError, LlmUnavailable
 from parley.fallback import Fallback
+from parley.llm.cached import CachedModel
 from parley.llm.deadline import wait_for_llm
-from parley.llm.gate import GatedModel
 from parley.ports import ChatModel
 
 log = logging.getLogger(__name__)
@@ -37,10 +37,10 @@ class Job[**P, R]:
     """Two implementations of one function, with parameters `P` and result `R`.
 
     Attributes:
-        name: Shown to users in a fallback report. Jobs of the same name share one ability test.
+        name: Shown by `parley doctor`. Jobs of the same name share one ability test.
         llm: Takes the model first. Raises `LlmError` if the model fails or its output is unusable.
-        offline: Runs if there is no model, or after `llm` has failed.
-        test: Run by `parley doctor`. A model that fails it is not used for jobs of this name.
+        offline: Runs if there is no model.
+        test: Run by `parley doctor`.
         cached: Store responses with the person's data and reuse them. Set it to False if a response can be about
             other people, whose erasure would not reach it.
     """
@@ -53,12 +53,21 @@ class Job[**P, R]:
     cached: bool = True
 
     def bind(self, model: ChatModel) -> ChatModel:
-        """Apply this job's ability gate and cache policy to a server's model. Other models have neither."""
-        if isinstance(model, GatedModel):
-            return model.for_job(self.name, cached=self.cached)
-        return model
+        """Apply this job's cache policy to a model."""
+        return model.uncached if isinstance(model, CachedModel) and not self.cached else model
 
-    async def run(self, model: ChatModel | None, /, *args: P.args, **kwargs: P.kwargs) -> JobResult[R]:
+    async def run(self, model: ChatModel | None, /, *args: P.args, **kwargs: P.kwargs) -> R:
+        """Do the job with the model, or offline if the server has none.
+
+        Raises:
+            LlmUnavailable: The LLM is down or over budget, or the task's deadline has passed.
+            LlmError: It refused, or its answer was unusable.
+        """
+        if model is None:
+            return await self.offline(*args, **kwargs)
+        return await wait_for_llm(self.llm(self.bind(model), *args, **kwargs))
+
+    async def run_or_fall_back(self, model: ChatModel | None, /, *args: P.args, **kwargs: P.kwargs) -> JobResult[R]:
         """Do the job with the model, or offline if it is None, unfit, failing or late. Never raises `LlmError`."""
         if model is None:
             return JobResult(await self.offline(*args, **kwargs), None, Cost())

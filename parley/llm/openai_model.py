@@ -9,7 +9,6 @@ from parley.llm.limiter import TrafficStore
 from parley.llm.metered import UsageMeter
 from parley.llm.openai_endpoint import OpenAIEndpoint
 from parley.llm.state import LlmState
-from parley.llm.structured import StructuredOutput
 from parley.ports import ChatMessage
 from parley.records import Value
 from parley.settings import Settings
@@ -20,7 +19,6 @@ class OpenAIModel:
 
     def __init__(self, main: OpenAIEndpoint, fallback: OpenAIEndpoint | None = None) -> None:
         self._main, self._fallback = main, fallback
-        self._structured = {each: StructuredOutput(each.complete) for each in (main, fallback) if each}
 
     @classmethod
     def from_settings(cls, settings: Settings, store: TrafficStore | None = None) -> Self:
@@ -49,9 +47,7 @@ class OpenAIModel:
     async def _complete(
         self, endpoint: OpenAIEndpoint, messages: Sequence[ChatMessage], schema: type[Value] | None
     ) -> str:
-        if schema is None:
-            return await endpoint.complete(messages, None)
-        return await self._structured[endpoint].complete(messages, schema)
+        return await endpoint.complete(messages, schema)
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
         """Yield the response in pieces.

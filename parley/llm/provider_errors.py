@@ -8,7 +8,7 @@ from contextlib import contextmanager, suppress
 from email.utils import parsedate_to_datetime
 from typing import Any
 
-from parley.errors import LlmError, LlmTooLarge
+from parley.errors import LlmError, LlmRefusal, LlmTooLarge
 
 CONTEXT_ADVICE = "a context window of 16,000 tokens or more (for Ollama, restart it with OLLAMA_CONTEXT_LENGTH=16384)"
 
@@ -33,10 +33,6 @@ _OVERSIZE = re.compile(
 
 class LlmThrottled(LlmError):
     """The provider's rate limit is reached. The same request will succeed later."""
-
-
-class LlmRefusal(LlmError):
-    """The endpoint works, but does not accept this request."""
 
 
 @contextmanager

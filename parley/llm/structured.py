@@ -15,7 +15,7 @@ from typing import Any
 from pydantic import ValidationError, create_model
 
 from parley.errors import LlmError, LlmUnavailable
-from parley.llm.type_notation import render_types
+from parley.llm.type_notation import get_json_schema
 from parley.ports import ChatMessage
 from parley.records import Value
 
@@ -81,12 +81,6 @@ def build_response_format(schema: type[Value]) -> dict[str, Any]:
 
 
 @cache
-def get_json_schema(schema: type[Value]) -> dict[str, Any]:
-    """Return Pydantic's JSON schema, which is slow to generate. The caller must not modify it."""
-    return schema.model_json_schema()
-
-
-@cache
 def strict_schema(schema: type[Value], *, described: bool = False) -> dict[str, Any]:
     """Return the JSON schema for OpenAI's strict mode: all fields required, no defaults or `oneOf`.
 
@@ -110,18 +104,6 @@ def _make_strict(node: Any, dropped: Sequence[str]) -> Any:
     if "properties" in strict:
         strict |= {"required": list(strict["properties"]), "additionalProperties": False}
     return strict
-
-
-@cache
-def describe_schema(schema: type[Value]) -> ChatMessage:
-    """Build a system message with the schema. It asks for every top-level field, so that none is overlooked."""
-    json_schema = get_json_schema(schema)
-    types = render_types(schema.__name__, json_schema | {"required": list(json_schema["properties"])})
-    instruction = (
-        f"Answer with one JSON object and nothing else, on one line, of the type {schema.__name__}. "
-        'Leave out a field marked "?" if it would be its default: unless stated, null, false or empty.'
-    )
-    return ChatMessage(role="system", content=f"{instruction}\n{types}")
 
 
 def validate_output(answer: str, schema: type[Value], *, context: str | None = None) -> str:

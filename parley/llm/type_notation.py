@@ -2,7 +2,11 @@
 
 import json
 from collections.abc import Mapping
+from functools import cache
 from typing import Any
+
+from parley.ports import ChatMessage
+from parley.records import Value
 
 type JsonSchema = Mapping[str, Any]
 
@@ -10,6 +14,24 @@ _LIMITS = (
     *("format", "pattern", "minLength", "maxLength", "minItems", "maxItems"),
     *("minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum"),
 )
+
+
+@cache
+def get_json_schema(schema: type[Value]) -> dict[str, Any]:
+    """Return Pydantic's JSON schema, which is slow to generate. The caller must not modify it."""
+    return schema.model_json_schema()
+
+
+@cache
+def describe_schema(schema: type[Value]) -> ChatMessage:
+    """Build a system message with the schema. It asks for every top-level field, so that none is overlooked."""
+    json_schema = get_json_schema(schema)
+    types = render_types(schema.__name__, json_schema | {"required": list(json_schema["properties"])})
+    instruction = (
+        f"Answer with one JSON object and nothing else, on one line, of the type {schema.__name__}. "
+        'Leave out a field marked "?" if it would be its default: unless stated, null, false or empty.'
+    )
+    return ChatMessage(role="system", content=f"{instruction}\n{types}")
 
 
 def render_types(name: str, schema: JsonSchema) -> str:

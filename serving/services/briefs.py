@@ -40,7 +40,7 @@ async def get_brief(replica: Replica, access: Access, id: Uid, body: BriefIn) ->
         project.members, lambda uid: replica.twin(uid).call(Twin.brief, id, topic, body.period), MemberBrief, replica
     )
     decisions, left_out = await _select_decisions(id, topic, replica)
-    compared = await COMPARE_VIEWS.run(model, ComparisonRequest(topic, description, members, decisions))
+    compared = await COMPARE_VIEWS.run_or_fall_back(model, ComparisonRequest(topic, description, members, decisions))
     notes = await list_context(replica, access, id)
     facts = BriefFacts(
         description=description,

@@ -24,6 +24,7 @@ from typing import Any
 
 import jsonschema
 
+from evals.local_endpoint import find_schema_name, list_tool_names
 from tests.fakes.http_server import LocalServer, QuietHandler
 
 
@@ -45,6 +46,8 @@ class ChatReply:
 
     @property
     def text(self) -> str:
+        if self.calls:
+            return json.dumps({"calls": [{"name": name, "arguments": each} for name, each in self.calls]})
         return self.content if isinstance(self.content, str) else json.dumps(self.content, ensure_ascii=False)
 
     @property
@@ -80,11 +83,11 @@ class Request:
     @property
     def schema_name(self) -> str | None:
         """The name of the JSON schema asked for."""
-        return self.body.get("response_format", {}).get("json_schema", {}).get("name")
+        return find_schema_name(self.body) if "messages" in self.body else None
 
     @property
     def tool_names(self) -> list[str]:
-        return [each["function"]["name"] for each in self.body.get("tools", ())]
+        return list_tool_names(self.body) if "messages" in self.body else []
 
 
 @dataclass
@@ -154,11 +157,6 @@ class _Handler(QuietHandler):
 
     def _answer(self, reply: ChatReply, request: Request) -> None:
         message: dict[str, Any] = {"role": "assistant", "content": reply.text, "refusal": None}
-        if reply.calls:
-            message["tool_calls"] = [
-                {"id": f"call_{at}", "type": "function", "function": {"name": name, "arguments": json.dumps(arguments)}}
-                for at, (name, arguments) in enumerate(reply.calls)
-            ]
         choice = {"index": 0, "message": message, "logprobs": None, "finish_reason": reply.finish_reason}
         head = _head(request.body, "chat.completion")
         self._json(200, {**head, "choices": [choice], "usage": _usage(request, reply)})

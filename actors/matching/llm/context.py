@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
+from parley.llm.answers import ask
 from parley.matching import PLAN_EVIDENCE_SCALE, MatchOption, MatchRequest, Passage
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.claims import list_outdated, restore_reasons
@@ -160,7 +161,7 @@ async def ask_model[T: Value](
     today = _format_day(request.asked_at, request.timezone)
     content = json.dumps({"today": today, **data}, ensure_ascii=False, separators=(",", ":"))
     messages = [ChatMessage(role="system", content=prompt), ChatMessage(role="user", content=content)]
-    return schema.model_validate_json(await model.complete(messages, schema=schema))
+    return await ask(model, messages, schema)
 
 
 def _get_scale(request: MatchRequest) -> int:

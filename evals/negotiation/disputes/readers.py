@@ -3,6 +3,7 @@
 from pydantic import Field
 
 from evals.negotiation.disputes.cases import Dispute
+from parley.llm.answers import ask
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 
@@ -68,7 +69,7 @@ async def audit_statements(judge: ChatModel, dispute: Dispute, statements: list[
     messages = _build_messages(
         AUDIT_PROMPT, dispute, "# Proposals, for reference", *proposals, "# Statements", *statements
     )
-    return Faults.model_validate_json(await judge.complete(messages, schema=Faults))
+    return await ask(judge, messages, Faults)
 
 
 def _build_messages(instructions: str, dispute: Dispute, *more: str) -> list[ChatMessage]:

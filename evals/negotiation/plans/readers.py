@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from evals.negotiation.plans.cases import PlanCase
+from parley.llm.answers import ask
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 
@@ -58,7 +59,7 @@ class Leftovers(Value):
 async def revise_plan(model: ChatModel, plan: str, report: Sequence[str]) -> str:
     """Return the next version. The planner reads only its plan and the review."""
     messages = _build_messages(PLANNER_PROMPT, plan, "# Review", "\n".join(report))
-    for edit in Revision.model_validate_json(await model.complete(messages, schema=Revision)).edits:
+    for edit in (await ask(model, messages, Revision)).edits:
         plan = plan.replace(edit.old, edit.new, 1)
     return plan
 
@@ -73,13 +74,13 @@ async def grade_review(judge: ChatModel, case: PlanCase, review: str) -> Grade:
     omissions = (f"{number}. {text}" for number, text in enumerate(case.omissions, 1))
     planted = case.present_conflicts(), "# Planted omissions", *omissions
     messages = _build_messages(GRADING_PROMPT, case.present_team(), case.plan, *planted, "# Review", review)
-    return Grade.model_validate_json(await judge.complete(messages, schema=Grade))
+    return await ask(judge, messages, Grade)
 
 
 async def find_leftovers(judge: ChatModel, case: PlanCase, plan: str) -> tuple[int, ...]:
     """Return the numbers of the planted conflicts that are still in a later version."""
     messages = _build_messages(LEFTOVER_PROMPT, case.present_conflicts(), "# Revision", plan)
-    return Leftovers.model_validate_json(await judge.complete(messages, schema=Leftovers)).conflicts
+    return (await ask(judge, messages, Leftovers)).conflicts
 
 
 def _build_messages(instructions: str, *parts: str) -> list[ChatMessage]:

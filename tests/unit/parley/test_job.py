@@ -45,7 +45,7 @@ GREET = Job("greet", llm=greet_with_llm, offline=greet_offline)
 
 
 async def test_working_without_a_model_is_no_fallback() -> None:
-    assert await GREET.run(None, "Ana") == JobResult("Hello Ana", None, Cost())
+    assert await GREET.run_or_fall_back(None, "Ana") == JobResult("Hello Ana", None, Cost())
 
 
 async def test_cost_reaches_the_result_and_an_enclosing_total() -> None:
@@ -71,4 +71,8 @@ async def test_a_bug_is_not_hidden_by_the_fallback() -> None:
 async def test_the_declaration_selects_the_cache_and_the_ability() -> None:
     model = GatedModel(Model("Fresh"), Model("Cached"), lambda: asyncio.sleep(0, {"failed": False}))
     jobs = (GREET, replace(GREET, cached=False), replace(GREET, name="failed"))
-    assert [(await job.run(model, "Ana")).value for job in jobs] == ["Cached Ana", "Fresh Ana", "Hello Ana"]
+    assert [(await job.run_or_fall_back(model, "Ana")).value for job in jobs] == [
+        "Cached Ana",
+        "Fresh Ana",
+        "Hello Ana",
+    ]

@@ -55,7 +55,7 @@ def cite(prompt: Any, words: str) -> list[int]:
 
 
 async def test_offline_equal_subjects_are_compared_until_they_are_taken_back(band: Group) -> None:
-    points = (await COMPARE_VIEWS.run(None, await gather(band))).value.points
+    points = (await COMPARE_VIEWS.run_or_fall_back(None, await gather(band))).value.points
     assert {each.subject: list_sides(each) for each in points} == {
         "coffee or tea": {"For tea": ["ana"], "For coffee": ["ben"]},
         "jazz": {"For": ["ana", "ben"]},
@@ -63,7 +63,7 @@ async def test_offline_equal_subjects_are_compared_until_they_are_taken_back(ban
     }
     assert AGAINST in str(points)
     await band.allow("ben", entries={await band.find_entry("ben", "karaoke"): "counts"})
-    assert "karaoke" not in str(await COMPARE_VIEWS.run(None, await gather(band)))
+    assert "karaoke" not in str(await COMPARE_VIEWS.run_or_fall_back(None, await gather(band)))
 
 
 async def test_a_point_needs_the_words_of_several_members_and_of_every_side(band: Group) -> None:
@@ -80,7 +80,7 @@ async def test_a_point_needs_the_words_of_several_members_and_of_every_side(band
         return {"points": drafts, "unrelated": cite(prompt, "tea") + cite(prompt, "hours")}
 
     model, request = ScriptedModel(compare), await gather(band)
-    compared = (await COMPARE_VIEWS.run(model, request)).value
+    compared = (await COMPARE_VIEWS.run_or_fall_back(model, request)).value
     [point] = compared.points
     assert (list_sides(point), point.settled_by) == ({"It involves all.": ["ana"], "": ["ben"]}, None)
     ana = request.members[0].leave_out(compared.unrelated)
@@ -90,7 +90,7 @@ async def test_a_point_needs_the_words_of_several_members_and_of_every_side(band
 
 async def test_invented_points_fall_back_to_equal_subjects(band: Group) -> None:
     model = ScriptedModel(lambda _: {"points": [{"subject": "Opera", "sides": [{"view": "Yes", "cites": [99]}]}]})
-    result = await COMPARE_VIEWS.run(model, await gather(band))
+    result = await COMPARE_VIEWS.run_or_fall_back(model, await gather(band))
     assert result.fallback and len(result.value.points) == 3
 
 
