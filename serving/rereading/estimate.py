@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from ingestion.extraction.llm import MAX_BATCH_CHARS, SYSTEM_PROMPT
 from ingestion.extraction.schema import ExtractionResponse
 from memory.llm.rereading import OfflineFile
-from parley.llm.structured import describe_schema
+from parley.llm.type_notation import describe_schema
 
 _CHARS_PER_TOKEN = 4
 _CONTEXT_CHARS_PER_ITEM = 150  # Its markup, and the messages that it replies to.
