@@ -327,6 +327,12 @@ class Twin:
         await self._retrieval.update_index(memories, [])
         self._profile_texts[journal_id] = text
 
+    async def has_waiting_text(self) -> bool:
+        """Return whether any of the person's text has yet to be read, so that their profile may lack a limit."""
+        is_importing = await self._dependencies.is_importing(self.principal.uid)
+        await self._catch_up()
+        return is_importing or bool(self._fold.unextracted)
+
     async def voice(self) -> StyleTally:
         """Return up-to-date statistics of the person's writing style."""
         await self._catch_up()
