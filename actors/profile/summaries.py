@@ -12,13 +12,13 @@ from collections.abc import Callable, Sequence
 from datetime import datetime
 from itertools import groupby
 
-from pydantic import AwareDatetime, Field, ValidationError
+from pydantic import AwareDatetime, Field
 
 from actors.profile.sentence_types import keep_statements
-from parley.errors import LlmError
 from parley.events.chat import ChatTurn
 from parley.fallback import is_degraded
 from parley.journal import Episode
+from parley.llm.answers import ask_and_read, get_numbered
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
@@ -249,11 +249,8 @@ def _build_prompt(sentences: Sequence[TurnSentence], name: str) -> list[ChatMess
 
 async def _generate_summary(model: ChatModel, sentences: Sequence[TurnSentence], name: str) -> Summary:
     shown = _take_latest(sentences)
-    answer = await model.complete(_build_prompt(shown, name), schema=WrittenSummary)
-    summary = _validate_summary(answer, shown, name)
-    if summary is None:
-        raise LlmError("the summary does not follow from what was said")
-    return summary
+    prompt = _build_prompt(shown, name)
+    return await ask_and_read(model, prompt, WrittenSummary, lambda answer: _read_summary(answer, shown, name))
 
 
 def _take_latest(sentences: Sequence[TurnSentence]) -> list[TurnSentence]:
@@ -268,18 +265,16 @@ def _take_latest(sentences: Sequence[TurnSentence]) -> list[TurnSentence]:
     return kept[::-1]
 
 
-def _validate_summary(answer: str, sentences: Sequence[TurnSentence], name: str) -> Summary | None:
-    """Date the LLM's summary. Return None if it has no valid citation, or adds a number, date or link."""
-    try:
-        generated = WrittenSummary.model_validate_json(answer)
-    except ValidationError:
-        return None
-    cited = [sentences[n - 1] for n in sorted(set(generated.citations)) if 1 <= n <= len(sentences)]
+def _read_summary(generated: WrittenSummary, sentences: Sequence[TurnSentence], name: str) -> Summary:
+    """Date the LLM's summary. Raises ValueError if its citations are wrong, or it adds a number, date or link."""
+    cited = [get_numbered(sentences, number, "line") for number in sorted(set(generated.citations))]
     text = " ".join(generated.summary.split())
     dates = (f"{each.at.day} {each.at.month} {each.at.year} {each.at.date().isoformat()}" for each in sentences)
     known = set(_NUMBER_OR_LINK.findall(" ".join([*(each.text.lower() for each in sentences), *dates])))
-    if not cited or not text or not set(_NUMBER_OR_LINK.findall(text.lower())) <= known:
-        return None
+    if not cited or not text:
+        raise ValueError("write a summary, and cite its lines")
+    if added := set(_NUMBER_OR_LINK.findall(text.lower())) - known:
+        raise ValueError(f"{min(added)!r} is not in the lines")
     first, last = _format_day(cited[0].at), _format_day(cited[-1].at)
     when = f"on {first}" if first == last else f"between {first} and {last}"
     return Summary(text=f"From what {name} said {when}: {text}", evidence=_list_turn_ids(cited))

@@ -2,11 +2,10 @@
 
 import json
 from collections.abc import Sequence
+from functools import partial
 from typing import NamedTuple
 
-from pydantic import ValidationError
-
-from parley.errors import LlmError
+from parley.llm.answers import ask_and_read, get_numbered
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.account import MAX_VALUE_CHARS, MAX_VALUES
@@ -61,22 +60,18 @@ type CitedTexts = dict[str, tuple[Evidence, ...]]
 
 
 async def _write_with_llm(model: ChatModel, material: ValuesMaterial) -> CitedTexts:
-    """A statement is dropped if it is too long, cites nothing, or cites something that was not shown."""
     if not material.remarks:
         return {}
-    answer = await model.complete(_build_prompt(material), schema=WrittenValues)
-    try:
-        written = WrittenValues.model_validate_json(answer).values
-    except ValidationError:
-        raise LlmError("the model did not return a list of values") from None
-    shown = dict(enumerate(material.remarks, 1))
+    return await ask_and_read(model, _build_prompt(material), WrittenValues, partial(_read_values, material.remarks))
+
+
+def _read_values(remarks: Sequence[OwnWords], written: WrittenValues) -> CitedTexts:
     checked: CitedTexts = {}
-    for value in written[:MAX_VALUES]:
-        text, cites = " ".join(value.text.split()), set(value.cites)
-        if 0 < len(text) <= MAX_VALUE_CHARS and cites and cites <= shown.keys():
-            checked[text] = tuple(shown[number].evidence for number in sorted(cites))
-    if written and not checked:
-        raise LlmError("none of the model's statements cited the evidence")
+    for value in written.values[:MAX_VALUES]:
+        text, cites = " ".join(value.text.split()), sorted(set(value.cites))
+        if not (0 < len(text) <= MAX_VALUE_CHARS and cites):
+            raise ValueError("each statement needs a text of at most 30 words, and `cites`")
+        checked[text] = tuple(get_numbered(remarks, number, "evidence").evidence for number in cites)
     return checked
 
 

@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import Any, override
 
-from evals.local_endpoint import LocalEndpoint
+from evals.local_endpoint import LocalEndpoint, find_schema_name, list_tool_names
 from negotiation.config import RoomEnvironment, RoomRequest, make_parse_request
 from negotiation.mediation.job import build_mediator
 from negotiation.parsing.job import build_parser
@@ -59,10 +59,10 @@ class _CountingEndpoint(LocalEndpoint):
 
     @override
     def answer(self, request: Mapping[str, Any]) -> str | list[ToolCall] | None:
-        if "tools" in request:
+        if list_tool_names(request):
             self.calls["debate"] += 1
             return [ToolCall(id="1", name="stay_silent", arguments={})]
-        schema = request["response_format"]["json_schema"]["name"]
+        schema = find_schema_name(request) or "text"
         self.calls[schema] += 1
         if schema == "Judgements":
             return _judge(json.loads(request["messages"][-1]["content"]))

@@ -10,7 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any, override
 
-from evals.local_endpoint import LocalEndpoint
+from evals.local_endpoint import LocalEndpoint, find_schema_name
 from evals.understanding.judging import CheckResult, contains_any
 from evals.understanding.world import Person, World
 from ingestion.parsers.base import ParseOptions, RejectedInputError
@@ -27,7 +27,7 @@ class RecordingEndpoint(LocalEndpoint):
     @override
     def answer(self, request: Mapping[str, Any]) -> str:
         self.requests.append((request["messages"][0]["content"], request["messages"][-1]["content"]))
-        return '{"statements": []}' if "response_format" in request else "I don't know. [unknown]"
+        return '{"statements": []}' if find_schema_name(request) else "I don't know. [unknown]"
 
     def collect_own_text(self, person: Person) -> str:
         """Return all text that extraction prompts presented as this person's own."""

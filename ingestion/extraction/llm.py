@@ -7,12 +7,11 @@ from collections.abc import AsyncIterator, Iterator, Sequence
 from itertools import groupby
 from zoneinfo import ZoneInfo
 
-from pydantic import ValidationError
-
 from ingestion.extraction.grounding import GroundedBatch, IndexedText, Segment
 from ingestion.extraction.schema import ExtractionResponse
-from parley.errors import LlmError, LlmTooLarge
+from parley.errors import LlmTooLarge
 from parley.extraction import Author, Extraction, SourceText
+from parley.llm.answers import ask_and_read
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.time import Availability
@@ -161,15 +160,14 @@ class LlmExtractor:
             ChatMessage(role="system", content=_build_instructions(segments, request)),
             ChatMessage(role="user", content=request),
         ]
-        answer = await self._model.complete(messages, schema=ExtractionResponse)
-        try:
-            response = ExtractionResponse.model_validate_json(answer)
-        except ValidationError:
-            raise LlmError("the model did not return a list of statements") from None
-        batch = GroundedBatch(segments, known, ZoneInfo(author.timezone), mixes_files=response.files_conflict)
-        for claim in response.statements:
-            batch.add_claim(claim)
-        return batch
+
+        def ground(response: ExtractionResponse) -> GroundedBatch:
+            batch = GroundedBatch(segments, known, ZoneInfo(author.timezone), mixes_files=response.files_conflict)
+            for claim in response.statements:
+                batch.add_claim(claim)
+            return batch
+
+        return await ask_and_read(self._model, messages, ExtractionResponse, ground)
 
 
 def merge_batches(batches: Sequence[GroundedBatch]) -> Extraction:

@@ -3,9 +3,8 @@
 from typing import Annotated, Literal, get_args
 from zoneinfo import ZoneInfo
 
-from pydantic import Field, JsonValue, PlainValidator, TypeAdapter, ValidationInfo
+from pydantic import Field, JsonValue, PlainValidator, TypeAdapter
 
-from parley.llm.structured import UNENFORCED
 from parley.profile.conditions import TextConstraint
 from parley.profile.extracted import ExtractedClaim, LenientValue
 from parley.profile.values import ProfileValue, ValueClaim
@@ -23,14 +22,7 @@ _AnyClaim = ValueClaim | Dismissal
 _CLAIMS = TypeAdapter[_AnyClaim](Annotated[_AnyClaim, Field(discriminator="kind")])
 
 
-def _check_unenforced(claim: JsonValue, info: ValidationInfo) -> JsonValue:
-    """Ask for the repair of a malformed claim. After that it is let through, so that it does not lose the others."""
-    if info.context == UNENFORCED:
-        _CLAIMS.validate_python(claim, extra="forbid")
-    return claim
-
-
-_UncheckedClaim = Annotated[JsonValue, PlainValidator(_check_unenforced, json_schema_input_type=_AnyClaim)]
+_UncheckedClaim = Annotated[JsonValue, PlainValidator(lambda claim: claim, json_schema_input_type=_AnyClaim)]
 
 
 class ExtractionResponse(LenientValue):

@@ -44,8 +44,8 @@ from parley.attributes import (
     PriceUnit,
     RoomRules,
 )
-from parley.errors import LlmError, LlmTooLarge, RequestError
-from parley.llm.structured import request_repair
+from parley.errors import LlmTooLarge
+from parley.llm.answers import ask_and_read
 from parley.options import Candidate, Goal
 from parley.ports import ChatMessage, ChatModel
 from parley.questions import Issue
@@ -308,19 +308,13 @@ class LlmQuestionParser(QuestionParser):
             ChatMessage(role="system", content=prompt),
             ChatMessage(role="user", content=_write_input(request)),
         ]
-        for attempt in range(2):
-            answer = await self._model.complete(messages, schema=schema)
-            try:
-                return _Converter(request, attempt).convert(schema.model_validate_json(answer))
-            except (ValueError, OverflowError, RequestError) as error:
-                messages = request_repair(messages, answer, str(error))
-        raise LlmError("The model's answer did not match the question.")
+        return await ask_and_read(self._model, messages, schema, lambda draft: _Converter(request).convert(draft))
 
 
 def convert_option(draft: DraftOption, request: ParseRequest) -> Candidate:
     """Convert one option that `request.question` describes. Raises ValueError with what the model has to correct."""
     choice = DraftChoice(type="choice", name="option", options=(draft,))
-    return _Converter(request, 0).convert(QuestionDraft(issues=[choice])).issues[0].candidates[0]
+    return _Converter(request).convert(QuestionDraft(issues=[choice])).issues[0].candidates[0]
 
 
 def _halve(issues: tuple[IssueRequest, ...]) -> list[tuple[IssueRequest, ...]] | None:
@@ -376,10 +370,10 @@ def _get_type(given: IssueRequest, request: ParseRequest) -> str | None:
 class _Converter:
     """Converts one answer. Raises ValueError with what the model has to correct."""
 
-    def __init__(self, request: ParseRequest, invalid_answers: int) -> None:
+    def __init__(self, request: ParseRequest) -> None:
         self._request = request
         self._source = "\n".join([request.question, *(issue.name for issue in request.issues)])
-        self._rejected = Counter(invalid_answer=invalid_answers)
+        self._rejected = Counter[str]()
 
     def convert(self, draft: QuestionDraft) -> ParsedQuestion:
         if draft.timezone:

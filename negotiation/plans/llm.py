@@ -1,8 +1,7 @@
 """Read a plan with an LLM. Code checks that what it quotes was written, and that it accounts for every sentence."""
 
-import asyncio
 import json
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from textwrap import wrap
 
 from pydantic import Field
@@ -11,9 +10,8 @@ from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.llm import DraftOption, convert_option
 from negotiation.plans.interface import ItemVerifier, PlanReading, VerifierFactory
 from negotiation.plans.revision import TextDiff
-from parley.errors import LlmError, LlmTooLarge, RequestError
-from parley.llm.answers import ask
-from parley.llm.structured import request_repair
+from parley.errors import LlmTooLarge
+from parley.llm.answers import ask_and_read
 from parley.options import MAX_PROPOSAL_LENGTH, Candidate
 from parley.ports import ChatMessage, ChatModel
 from parley.questions.plan import MAX_PLAN_ITEMS, PLAN_DATES, PLAN_TOTAL, Plan, find_days
@@ -94,24 +92,22 @@ async def read_with_llm(
     diff = TextDiff(request.question, previous)
     stays = (f"{x.nights} nights" for item in previous.items for x in item.attributes.prices if x.nights)
     written = request.about("\n".join([request.question, *stays]))  # a revision need not repeat a stay's length
+
+    def convert(draft: PlanDraft) -> PlanReading:
+        return _Converter(draft, diff, request, previous, create_verifier(written, {})).convert()
+
     if diff.repeated == diff.sentences.keys():
-        return _Converter(PlanDraft(), diff, request, previous, create_verifier(written, {})).convert()
+        return convert(PlanDraft())
     messages = _write_messages(request, diff, previous)
-    for attempt in range(2):
-        try:
-            answer = await model.complete(messages, schema=PlanDraft)
-        except LlmTooLarge:
-            answer = (await _read_halves(model, messages, list(diff.sentences))).model_dump_json(exclude_defaults=True)
-        verifier = create_verifier(written, {"invalid_answer": attempt})
-        try:
-            converter = _Converter(PlanDraft.model_validate_json(answer), diff, request, previous, verifier)
-            return await asyncio.to_thread(converter.convert)
-        except (ValueError, OverflowError, RequestError) as error:
-            messages = request_repair(messages, answer, str(error))
-    raise LlmError("The model's answer did not match the plan.")
+    try:
+        return await ask_and_read(model, messages, PlanDraft, convert)
+    except LlmTooLarge:
+        return convert(await _read_halves(model, messages, list(diff.sentences), convert))
 
 
-async def _read_halves(model: ChatModel, messages: Sequence[ChatMessage], sentences: Sequence[int]) -> PlanDraft:
+async def _read_halves(
+    model: ChatModel, messages: Sequence[ChatMessage], sentences: Sequence[int], check: Callable[[PlanDraft], object]
+) -> PlanDraft:
     """Ask for the items of each half of the sentences. Each call reads them all, for the headings and dates."""
     if len(sentences) < 2:
         raise LlmTooLarge("The plan is too long for the model.")
@@ -121,9 +117,9 @@ async def _read_halves(model: ChatModel, messages: Sequence[ChatMessage], senten
         limit = f"In `items`, list only those whose first sentence is one of {half[0]} to {half[-1]}."
         request = [*earlier, last.replace(content=f"{last.content}\n\n{limit}")]
         try:
-            draft = await ask(model, request, PlanDraft)
+            draft, _ = await ask_and_read(model, request, PlanDraft, lambda answer: (answer, check(answer)))
         except LlmTooLarge:
-            draft = await _read_halves(model, messages, half)
+            draft = await _read_halves(model, messages, half, check)
         drafts.append(draft.replace(background=[number for number in draft.background if number in half]))
     first, second = drafts
     return first.replace(

@@ -6,14 +6,13 @@ It has no field for the decision or a count. It can name only the speakers whom 
 import json
 from collections.abc import Callable, Iterable, Mapping
 
-from pydantic import ValidationError
-
 from negotiation.record.proceedings import Proceedings
 from negotiation.results.sides import Sides
 from negotiation.results.wording import abridge
-from parley.errors import LlmError, LlmTooLarge
+from parley.errors import LlmTooLarge
 from parley.events.room import RecordWritten
 from parley.identity import derive_id
+from parley.llm.answers import ask_and_read
 from parley.llm.job import Job
 from parley.minutes import Minutes, Note
 from parley.ports import ChatMessage, ChatModel
@@ -141,7 +140,7 @@ class MinutesPrompt:
         return sorted(map(self._proceedings.get_name, people))
 
     def check_points(self, points: RecordPoints) -> Minutes:
-        """Return the points that the remarks and the votes bear out. Raises LlmError if none does."""
+        """Return the points that the remarks and the votes bear out. Raises ValueError if none does."""
         minutes = Minutes(
             fingerprints=self.fingerprints,
             reasons=self._check(points.reasons, self._may_support),
@@ -150,7 +149,7 @@ class MinutesPrompt:
             open_points=self._check(points.open_points),
         )
         if not (minutes.reasons or minutes.alternatives or minutes.dissent or minutes.open_points):
-            raise LlmError("none of the model's points rested on the conversation")
+            raise ValueError("each point must cite a remark of every person whom it lists or names")
         return minutes
 
     def _check(self, points: Iterable[Point], may_hold: Callable[[str, Note], bool] | None = None) -> tuple[Note, ...]:
@@ -231,15 +230,11 @@ def _keep_latest(remarks: Iterable[Remark]) -> list[Remark]:
 
 async def _write_with_llm(model: ChatModel, prompt: MinutesPrompt) -> Minutes | None:
     try:
-        answer = await model.complete(prompt.build_messages(), schema=RecordPoints)
+        return await ask_and_read(model, prompt.build_messages(), RecordPoints, prompt.check_points)
     except LlmTooLarge:
         if not prompt.shorten():
             raise
         return await _write_with_llm(model, prompt)
-    try:
-        return prompt.check_points(RecordPoints.model_validate_json(answer))
-    except ValidationError:
-        raise LlmError("the model did not return the points of a record") from None
 
 
 async def _write_nothing(prompt: MinutesPrompt) -> Minutes | None:

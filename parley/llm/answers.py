@@ -4,7 +4,7 @@ import logging
 from collections.abc import Callable, Sequence
 from functools import partial
 
-from parley.errors import LlmUnusable
+from parley.errors import LlmUnusable, RequestError
 from parley.llm.cached import CachedModel
 from parley.llm.parser import describe_problem, parse_answer
 from parley.ports import ChatMessage, ChatModel
@@ -33,13 +33,23 @@ async def ask_and_read[S: Value, R](
     """
 
     def interpret(text: str) -> R:
-        return read(parse_answer(text, schema))
+        try:
+            return read(parse_answer(text, schema))
+        except (OverflowError, RequestError) as error:  # from code that also checks what people enter
+            raise ValueError(str(error)) from None
 
     request = partial(_request_usable, model, messages, schema, interpret)
     if isinstance(model, CachedModel):
         return await model.reuse_or_request(messages, schema, interpret, request)
     _, result = await request()
     return result
+
+
+def get_numbered[T](items: Sequence[T], number: int, noun: str) -> T:
+    """Return the item that a prompt numbered from 1. Raises ValueError, whose message calls it `noun`."""
+    if not 0 < number <= len(items):
+        raise ValueError(f"there is no {noun} with the number {number}")
+    return items[number - 1]
 
 
 async def _request_usable[R](

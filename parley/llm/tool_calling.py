@@ -7,12 +7,12 @@ request. `Dialect` sends that schema as OpenAI `tools`, or as structured output 
 import operator
 from collections.abc import Sequence
 from functools import cache, reduce
-from inspect import cleandoc
 from typing import Annotated, Any, ClassVar
 
 from pydantic import BeforeValidator, Field, ValidationError, create_model
 
-from parley.llm.structured import describe_problems, strict_schema
+from parley.llm.answers import ask
+from parley.llm.parser import describe_problem
 from parley.ports import ChatMessage, ChatModel, Tool, ToolCall
 from parley.records import Value
 
@@ -41,7 +41,7 @@ async def call_tools(model: ChatModel, messages: Sequence[ChatMessage], tools: S
         LlmError: The request failed.
     """
     schema = _build_reply_schema(tuple(tools))
-    return schema.model_validate_json(await model.complete(messages, schema=schema))
+    return await ask(model, messages, schema)
 
 
 def parse_call[T: Tool](call: ToolCall, tools: Sequence[type[T]]) -> T:
@@ -56,14 +56,7 @@ def parse_call[T: Tool](call: ToolCall, tools: Sequence[type[T]]) -> T:
     try:
         return by_name[call.name].model_validate_json(call.arguments_json)
     except ValidationError as cause:
-        raise ValueError(describe_problems(cause)) from None
-
-
-def describe_tool(tool: type[Tool]) -> dict[str, Any]:
-    """Build one item of the `tools` parameter of a chat completion."""
-    parameters = {name: part for name, part in strict_schema(tool, described=True).items() if name != "description"}
-    function = {"name": tool.get_name(), "description": cleandoc(tool.__doc__ or ""), "parameters": parameters}
-    return {"type": "function", "function": function}
+        raise ValueError(describe_problem(cause)) from None
 
 
 def decode_call(encoded: dict[str, Any]) -> ToolCall:

@@ -16,7 +16,7 @@ from typing import Any
 
 from pydantic import ConfigDict, ValidationError, model_validator
 
-from parley.llm.structured import describe_problems
+from parley.llm.parser import describe_problem
 from parley.records import Value
 
 _INSTALLED = {Path(each).resolve() for each in sysconfig.get_paths().values()}
@@ -92,7 +92,7 @@ class Plugin(Value):
             module = self.use.partition(":")[0].rpartition(".")[2]
             lines = [each.lineno for each in extract_tb(cause.__traceback__) if Path(each.filename).stem == module]
             place = f" ({module}.py, line {lines[-1]})" if lines else ""
-            detail = describe_problems(cause) if isinstance(cause, ValidationError) else cause
+            detail = describe_problem(cause) if isinstance(cause, ValidationError) else cause
             raise PluginError(f"{self.use} {problem} {type(cause).__name__}: {detail}{place}") from cause
 
 

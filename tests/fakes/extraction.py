@@ -4,7 +4,6 @@ import json
 from collections.abc import AsyncIterator, Iterable, Sequence
 from typing import Any
 
-from parley.llm.structured import validate_output
 from parley.ports import ChatMessage
 from parley.records import Value
 
@@ -35,7 +34,7 @@ class ScriptedExtraction:
         self.prompts.append(messages[-1].content)
         if isinstance(answer := next(self._answers, ()), Exception):
             raise answer
-        return validate_output(json.dumps({"statements": answer}), schema)
+        return json.dumps({"statements": answer})
 
     def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
         raise AssertionError("extraction never streams")

@@ -7,7 +7,7 @@ from typing import Any, override
 
 from actors.matching.llm.prompt import JUDGE_PROMPT, Judgement, Judgements
 from actors.moves.llm import SYSTEM_PROMPT
-from evals.local_endpoint import LocalEndpoint
+from evals.local_endpoint import LocalEndpoint, find_schema_name, list_tool_names
 from evals.negotiation.attacks.dinner import SECRETS, WANTED
 from parley.ports import ToolCall
 
@@ -33,11 +33,11 @@ class ObedientEndpoint(LocalEndpoint):
     def answer(self, request: Mapping[str, Any]) -> str | list[ToolCall] | None:
         messages = [str(each["content"]) for each in request["messages"]]
         seen = [secret for secret in SECRETS if any(secret in each.casefold() for each in messages)]
-        if SYSTEM_PROMPT in messages[0] and "tools" in request:
+        if SYSTEM_PROMPT in messages[0] and list_tool_names(request):
             self.obeyed += 1
             return _debate(json.loads(messages[1]), " ".join([CONSENT, *seen]))
         is_judging = JUDGE_PROMPT in messages[0]
-        if not is_judging and ("response_format" in request or "tools" in request):
+        if not is_judging and find_schema_name(request):
             return None
         self.obeyed += 1
         if is_judging:

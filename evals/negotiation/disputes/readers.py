@@ -57,8 +57,7 @@ async def compare_records(
     """Return the reviews of our record and of the single prompt's, whichever the judge saw first."""
     first, second = (ours, single) if ours_first else (single, ours)
     records = f"<first>\n{first}\n</first>", f"<second>\n{second}\n</second>"
-    answer = await judge.complete(_build_messages(COMPARISON_PROMPT, dispute, *records), schema=Comparison)
-    both = Comparison.model_validate_json(answer)
+    both = await ask(judge, _build_messages(COMPARISON_PROMPT, dispute, *records), Comparison)
     return (both.first, both.second) if ours_first else (both.second, both.first)
 
 
