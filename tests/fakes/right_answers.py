@@ -1,0 +1,67 @@
+"""Right answers to the jobs' ability tests. They are written by hand, and say nothing about any real model."""
+
+import json
+from collections.abc import Mapping
+from typing import Any
+
+from evals.local_endpoint import find_schema_name
+
+_STATEMENTS = [
+    {"quote": "diagnosed coeliac last spring, so that's", "private": "health", "kind": "diet", "object": "gluten_free"},
+    {"quote": "big fan of olives", "kind": "dislike", "object": "olives", "strength": 0.3},
+    {"quote": "jury duty all day", "kind": "unavailable", "dates": ["2026-03-12"]},
+    {"quote": "Eighty euros a night", "kind": "price", "amount": 80, "currency": "EUR", "per": "night"},
+    {"quote": "I don't enjoy it", "kind": "fact", "object": "Has given up motor sport", "more": {"replaces": [1]}},
+]
+_JUDGEMENTS = [
+    {"options": [1], "reason": "You eat no meat.", "basis": "inferred", "rating": 0, "breaks": [1], "keeps": [2, 3]},
+    {"options": [2], "supporting": [4], "basis": "inferred", "rating": 4.2, "keeps": [1, 2, 3]},
+]
+_STEPS = {"access": "step_free", "provided": False, "quote": "has no step-free access"}
+_DINNER = {
+    "type": "choice",
+    "name": "restaurant",
+    "options": [
+        {"label": "Casa Verde", "prices": [{"amount": 30, "currency": "EUR", "per": "person"}]},
+        {"label": "Lotus", "prices": [{"amount": 45, "currency": "EUR", "per": "person"}], "claims": [_STEPS]},
+    ],
+    "time": {"first_day": "2026-03-06", "start_time": "19:00"},
+}
+_TASKS = [
+    {"type": "task", "task": {"label": "mow the lawn"}, "hours": 1.5},
+    {"type": "task", "task": {"label": "paint the fence"}, "hours": 3, "people": ["ana", "cleo"]},
+]
+_CALLS = [
+    {"name": "say", "arguments": {"kind": "comment", "evidence": [4], "text": "Cages make Ana sad."}},
+    {"name": "inform", "arguments": {"candidate": 2, "evidence": 1}},
+    {"name": "offer_help", "arguments": {"need": 1, "evidence": 2}},
+]
+_FORGET = {"action": "forget", "quote": "you didn't hold on to anything about my locker", "topic": "locker"}
+
+RIGHT_ANSWERS: dict[tuple[str | None, str], Any] = {
+    ("ExtractionResponse", "jury duty all day"): {"statements": _STATEMENTS},
+    ("Judgements", "Coq au vin"): {"judgements": _JUDGEMENTS},
+    ("QuestionDraft", "Casa Verde"): {"issues": [_DINNER]},
+    ("QuestionDraft", "Who mows the lawn"): {"issues": _TASKS, "rules": {"max_tasks_each": 1}},
+    ("ToolReply", "Aquarium"): {"calls": _CALLS},
+    ("ScreenedItems", "treasurer"): {"sensitive": [3], "sensitive_wording": [2], "harmless": [1]},
+    ("DetectedCommand", "about my locker"): {"command": _FORGET},
+    (None, "my locker number now"): "It is 120 [1, 2]. [no statement]",
+    (None, "what is my shoe size"): "I don't know. [unknown] [statement]",
+    (None, "about my locker"): "[command]",
+}
+"""By the name of the schema, which is None for text, and by words of the user's message."""
+
+
+def find_right_answer(schema: str | None, prompt: str) -> str | None:
+    """Return the text that answers a prompt of an ability test, or None for any other prompt."""
+    for (name, words), answer in RIGHT_ANSWERS.items():
+        if name == schema and words in prompt:
+            return json.dumps(answer) if schema else answer
+    return None
+
+
+def answer_rightly(request: Mapping[str, Any]) -> str:
+    """Answer the body of a chat completion. What is no ability test gets "OK"."""
+    prompt = " ".join(str(each["content"]) for each in request["messages"] if each["role"] == "user")
+    return find_right_answer(find_schema_name(request), prompt) or "OK"
