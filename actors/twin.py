@@ -53,11 +53,20 @@ from parley.cost import Cost, collect_costs
 from parley.debate import Speech, Turn
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, ListAddition, Permissions
 from parley.drafts import DraftTopic, PositionDraft
-from parley.errors import RetrievalError, SyncError, TwinError, VoteError
+from parley.errors import (
+    LlmError,
+    LlmRefusal,
+    LlmTooLarge,
+    LlmUnavailable,
+    LlmUnusable,
+    RetrievalError,
+    SyncError,
+    TwinError,
+    VoteError,
+)
 from parley.events.chat import MessageSent
 from parley.events.twin import Disclosed, DraftDiscarded, EntriesReviewed, Explained, PreferenceStated, Recommended
 from parley.extraction import ProfileUpdate
-from parley.fallback import Fallback, raise_if_degraded
 from parley.identity import derive_id, make_chat_key, new_transaction, person_group, twin_address
 from parley.journal import Draft, Episode, select_events
 from parley.llm.cause import Cause, Priority, bind_cause
@@ -503,37 +512,35 @@ class Twin:
                         await self._recorder.merge_rereading(source, extraction, self.fence)
                 await self._catch_up()
         await self.refresh_lists()
-        raise_if_degraded(await self.refresh_values())
+        with suppress(LlmRefusal, LlmUnusable, LlmTooLarge):
+            await self.refresh_values()
 
     # --- the account of values
 
-    async def refresh_values(self, *, force: bool = False) -> Fallback | None:
+    async def refresh_values(self, *, force: bool = False) -> None:
         """Have the LLM, if any, write the account again. Chats and ballots do not wait for it.
 
         Args:
             force: Write it even if little is new, or if an import is still running.
 
-        Returns:
-            Why the LLM failed, in which case nothing has changed.
+        Raises:
+            LlmError: Nothing has changed.
         """
         dependencies = self._dependencies
         async with self._values_lock:
             self._fold.is_importing = await dependencies.is_importing(self.principal.uid)
             await self._refresh()
             if dependencies.model is None or not (force or self._fold.state.account.is_due):
-                return None
+                return
             if self._fold.is_importing and not force:
                 await dependencies.schedule_values(self.principal.uid)
-                return None
+                return
             writer = AccountWriter(self._fold, dependencies.clock.now())
             await self._index_backlog()
             material = await writer.gather(self._retrieval.load_namespace)
-            result = await WRITE_VALUES.run_or_fall_back(dependencies.model, material)
-            if result.fallback is None:
-                transaction = new_transaction()
-                draft = writer.build_draft(material, result.value, transaction)
-                await dependencies.journal.append([draft], transaction, fence=self.fence)
-            return result.fallback
+            written, transaction = await WRITE_VALUES.run(dependencies.model, material), new_transaction()
+            draft = writer.build_draft(material, written, transaction)
+            await dependencies.journal.append([draft], transaction, fence=self.fence)
 
     async def edit_values(self, remove: str | None, add: str | None, transaction: str) -> Profile:
         """Remove the statement with an ID, add the person's own text, or both. Raises RequestError (404, 422)."""
@@ -549,27 +556,28 @@ class Twin:
         await self._refresh()
         return await asyncio.to_thread(build_overview, await self._load_policy(project), names)
 
-    async def change_disclosure(self, change: DisclosureChange, transaction: str) -> Fallback | None:
-        """Apply a change once per transaction. Return the review's fallback, if any. Raises RequestError (404)."""
+    async def change_disclosure(self, change: DisclosureChange, transaction: str) -> None:
+        """Apply a change once per transaction. Raises RequestError (404)."""
         async with self._edit_lock:
             await self._refresh()
             drafts = build_consent_drafts(self._fold, change, transaction, self._dependencies.clock.now())
             await self._dependencies.journal.append(drafts, transaction, fence=self.fence)
         await self._catch_up()
         if change.mode == "speak_for_me":
-            return await self._reviewer.review(change.project, is_choosing=True)
-        return None
+            with suppress(LlmUnavailable):
+                await self._reviewer.review(change.project, is_choosing=True)
 
-    async def review_entries(self, project: str) -> Fallback | None:
-        """Have the LLM, if any, judge what `speak_for_me` would cover in a project. Return why it failed, if so."""
+    async def review_entries(self, project: str) -> None:
+        """Have the LLM, if one is available, judge what `speak_for_me` would cover in a project."""
         await self._refresh()
-        return await self._reviewer.review(project)
+        with suppress(LlmUnavailable):
+            await self._reviewer.review(project)
 
     async def refresh_lists(self) -> None:
         """Review new entries wherever the twin speaks for its person, so that no room has to wait for that."""
         await self._refresh()
         for project in await self._reviewer.list_projects():
-            raise_if_degraded(await self._reviewer.review(project))
+            await self._reviewer.review(project)
 
     async def list_additions(self, documents: Collection[str]) -> list[ListAddition]:
         """Return what the files with these SHA-256 hashes have added to the list of each project."""
@@ -631,6 +639,7 @@ class Twin:
             self._fold,
             project,
             is_guest=project not in await self._dependencies.people.get_memberships(self.principal.uid),
+            needs_review=bool(self._dependencies.model and (proposal or topic)),  # What was said earlier stays.
             proposal=proposal,
             conversation=await self._retrieval.shared.search_messages(proposal) if proposal else (),
             posts=await self._retrieval.shared.list_own_posts(project, proposal.question if proposal else topic),
@@ -639,7 +648,7 @@ class Twin:
     # --- drafts
 
     async def read_draft(self, topic: DraftTopic, *, redraft: bool = False) -> PositionDraft:
-        """Return the person's draft for a room, and write it if necessary or with `redraft`. Raises VoteError."""
+        """Return the person's draft for a room, written if necessary or with `redraft`. Raises VoteError, LlmError."""
         async with self._drafts.lock, self._enter_room(topic.proposal) as policy:
             return await self._drafts.read(policy, topic, self.fence, redraft=redraft)
 
@@ -668,7 +677,7 @@ class Twin:
 
     async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
         """Return candidates for the open issues, after journaling what they disclose."""
-        importing = await self._dependencies.is_importing(self.principal.uid)
+        importing = await self.has_waiting_text()
         async with self._enter_room(proposal) as policy:
             proposed, record = await self._voter.propose_candidates(policy, proposal)
             await self._log_disclosure(record)
@@ -682,7 +691,7 @@ class Twin:
     async def take_position(self, proposal: Proposal) -> SealedPosition:
         """Return the person's position on a proposal, after journaling what it discloses."""
         # Ask first, or an import that ends meanwhile is missed.
-        importing = await self._dependencies.is_importing(self.principal.uid)
+        importing = await self.has_waiting_text()
         async with self._enter_room(proposal) as policy:
             position, record = await self._voter.take_position(policy, proposal)
             if self._fold.state.forgotten_version <= policy.profile.position:  # or they may quote what is forgotten
@@ -751,7 +760,7 @@ class Twin:
 
     @asynccontextmanager
     async def _enter_room(self, proposal: Proposal) -> AsyncGenerator[DisclosurePolicy]:
-        """Yield the person's rules for a room, and turn any failure into a VoteError."""
+        """Yield the person's rules for a room, and turn any failure but the LLM's into a VoteError."""
         try:
             if self._fold.state.has_deferred_items:  # first, so that a finished import's statements are all read
                 self._fold.is_importing = await self._dependencies.is_importing(self.principal.uid)
@@ -760,5 +769,7 @@ class Twin:
             policy = await self._load_policy(proposal.project, proposal)
             with bind_scope(room=proposal.room):
                 yield policy
+        except LlmError:
+            raise
         except TwinError as error:
             raise VoteError(f"{self.principal.uid}'s twin cannot vote: {error}", retryable=error.retryable) from error

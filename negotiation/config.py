@@ -19,7 +19,6 @@ from negotiation.voting.registry import get_rule
 from parley.attributes import RoomRules, Topic
 from parley.context import ProjectContext
 from parley.errors import RequestError
-from parley.fallback import is_degraded
 from parley.identity import UID_PATTERN, derive_id
 from parley.options import Goal
 from parley.proposals import Proposal
@@ -111,7 +110,7 @@ def build_room_config(
         optional=tuple(sorted({*request.optional, *parsed.optional})), wait_for_people=request.asks_to_wait
     )
     check_deadline(request.closes_at, environment.asked_at)
-    fallbacks = (parsed.fallback,) if parsed.fallback else ()
+    has_llm_failed = environment.model is not None and parsed.parsed_by == "rules"
     config = RoomConfig(
         proposal=_make_proposal(request, environment, parse_request, parsed),
         **request.model_dump(include=set(RoomTerms.model_fields)),
@@ -123,17 +122,13 @@ def build_room_config(
         speeches=environment.speeches,
         model=environment.model,
         names=parse_request.participants,
-        read_by="planner" if request.issues else parsed.parsed_by,
+        read_by="planner" if request.issues and not has_llm_failed else parsed.parsed_by,
         title=parsed.title,
         open_to_members=environment.names.keys() <= set(request.participants),
         has_fixed_quorum=request.quorum is not None,
         debate_tokens=environment.debate_tokens,
         concurrent_twins=environment.concurrent_twins,
         unused=parsed.unused,
-        fallbacks=fallbacks,
-        unread_issues=request.issues if is_degraded(fallbacks) else (),
-        given_goal=request.goal,
-        rejected=parsed.rejected,
     )
     if request.seed is not None:
         return config
@@ -205,14 +200,14 @@ def restore_parse_request(config: RoomConfig, issues: Sequence[IssueRequest] = (
 
 
 async def parse_correction(
-    config: RoomConfig, issues: Sequence[IssueRequest], parser: QuestionParser, *, keep_goals: bool = True
+    config: RoomConfig, issues: Sequence[IssueRequest], parser: QuestionParser
 ) -> ParsedQuestion:
     """Type the issues that a planner puts in place of a room's.
 
-    The question's budget applies to them too. With `keep_goals`, each keeps its goal unless it states one.
+    The question's budget applies to them too. Each keeps its goal unless it states one.
     Raises RequestError (400).
     """
-    goals = {issue.name: issue.goal for issue in config.proposal.issues if keep_goals}
+    goals = {issue.name: issue.goal for issue in config.proposal.issues}
     issues = [issue.replace(goal=issue.goal or goals.get(issue.name)) for issue in issues]
     parse_request = restore_parse_request(config, issues)
     if config.proposal.plan:
@@ -224,7 +219,7 @@ async def parse_correction(
     _check_issues(parsed.issues, parse_request)
     parsed = parsed.replace(issues=link_tasks(parsed.issues, None, config.proposal.period, parse_request))
     typed = [type_standard_answers(issue, config.proposal.question) for issue in parsed.issues]
-    return parsed.replace(issues=apply_goal(typed, None if keep_goals else config.given_goal))
+    return parsed.replace(issues=apply_goal(typed, None))
 
 
 def _check_issues(issues: tuple[Issue, ...], parse_request: ParseRequest) -> None:

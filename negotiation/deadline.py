@@ -5,7 +5,6 @@ from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from negotiation.state import RoomHistory
-from parley.fallback import is_degraded
 from parley.proposals import Proposal
 from parley.questions.time import TimeIssue
 from parley.rooms.lifecycle import DEFAULT_WAIT
@@ -28,7 +27,7 @@ _LONG_WINDOW = timedelta(days=8)  # can spare its first days: "When shall we mee
 
 def find_deadline(history: RoomHistory) -> datetime | None:
     """Return when an open room closes at the latest, or None if it is not open or does not wait for anybody."""
-    if history.status != "open" or not (history.get_config().wait_for_people or history.is_degraded):
+    if history.status != "open" or not (history.get_config().wait_for_people or history.waiting_for):
         return None
     assert history.open_since is not None
     chosen = _find_chosen_deadline(history)
@@ -47,25 +46,15 @@ def has_noted_deadline(history: RoomHistory) -> bool:
 
 
 def find_retry(history: RoomHistory) -> datetime | None:
-    """Return when an open room repeats its latest count, or None unless that has failed or is degraded."""
+    """Return when an open room repeats its latest count, or None unless that has failed or met an outage."""
     latest = history.current.verdict_episode
     if history.status != "open" or history.has_new_submissions:
         return None
-    if latest is None or not (latest.event.verdict.outcome == "failed" or history.is_degraded):
+    if latest is None or not (latest.event.verdict.outcome == "failed" or history.waiting_for == "llm"):
         return None
     retries = len(history.list_since_closing(CountRetried))
-    pauses = _LLM_PAUSES if history.is_degraded else _RETRY_PAUSES
+    pauses = _LLM_PAUSES if history.waiting_for == "llm" else _RETRY_PAUSES
     return latest.occurred_at + pauses[min(retries, len(pauses) - 1)]
-
-
-def find_record_retry(history: RoomHistory) -> datetime | None:
-    """Return when a closed room asks the LLM for its record again, or None if it need not or has given up."""
-    written, attempts = history.current.written, history.current.writing_attempts
-    if history.status != "closed" or written is None or not is_degraded([written.fallback]):
-        return None
-    if attempts[-1] - attempts[0] > DEFAULT_WAIT:
-        return None
-    return attempts[-1] + _LLM_PAUSES[min(len(attempts), len(_LLM_PAUSES)) - 1]
 
 
 def is_closing(history: RoomHistory) -> bool:

@@ -1,7 +1,6 @@
 """The debate that follows one sealed ballot, and the new version of the proposal that it may lead to."""
 
 import logging
-from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
@@ -27,7 +26,6 @@ from parley.debate import MAX_MOVES_PER_TURN, MEDIATOR, DebateView, MoveRejected
 from parley.disclosure import anonymise_move
 from parley.errors import VoteError
 from parley.events.room import DebateEnded, MoveMade, ProposalAmended, TurnTaken
-from parley.fallback import Fallback
 from parley.identity import derive_id
 from parley.llm.deadline import get_llm_time, limit_llm_time
 from parley.moves import order_moves
@@ -42,7 +40,6 @@ MAX_SPEAKERS = 12  # on one version, however many people vote
 _MAX_DEBATED_VERSIONS = 3
 _MAX_TWIN_ADDITIONS = 5  # With the mediator's three, an LLM rates what is new on a ballot in one call.
 _TIMER_TOLERANCE_S = 0.01  # An event loop may end a timeout slightly early.
-_TOO_MANY_DEBATES = Fallback(job="debate", reason="this room has started its debate afresh too often")
 
 
 @dataclass
@@ -108,6 +105,8 @@ class Deliberation:
 
     def select_speaker(self) -> str | None:
         """Return who speaks next. If time or tokens run short, the mediator goes first, so that there is a draft."""
+        if self._thread.is_exhausted or self.journal.history.find_llm_failure() == "unavailable":
+            return None
         due = [call.speaker for call in self._build_agenda().list_calls()]
         is_late = self.seconds_left < self.deadline.total_s / 10
         if MEDIATOR in due and (is_late or self.tokens_left < self.config.debate_tokens / 10):
@@ -126,13 +125,14 @@ class Deliberation:
         view, earlier = self._build_view(speaker, heard, is_restating=bool(restate)), self._record.moves
         due = [] if restate else self._build_agenda().list_calls()
         call = next((each for each in due if each.speaker == speaker), Call(speaker))
-        speech = await self._call_in_time(speaker, call.stage, view, restate)
-        moves, rejected = list[Move](), Counter(speech.rejected)
+        with limit_llm_time(None if get_llm_time() is None else self.seconds_left):
+            speech = await self._call(speaker, call.stage, view, restate)
+        moves = list[Move]()
         for move in speech.moves[: max(MAX_MOVES_PER_TURN, len(restate))]:
             try:
                 moves.append(self._check(move, speaker, view, [*earlier, *moves], restate))
             except MoveRejected as error:
-                rejected[error.reason] += 1
+                log.info("a move was dropped: %s", error.reason)
         turn = TurnTaken(
             speaker=speaker,
             version=view.version,
@@ -140,8 +140,7 @@ class Deliberation:
             restated=bool(restate),
             cues=call.cues,
             cost=speech.cost,
-            fallback=_TOO_MANY_DEBATES if view.is_offline else speech.fallback,
-            rejected=dict(rejected),
+            met_outage=speech.llm_failure == "unavailable" and self.seconds_left > _TIMER_TOLERANCE_S,
         )
         await self.journal.write(*(MoveMade(move=move) for move in moves), turn)
         return speech.replace(moves=_conceal_speakers(moves))
@@ -246,22 +245,8 @@ class Deliberation:
             moves=tuple(order_moves(heard)),
             extendable=extendable,
             version=self._record.version,
-            is_offline=self._thread.is_offline,
             is_amended=bool(self._list_changes()),
         )
-
-    async def _call_in_time(self, speaker: str, stage: Stage, view: DebateView, restate: Sequence[Move]) -> Speech:
-        """Whoever waits for the LLM until the debate ends says nothing. After an outage, nobody waits for it."""
-        if get_llm_time() is None:
-            return await self._call(speaker, stage, view, restate)
-        answers = (*self._record.positions.values(), *self._thread.new_turns)
-        outage = next((each.fallback for each in answers if each.fallback and each.fallback.retryable), None)
-        with limit_llm_time(0 if outage else self.seconds_left):
-            speech = await self._call(speaker, stage, view, restate)
-        if outage and speech.fallback:
-            return speech.replace(fallback=outage.replace(job="debate"))
-        is_cut_off = speech.fallback is not None and self.seconds_left <= _TIMER_TOLERANCE_S
-        return Speech(cost=speech.cost) if is_cut_off else speech
 
     async def _call(self, speaker: str, stage: Stage, view: DebateView, restate: Sequence[Move]) -> Speech:
         if speaker == MEDIATOR:

@@ -16,7 +16,6 @@ from negotiation.people.participation import can_leave
 from negotiation.state import RoomHistory
 from parley.arguments import Comment, Withdrawal
 from parley.errors import RequestError
-from parley.fallback import is_degraded
 from parley.identity import is_pseudonym
 from parley.outcomes import Question
 from parley.rooms.lifecycle import CloseReason
@@ -51,7 +50,7 @@ def find_close_reason(history: RoomHistory, verdict: Verdict, members: Collectio
         return "organiser"
     if has_noted_deadline(history):
         return "deadline"
-    if is_degraded(verdict.fallbacks):
+    if verdict.waiting_for:
         return None
     if not history.get_config().wait_for_people:
         return "twins"

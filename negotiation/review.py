@@ -66,7 +66,7 @@ def build_review(history: RoomHistory, record: RoundRecord, published: RoundView
 def _find_status(history: RoomHistory, verdict: Verdict | None) -> PlanStatus:
     if not history.is_settled:
         return "in_review"
-    if verdict is None or verdict.outcome == "no_opinion":
+    if verdict is None or verdict.outcome in ("no_opinion", "incomplete"):
         return "awaiting_people"
     if verdict.outcome in ("cancelled", "failed", "no_quorum"):
         return "cancelled" if verdict.outcome == "cancelled" else "failed"

@@ -12,12 +12,11 @@ import logging
 from collections.abc import Awaitable, Callable, Coroutine, Mapping, Sequence
 from contextlib import suppress
 from datetime import datetime
-from typing import Any, NamedTuple, override
+from typing import Any, override
 
 from negotiation.deadline import (
     find_deadline,
     find_llm_time,
-    find_record_retry,
     find_retry,
     has_noted_deadline,
     is_closing,
@@ -31,8 +30,6 @@ from negotiation.outcomes.bookings import book_verdict
 from negotiation.outcomes.changes import can_recount_incrementally
 from negotiation.outcomes.memories import build_verdict_memories
 from negotiation.outcomes.questions import keep_most_urgent
-from negotiation.parsing.interface import QuestionParser
-from negotiation.rereading import PlanParser, awaits_rereading, keep_reading, reread_question
 from negotiation.round import VotingRound
 from negotiation.round_context import ProjectRecords, RoundContext
 from negotiation.state import RoomHistory
@@ -45,7 +42,6 @@ from parley.errors import BookingConflict, ClosingConflict, Fenced, RequestError
 from parley.events.room import RecordWritten, RoundFailed, Submitted, VerdictReached
 from parley.identity import is_pseudonym
 from parley.llm.deadline import limit_llm_time
-from parley.llm.state import LlmState
 from parley.ports import Participant
 from parley.processes import ServerFailed
 from parley.rooms.config import RoomConfig
@@ -56,15 +52,6 @@ log = logging.getLogger(__name__)
 
 MAX_FAILURES = 3
 _OUTAGE_POLL_S = 30.0
-
-
-class RoomLlm(NamedTuple):
-    """What a room needs of the server's LLM to redo degraded work."""
-
-    parser: QuestionParser
-    parse_plan: PlanParser
-    read_state: Callable[[], Awaitable[LlmState]]
-    has_budget: Callable[[], Awaitable[bool]]
 
 
 def is_transient(error: Exception) -> bool:
@@ -98,7 +85,7 @@ class Room:
         load_twins: Supplies the twins again when the participants have changed.
         find_resolver: Tells what a person allows now. Without it, only withdrawals in the room take anything back.
         write_record: Sums up the conversation once the room has closed. Without it, the record has quotes.
-        llm: Set if the twins use one. The room then waits for it, until the deadline of each count.
+        is_llm_available: Set if the twins use an LLM. Tells whether a count that met an outage is worth repeating.
     """
 
     def __init__(
@@ -113,10 +100,10 @@ class Room:
         load_twins: Callable[[RoomConfig], Awaitable[Mapping[str, Participant]]] | None = None,
         find_resolver: Callable[[str], PermissionResolver] | None = None,
         write_record: Callable[[], Coroutine[Any, Any, RecordWritten]] | None = None,
-        llm: RoomLlm | None = None,
+        is_llm_available: Callable[[], Awaitable[bool]] | None = None,
     ) -> None:
         self._config = config
-        self._llm = llm
+        self._is_llm_available = is_llm_available
         self._write_record = write_record
         self._load_twins = load_twins
         self._find_resolver = find_resolver
@@ -162,16 +149,14 @@ class Room:
         """Record that the deadline or the retry of a count is due, or else set the alarm for what comes next."""
         journal, history = self._journal, self._journal.history
         deadline = None if has_noted_deadline(history) else find_deadline(history)
-        retry_at, rewrite_at = find_retry(history), find_record_retry(history)
+        retry_at = find_retry(history)
         if deadline and (retry_at is None or deadline <= max(retry_at, journal.clock.now())):
             if await journal.set_alarm(deadline):
                 await journal.write(Submitted(submission=DeadlinePassed(closes_at=deadline)))
         elif retry_at:
-            is_due = self._may_ask_llm if history.is_degraded else journal.set_alarm
+            is_due = self._may_ask_llm if history.waiting_for == "llm" else journal.set_alarm
             if await is_due(retry_at):
                 await journal.write(Submitted(submission=CountRetried()))
-        elif rewrite_at:
-            await journal.set_alarm(rewrite_at)
         else:
             await journal.clear_alarm()
 
@@ -179,7 +164,7 @@ class Room:
         """Return whether a retry is due and the LLM can be used. Otherwise the room is woken to check again."""
         if not await self._journal.set_alarm(retry_at):
             return False
-        if self._llm and ((await self._llm.read_state()).status == "down" or not await self._llm.has_budget()):
+        if self._is_llm_available and not await self._is_llm_available():
             await self._journal.set_alarm(retry_at, _OUTAGE_POLL_S)
             return False
         return True
@@ -199,8 +184,7 @@ class Room:
     async def _finish_record(self) -> None:
         """The decision is already committed, so nothing that goes wrong here can delay or change it."""
         history = self._journal.history
-        retry_at = find_record_retry(history)
-        if not (history.awaits_record or (retry_at and await self._may_ask_llm(retry_at))):
+        if not history.awaits_record:
             return
         written = RecordWritten()
         try:
@@ -263,8 +247,8 @@ class Room:
         if history.is_cancelled:
             await self._commit_verdict(_build_cancellation(config))
             return
-        with limit_llm_time(find_llm_time(history, self._journal.clock.now()) if self._llm else None):
-            await (self._count_unless_stopped() if self._llm else self._count())
+        with limit_llm_time(find_llm_time(history, self._journal.clock.now()) if self._is_llm_available else None):
+            await (self._count_unless_stopped() if self._is_llm_available else self._count())
 
     async def _count_unless_stopped(self) -> None:
         """A count may wait long for the LLM. An organiser who cancels, closes or edits the room does not."""
@@ -279,7 +263,6 @@ class Room:
 
     async def _count(self) -> None:
         history = self._journal.history
-        await self._reread_question()
         await self._context.load()
         verdict = await VotingRound(
             self._participants, self._journal, self._debate, self._mediator, self._context
@@ -288,18 +271,6 @@ class Room:
             raise RoundSuperseded
         async with self._context.check_decisions(verdict):
             await self._commit_verdict(verdict)
-
-    async def _reread_question(self) -> None:
-        """Replace a reading that was made during an outage, and then raise RoundSuperseded."""
-        history = self._journal.history
-        if not awaits_rereading(history) or is_closing(history):
-            return
-        config, llm = history.get_config(), self._llm
-        reviewed = await reread_question(config, llm.parser, llm.parse_plan) if llm else keep_reading(config)
-        await self._journal.catch_up()
-        if reviewed and awaits_rereading(history):
-            await self._journal.write(Submitted(submission=reviewed))
-            raise RoundSuperseded
 
     async def _open(self) -> None:
         await self._journal.write_config(self._config)

@@ -8,7 +8,6 @@ lost to a timeout.
 """
 
 import asyncio
-from collections import Counter
 from collections.abc import Callable, Container, Coroutine, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
@@ -30,7 +29,6 @@ from negotiation.outcomes.turnout import count_turnout
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.mandate import build_mandates, infer_ballot
 from negotiation.people.recall import recall_position, uphold_vetoes
-from negotiation.rereading import awaits_rereading
 from negotiation.round_context import RoundContext
 from negotiation.tally.certificate import tally_ballots
 from negotiation.tally.inputs import TallyInput
@@ -191,7 +189,7 @@ class VotingRound:
                 person=person,
                 candidates=validate_candidates(position, person, proposal),
                 importing=position.importing,
-                fallback=position.fallback,
+                llm_failure=position.llm_failure,
                 sources=position.sources,
                 read=position.read,
                 echoed=position.echoed,
@@ -227,7 +225,12 @@ class VotingRound:
         """Return everybody's stances on the candidates, by person."""
         if not proposal.issues:
             proposed = _sort_by_person(self._record.candidates)
-            return {x.person: SealedPosition(person=x.person, importing=x.importing, secret=x.secret) for x in proposed}
+            return {
+                x.person: SealedPosition(
+                    person=x.person, importing=x.importing, llm_failure=x.llm_failure, secret=x.secret
+                )
+                for x in proposed
+            }
         names = list_labels(proposal)
 
         async def ask(person: str) -> PositionTaken:
@@ -310,24 +313,15 @@ class VotingRound:
         if self._config.wait_for_people:
             turnout = count_turnout(self._journal.history, verdict, self._members)
             verdict = verdict.replace(turnout=turnout)
-        verdict = await self._context.advise_on_plan(verdict)
+        await self._context.advise_on_plan(verdict)
         await self._journal.write(VotesTallied(verdict=verdict))
         return verdict
 
     def _build_report(self) -> RoundReport:
-        positions = _sort_by_person(self._record.positions)
-        for record in self._record.earlier:
-            positions += record.positions.values()
-        answers = [*positions, *self._record.turns, self._journal.history.get_context()]
-        ideas = filter(None, (*_sort_by_person(self._record.candidates), self._record.slate))
-        reported = [each.fallback for each in (*ideas, *answers) if each.fallback]
-        parsing = [each.replace(retryable=awaits_rereading(self._journal.history)) for each in self._config.fallbacks]
-        fallbacks = dict.fromkeys([*parsing, *reported])
-        rejected = sum((Counter(each.rejected) for each in answers), Counter(self._config.rejected))
         listed = self._journal.history.merge_candidates(self._record)
         accepted = self._journal.history.find_accepted(self._record)
         records = self._journal.history.ballot_records
-        return RoundReport(listed, self._record.versions, tuple(fallbacks), dict(rejected), accepted, records)
+        return RoundReport(listed, self._record.versions, self._journal.history.find_llm_failure(), accepted, records)
 
     async def _collect(
         self,

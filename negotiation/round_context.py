@@ -15,7 +15,6 @@ from negotiation.tally.inputs import TallyInput
 from parley.context import UNCHECKED_DECISIONS, ContextSource, DecisionSource, Precedent, ProjectContext
 from parley.context_checks import list_violations
 from parley.events.room import ContextRead, Submitted
-from parley.fallback import is_degraded
 from parley.proposals import Proposal
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import ContextChanged, CountRetried
@@ -58,9 +57,7 @@ class RoundContext:
             return
         config = history.get_config(record)
         proposal, sources = config.proposal, await self.project.load_room_sources(config)
-        fallback = proposal.project_context.fallback
-        is_retry = fallback and (fallback.retryable or record.number > 1)
-        if (is_retry or _is_stale(proposal, sources)) and record.context is None:
+        if (proposal.project_context.llm_failure or _is_stale(proposal, sources)) and record.context is None:
             read = read_plan_context if proposal.plan else ContextReader.read
             context = await read(self.project.reader, proposal, sources)
             kept = [
@@ -106,9 +103,9 @@ class RoundContext:
                 raise RoundSuperseded
             return
         found = await reader.read(history.merge_candidates(history.current), new)
-        context, is_unread = _update_precedents(context, found.precedents, sources), is_degraded([found.fallback])
-        await self._write(context.replace(fallback=found.fallback) if is_unread else context)
-        if is_unread and not is_degraded(verdict.fallbacks):
+        failure = context.llm_failure or found.llm_failure
+        await self._write(_update_precedents(context, found.precedents, sources).replace(llm_failure=failure))
+        if failure != context.llm_failure:
             await self.journal.write(Submitted(submission=CountRetried()))
             raise RoundSuperseded
 
@@ -123,16 +120,11 @@ class RoundContext:
         ):
             await self._write(await self.project.reader.judge_new_options(history.merge_candidates(history.current)))
 
-    async def advise_on_plan(self, verdict: Verdict) -> Verdict:
-        """Journal an LLM's changes and additions to a plan. Return the count's `verdict`, with any fallback."""
+    async def advise_on_plan(self, verdict: Verdict) -> None:
+        """Journal an LLM's changes and additions to a plan, given the count's `verdict`."""
         history, model = self.journal.history, self.project.reader.model if self.project else None
-        if model is None or history.get_config().proposal.plan is None:
-            return verdict
-        advised = history.current.advised
-        if advised is None:
-            advised = await advise_planner(model, history, verdict)
-            await self.journal.write(advised)
-        return verdict.replace(fallbacks=(*verdict.fallbacks, advised.fallback)) if advised.fallback else verdict
+        if model and history.get_config().proposal.plan and history.current.advised is None:
+            await self.journal.write(await advise_planner(model, history, verdict))
 
     def complete(self, inputs: TallyInput) -> TallyInput:
         """Add what the context has ruled out."""

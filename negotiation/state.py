@@ -28,6 +28,7 @@ from parley.ballots import (
 )
 from parley.context import ProjectContext
 from parley.context_checks import apply_context, fill_shortlists
+from parley.errors import LlmFailure
 from parley.events.room import (
     ActionRecorded,
     BallotCast,
@@ -54,10 +55,9 @@ from parley.events.room import (
     VerdictReached,
     VotesTallied,
 )
-from parley.fallback import is_degraded
 from parley.journal import Episode
 from parley.options import Option
-from parley.outcomes import Attendance, Question
+from parley.outcomes import Attendance, Awaited, Question
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.rooms.config import RoomConfig
@@ -133,7 +133,6 @@ class RoundRecord:
     verdict_episode: Episode[VerdictReached] | None = None
     written: RecordWritten | None = None
     written_at: int = 0  # a stream version
-    writing_attempts: tuple[datetime, ...] = ()
 
     @property
     def version(self) -> int:
@@ -281,10 +280,19 @@ class RoomHistory:
         return self.status == "cancelled"
 
     @property
-    def is_degraded(self) -> bool:
-        """Whether the room is open, and its latest count is to be repeated because the LLM was unavailable."""
+    def waiting_for(self) -> Awaited | None:
+        """What the latest count of an open room lacked, apart from people's answers."""
         verdict = self.last_count.verdict
-        return self.status == "open" and verdict is not None and is_degraded(verdict.fallbacks)
+        return verdict.waiting_for if verdict and self.status == "open" else None
+
+    def find_llm_failure(self) -> LlmFailure | None:
+        """Return why the current round lacks an answer of the LLM. An outage comes first."""
+        record = self.current
+        answers = (*record.candidates.values(), record.slate, *record.positions.values(), self.get_context())
+        failures = {each.llm_failure for each in answers if each}
+        if "unavailable" in failures or any(turn.met_outage for turn in record.turns):
+            return "unavailable"
+        return "failed" if "failed" in failures else None
 
     @property
     def is_settled(self) -> bool:
@@ -535,7 +543,6 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
             record.advised = event
         case RecordWritten():
             record.written, record.written_at = event, episode.version
-            record.writing_attempts += (episode.occurred_at,)
         case SupersessionConfirmed():
             record.confirmations += (event,)
         case ActionRecorded():

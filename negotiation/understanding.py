@@ -13,7 +13,6 @@ from parley.attributes import RoomRules, Topic
 from parley.context import ContextCheck, describe_checks
 from parley.context_checks import check_choices, fill_shortlists, list_violations
 from parley.decisions import DecisionWarning
-from parley.fallback import Fallback
 from parley.options import Candidate
 from parley.profile.description import describe_zone
 from parley.proposals import Proposal
@@ -44,8 +43,6 @@ class Understanding(Value):
     )
     context: tuple[ContextCheck, ...] = Field(default=(), description="The project context that bears on the question.")
     decisions: tuple[DecisionWarning, ...] = Field(default=(), description="Standing ones that it may overturn.")
-    fallbacks: tuple[Fallback, ...] = ()
-    rejected: dict[str, int] = Field(default_factory=dict, description="LLM results that code refused, by reason")
 
 
 def describe_understanding(config: RoomConfig) -> Understanding:
@@ -54,6 +51,8 @@ def describe_understanding(config: RoomConfig) -> Understanding:
     terms = _describe_terms(proposal)
     warnings = [f"check: {each}" for issue in proposal.issues for each in _find_warnings(issue, proposal)]
     warnings += describe_ignored_dates(config)
+    if config.model and config.is_read_offline:
+        warnings.append("check: the LLM could not read this question, so a time, price or rule in it may be missing")
     if proposal.lacks_period:
         warnings.append("check: over which period? Without one, the tasks get no dates")
     assumption = describe_assumption(proposal.issues, is_guessed=config.is_read_offline)
@@ -72,7 +71,6 @@ def describe_understanding(config: RoomConfig) -> Understanding:
     lines += checks
     if assumption:
         lines.append(assumption)
-    report = config.model_dump(include={"read_by", "unused", "fallbacks", "rejected"})
     return Understanding(
         text="\n".join(lines),
         issues=tuple(issue.as_listed() for issue in proposal.issues),
@@ -82,7 +80,8 @@ def describe_understanding(config: RoomConfig) -> Understanding:
         topics=find_topics(proposal),
         context=context,
         decisions=tuple(decisions),
-        **report,
+        read_by=config.read_by,
+        unused=config.unused,
     )
 
 

@@ -44,7 +44,6 @@ from negotiation.visibility import Reader, RoomPermissions, Visibility
 from parley.arguments import WITHDRAWN, Comment, Withdrawal
 from parley.ballots import IssueStance, Move, ProposalVersion, SealedBallot, SealedPosition, SealedStance
 from parley.disclosure import Permissions, seal_stances
-from parley.fallback import is_degraded
 from parley.journal import Episode
 from parley.moves import describe_move, order_moves
 from parley.options import NO_OPINION, Option
@@ -403,7 +402,7 @@ class RoundView:
         config, person, is_open = self._config, self._reader.person, self._is_open
         decision, for_you = state_outcome(config, result, with_tasks=False), ""
         if is_open:
-            wait = describe_wait(result.turnout, awaits_llm=is_degraded(result.fallbacks))
+            wait = describe_wait(result.turnout, verdict.waiting_for)
             decision = f"{describe_lead(config, result)} {wait}"
         if is_open and verdict.outcome == "tied":
             return VerdictSummary(decision=decision)
@@ -427,12 +426,13 @@ class RoundView:
 
     def _describe_assumption(self, result: PublicResult, ruled_out: RuledOut) -> str:
         """People read the question themselves. Only a public poll may show that all of them have voted."""
-        is_offline = self._config.is_read_offline or any(each.job == "match" for each in result.fallbacks)
         left_to_twins = set(self._config.proposal.participants).difference(
             self.visibility.public_voters, result.without_opinion
         )
         twins_count = bool(left_to_twins or ruled_out.list_labels())
-        return describe_assumption(self._config.proposal.issues, is_guessed=is_offline and twins_count)
+        return describe_assumption(
+            self._config.proposal.issues, is_guessed=self._config.is_read_offline and twins_count
+        )
 
     def _collect_visible_inputs(self, verdict: Verdict) -> TallyInput:
         record, shows = self.record, self.visibility.shows
@@ -468,8 +468,7 @@ class RoundView:
             best_attended=tuple(map(self._publish_attendance, verdict.best_attended)),
             accepted=self._publish_attendance(verdict.accepted) if verdict.accepted else None,
             round=self.record.number,
-            fallbacks=verdict.fallbacks,
-            rejected=verdict.rejected,
+            llm_failure=verdict.llm_failure,
             secret_ballots=len(hidden.intersection(self.record.sealed_ballots).difference(self._config.removed)),
             ruled_out=tuple(ruled_out.list_labels()),
             context=hide_citations(verdict.context) if self._reader.is_guest else verdict.context,

@@ -8,11 +8,11 @@ from pydantic import AwareDatetime, Field
 
 from parley.arguments import Argument, Side, Source
 from parley.attributes import ConstraintStatus
-from parley.errors import ErrorCode
+from parley.errors import ErrorCode, LlmFailure
 from parley.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, Basis, Ground
-from parley.fallback import Fallback
 from parley.identity import PersonId
 from parley.options import EVEN_ODDS, NO_OPINION, Candidate, Choice, Option, derive_option_id
+from parley.outcomes import PendingReason
 from parley.plan_findings import Quote
 from parley.profile.hours import WorkingHours
 from parley.records import Value
@@ -259,7 +259,7 @@ class SealedCandidates(Value):
         candidates: Best first, by name of the open issue.
         read: The IDs of the evidence that an LLM was given to write them.
         echoed: The sources among it that have a word of them. Never published.
-        importing: The person's files are still being imported.
+        importing: Some of the person's text has yet to be read.
         secret: Nobody else is told who proposed them.
     """
 
@@ -269,7 +269,7 @@ class SealedCandidates(Value):
     read: tuple[str, ...] = ()
     echoed: tuple[Source, ...] = ()
     importing: bool = False
-    fallback: Fallback | None = None
+    llm_failure: LlmFailure | None = None
     secret: bool = False
 
 
@@ -285,10 +285,10 @@ class SealedPosition(Value):
         coarse_hours: The same with each limit rounded down, for what the room publishes.
         needs_period: `hours` is only one week's or month's, because they have none.
         named_limits: The evidence IDs of their limits on work, if all of those may be named.
-        importing: The person's files are still being imported.
+        importing: Some of the person's text has yet to be read.
         has_unread: The room is about food or a place, and the person has unread sentences to check.
         quotes: What the review of a plan may repeat. Their choice says nothing about a secret ballot.
-        rejected: The number of discarded LLM judgements, by reason.
+        llm_failure: Why the twin has only checked typed limits.
         terms_digest: Changes when the twin has other facts, conditions or offers to put to the room.
         has_news: The twin knows something about a candidate, so there is a debate even if all agree.
         has_argument: It has sources that bear on the question. That says nothing about a secret ballot.
@@ -314,8 +314,7 @@ class SealedPosition(Value):
     max_tasks: int | None = Field(default=None, ge=0)
     importing: bool = False
     has_unread: bool = False
-    fallback: Fallback | None = None
-    rejected: dict[str, int] = Field(default_factory=dict)
+    llm_failure: LlmFailure | None = None
     terms_digest: str = ""
     has_news: bool = False
     changes: tuple[ChangeOfMind, ...] = ()
@@ -325,6 +324,12 @@ class SealedPosition(Value):
     scored_by: Literal["twin", "person", "nobody"] = "twin"
     limits_digest: str | None = None
     secret: bool = False
+
+    @property
+    def gaps(self) -> list[PendingReason]:
+        """Why the position may lack some of the person's wishes and limits."""
+        gaps: list[PendingReason] = ["import"] if self.importing else []
+        return [*gaps, "unrated"] if self.llm_failure else gaps
 
     def index_stances(self) -> dict[tuple[str, str], SealedStance]:
         """Return the stances by issue name and candidate ID."""

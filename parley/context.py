@@ -9,7 +9,7 @@ from pydantic import Field, model_validator
 
 from parley.attributes import ConstraintStatus, OptionAttributes, Phrase, Price
 from parley.decisions import LogEntry
-from parley.fallback import Fallback
+from parley.errors import LlmFailure
 from parley.identity import derive_id
 from parley.records import Value
 
@@ -177,7 +177,7 @@ class ProjectContext(Value):
         judged: The options that the LLM has seen, as hashes of their labels. None if no LLM was used.
         group_size: How many people share a group's budget.
         digest: A hash of the context and the issues. They are read again when it changes.
-        rejected: The number of LLM results that code refused, by reason.
+        llm_failure: Why only the typed entries were applied.
     """
 
     rules: tuple[ContextRule, ...] = ()
@@ -188,8 +188,7 @@ class ProjectContext(Value):
     judged: tuple[str, ...] | None = None
     group_size: int = 1
     digest: str = ""
-    fallback: Fallback | None = None
-    rejected: dict[str, int] = Field(default_factory=dict)
+    llm_failure: LlmFailure | None = None
 
     @property
     def lacks_decisions(self) -> bool:

@@ -33,7 +33,6 @@ _MAX_UNREAD_SENTENCES = 5
 _MAX_COMBINATIONS = 500
 _MAX_EXAMPLES = 3
 _MAX_QUOTE_LENGTH = 300
-_UNCHECKED = "The standing decisions could not be checked."
 _UNKNOWN_COST = Decimal(0), Decimal("Infinity")
 
 type _Part = tuple[Issue, Candidate]
@@ -160,7 +159,7 @@ def _check_plan(proposal: Proposal, plan: Plan, rule: ContextRule, whole: _Part)
 
 
 def _doubt_items(proposal: Proposal, plan: Plan) -> Iterator[ContextCheck]:
-    """Ask about the items to which an unread decision or note may apply, and about the plan if the reading failed."""
+    """Ask about the items to which an unread decision or note may apply."""
     context, (issue,) = proposal.project_context, proposal.issues
     decisions = [each for each in context.unread if each.origin == "verdict"]
     if context.judged is None:
@@ -173,8 +172,6 @@ def _doubt_items(proposal: Proposal, plan: Plan) -> Iterator[ContextCheck]:
         if decision.origin == "verdict" and not labels:
             labels = [issue.name]
         yield from (ContextCheck.cite(decision, "unknown", label) for label in labels)
-    if context.fallback and context.checked:
-        yield ContextCheck(source="", origin="verdict", quote=_UNCHECKED, status="unknown", label=issue.name)
     notes = _check_unread(proposal, [(issue, each) for each in plan.items])
     yield from (each for each in notes if each.origin != "verdict")
 

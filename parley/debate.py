@@ -6,7 +6,7 @@ from pydantic import Field
 
 from parley.ballots import IssueStance, Move, SealedBallot, SealedStance
 from parley.cost import Cost
-from parley.fallback import Fallback
+from parley.errors import LlmFailure
 from parley.options import Option
 from parley.proposals import Proposal
 from parley.records import Value
@@ -53,7 +53,6 @@ class DebateView(Value):
         extendable: The names of the issues that take new candidates now.
         version: The number of the current version, from 1.
         is_amended: A move has already made another ballot necessary, so the last one is out of date.
-        is_offline: The speaker may not use an LLM.
     """
 
     proposal: Proposal
@@ -63,7 +62,6 @@ class DebateView(Value):
     extendable: tuple[str, ...] = ()
     version: int = 1
     is_amended: bool = False
-    is_offline: bool = False
 
     @property
     def open_needs(self) -> list[Need]:
@@ -97,13 +95,13 @@ class Speech(Value):
 
     Attributes:
         cost: The LLM usage, which counts towards the debate's token budget.
-        fallback: Set if an LLM is configured but the moves were chosen offline.
+        llm_failure: Why the speaker says nothing.
         rejected: The number of discarded moves, by reason.
     """
 
     moves: tuple[Move, ...] = ()
     cost: Cost = Cost()
-    fallback: Fallback | None = None
+    llm_failure: LlmFailure | None = None
     rejected: dict[str, int] = Field(default_factory=dict)
 
 

@@ -5,7 +5,6 @@ from typing import Literal
 from parley.arguments import Source
 from parley.candidates import build_candidate
 from parley.errors import RequestError
-from parley.fallback import Fallback
 from parley.options import MAX_PROPOSAL_LENGTH, Candidate
 from parley.proposals import Proposal
 from parley.records import Value
@@ -30,7 +29,6 @@ class PositionDraft(Value):
     stated: tuple[Source, ...] = ()
     cited: tuple[str, ...] = ()
     read: tuple[str, ...] = ()
-    fallback: Fallback | None = None
     absent: Literal["discarded", "off"] | None = None
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Generator
 from contextlib import contextmanager
 from enum import StrEnum
-from typing import ClassVar
+from typing import ClassVar, Literal
 
 
 class ErrorCode(StrEnum):
@@ -62,14 +62,21 @@ class DownloadError(RetrievalError):
     """A model or program is not on this machine and cannot be downloaded."""
 
 
+LlmFailure = Literal["unavailable", "failed"]
+"""Why the LLM gave no answer. A room waits while it is `unavailable`, but not after a refusal or an unusable answer."""
+
+
 class LlmError(TwinError):
     """An LLM request failed. The message is a sentence for any user, and never repeats the provider's words."""
 
     code = ErrorCode.LLM_ERROR
+    failure: ClassVar[LlmFailure] = "failed"
 
 
 class LlmUnavailable(LlmError):
     """The LLM is down, late or over budget. Unlike after other errors, the same request is worth making later."""
+
+    failure = "unavailable"
 
 
 class LlmOverBudget(LlmUnavailable):

@@ -7,7 +7,7 @@ from pydantic import AwareDatetime, Field
 
 from parley.arguments import Source
 from parley.attributes import ConstraintCheck, Topic
-from parley.fallback import Fallback
+from parley.errors import LlmFailure
 from parley.options import Candidate, Goal, SubjectKind
 from parley.profile.agenda import assess_time
 from parley.profile.assessment import Assessment, Shift, build_check, is_in_force
@@ -126,16 +126,15 @@ class MatchResult(Value):
     Attributes:
         shifts: What the request's `news` change.
         read: The IDs of the evidence that an LLM was shown. Empty if none was asked.
-        unjudged: The options that were assessed offline, although the LLM judged others.
+        llm_failure: Why only typed limits were checked.
         rejected: The number of discarded LLM judgements, by reason.
     """
 
     assessments: tuple[Assessment, ...]
     shifts: dict[MatchOption, Shift] = Field(default_factory=dict)
     read: frozenset[str] = frozenset()
-    unjudged: frozenset[MatchOption] = frozenset()
     rejected: dict[str, int] = Field(default_factory=dict)
-    fallback: Fallback | None = None
+    llm_failure: LlmFailure | None = None
 
 
 class Suggestions(Value):
@@ -150,7 +149,6 @@ class Suggestions(Value):
     candidates: tuple[Candidate, ...]
     read: tuple[str, ...] = ()
     notes: dict[str, tuple[str, ...]] = Field(default_factory=dict)
-    fallback: Fallback | None = None
 
 
 class Screening(Value):
@@ -169,7 +167,7 @@ type Screen = Callable[[MatchRequest, MatchOption, Sequence[ProfileEntry]], Scre
 
 
 class OptionMatcher(Protocol):
-    """Judges options against one person's profile, with an LLM or offline."""
+    """Judges options against one person's profile, with an LLM or offline. Its methods raise LlmError."""
 
     async def match(self, request: MatchRequest) -> MatchResult:
         """Assess each option. A veto that code finds never depends on the other options."""

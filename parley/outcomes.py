@@ -8,14 +8,18 @@ from parley.records import Value
 
 Outcome = Literal[
     "decided", "decided_by_few", "tied", "no_opinion", "no_candidates", "all_vetoed", "none_acceptable",
-    "no_quorum", "failed", "cancelled",
+    "no_quorum", "incomplete", "failed", "cancelled",
 ]  # fmt: skip
 """How a round ended. The first three outcomes have a winner.
 
 `decided_by_few`: fewer than half had an opinion. `tied`: a random tie-break chose the winner.
 `none_acceptable`: no option is eligible. `all_vetoed`: somebody cannot have each eligible one.
+`incomplete`: there may be a winner, but the LLM or a twin gave no answer, text was unread, or a search was cut short.
 `failed`: the room stopped after server errors.
 """
+
+Awaited = Literal["llm", "text"]
+"""`llm`: the LLM is unavailable. `text`: a participant's files or messages have yet to be read."""
 
 
 class Turnout(Value):
@@ -39,18 +43,19 @@ class Turnout(Value):
 
 
 PendingReason = Literal[
-    "constraint", "import", "absent", "claim", "commitment", "unused", "context", "unchecked", "unread"
+    "constraint", "import", "absent", "unrated", "claim", "commitment", "unused", "context", "unchecked", "unread"
 ]
 
 
 class PendingCheck(Value):
     """Why a verdict is provisional.
 
-    `constraint`: the winner may violate a hard constraint of `person`. `import`: their files are still being read.
+    `constraint`: the winner may violate a hard constraint of `person`. `import`: their text is still being read.
     `absent`: their twin did not answer. `unused`: a part of the question was not understood; it has no `person`.
     `context`: the project's context may rule out the winner; see `Verdict.context`.
     `claim`: a report about the winner is not settled. `commitment`: help that it needs has not been approved.
     `unchecked`: their twin could not judge all of a plan. `unread`: they have unread sentences to check.
+    `unrated`: their twin got no answer from the LLM, and has only checked typed limits.
     """
 
     kind: PendingReason

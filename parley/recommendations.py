@@ -5,7 +5,6 @@ from pydantic import AwareDatetime, Field
 from parley.attributes import ConstraintCheck
 from parley.ballots import Stance
 from parley.context import ContextCheck, ContextCitation, ProjectContext
-from parley.fallback import Fallback
 from parley.options import Candidate, Goal
 from parley.records import Value
 
@@ -19,8 +18,6 @@ class RecommendationRequest(Value):
         goal: Whether the best option is taken or given up. None leaves it to the parser.
         is_offline: No LLM was connected.
         plan: What "yes" means, if the options are yes and no.
-        fallbacks: Set if they were parsed offline although an LLM is configured.
-        rejected: The LLM parser's discarded results, by reason.
         project_context: What the project has settled. Only the checks against it are stored.
         notes: The project's documents, decisions and entries, the most important last. They are not stored.
     """
@@ -34,8 +31,6 @@ class RecommendationRequest(Value):
     goal: Goal | None = None
     is_offline: bool = False
     plan: Candidate | None = None
-    fallbacks: tuple[Fallback, ...] = ()
-    rejected: dict[str, int] = Field(default_factory=dict)
     project_context: ProjectContext = Field(default=ProjectContext(), exclude=True)
     notes: tuple[ContextCitation, ...] = Field(default=(), exclude=True)
 
@@ -67,8 +62,6 @@ class RecommendationRecord(Value):
 
     request: RecommendationRequest
     advice: tuple[Advice, ...]
-    fallbacks: tuple[Fallback, ...] = ()
-    rejected: dict[str, int] = Field(default_factory=dict)
     importing: bool = False
 
     @property

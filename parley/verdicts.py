@@ -1,14 +1,13 @@
 """The result of a round, and the certificate with which it can be verified."""
 
-from pydantic import Field
-
 from parley.ballots import Absence, Veto
 from parley.context import ContextCheck
-from parley.fallback import Fallback
+from parley.errors import LlmFailure
 from parley.identity import PersonId
 from parley.options import Option
 from parley.outcomes import (
     Attendance,
+    Awaited,
     Ineligible,
     Member,
     MissedTime,
@@ -78,7 +77,7 @@ class RoundResult(Value):
         turnout: Set if the room waits for people.
         provisional: The winner may be impossible for somebody who has not confirmed it, or the LLM was unavailable.
         is_best_guess: Plausible errors in the twins' guesses would change the winner.
-        pending: Why the verdict is provisional.
+        pending: Why the verdict is provisional or incomplete.
         blind_questions: In a secret poll, those to ask while it is open. They do not depend on other people's votes.
         members: The result for each item of a `subset` issue.
         blockers: The items of a plan that people's objections block.
@@ -87,7 +86,7 @@ class RoundResult(Value):
         accepted: Set if the winner is such an option.
         not_attending: Who vetoed the winner or refused its time, and is therefore not booked.
         missed: The same for each of its times, since somebody may miss only one of several meetings.
-        rejected: The number of discarded LLM results, by reason.
+        llm_failure: Why the count lacks an answer of the LLM.
         context: The project context that ruled out options, or bears on the winner.
         claims: The facts that twins reported.
         disputed: The keys of the disputed or unconfirmed ones on which something rests.
@@ -113,8 +112,7 @@ class RoundResult(Value):
     not_attending: tuple[PersonId, ...] = ()
     missed: tuple[MissedTime, ...] = ()
     remedy: Remedy | None = None
-    fallbacks: tuple[Fallback, ...] = ()
-    rejected: dict[str, int] = Field(default_factory=dict)
+    llm_failure: LlmFailure | None = None
     context: tuple[ContextCheck, ...] = ()
     claims: tuple[Claim, ...] = ()
     disputed: tuple[str, ...] = ()
@@ -135,6 +133,13 @@ class RoundResult(Value):
         """Return who must not be booked for a part of the winner, given its issue's name and its ID."""
         missed = (each.people for each in self.missed if (each.issue, each.candidate) == (issue, candidate))
         return set(self.not_attending).union(*missed)
+
+    @property
+    def waiting_for(self) -> Awaited | None:
+        """What the room needs, apart from people, before it closes by itself."""
+        if self.llm_failure == "unavailable":
+            return "llm"
+        return "text" if any(each.kind == "import" for each in self.pending) else None
 
 
 class Verdict(RoundResult):

@@ -15,7 +15,6 @@ from actors.moves.citations import is_supported
 from actors.moves.sources import MIN_COSINE, find_echoed, fit_sources
 from actors.profile.disclosure import DisclosurePolicy
 from parley.arguments import Source
-from parley.fallback import Fallback
 from parley.llm.answers import ask
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
@@ -41,8 +40,9 @@ class TwinAnswer(Value):
     name: str
     text: str = Field(default="", description="What an LLM concludes from the citations. It is no vote or promise.")
     citations: tuple[Source, ...] = ()
-    available: bool = Field(default=True, description="False if the twin could not be reached.")
-    fallback: Fallback | None = None
+    available: bool = Field(
+        default=True, description="False if the twin could not be reached, or the LLM gave no answer."
+    )
 
 
 class InquiryReply(Value):
@@ -60,16 +60,13 @@ class _Reply(NamedTuple):
 async def answer_inquiry(
     policy: DisclosurePolicy, question: str, similarity: SimilarityService, model: ChatModel | None
 ) -> tuple[TwinAnswer, list[Source]]:
-    """Return a person's answer, and the sources that it cites or may repeat. Raises RetrievalError."""
+    """Return a person's answer, and the sources that it cites or may repeat. Raises RetrievalError and LlmError."""
     profile = policy.profile
     distinct = {each.text: each for each in policy.list_sources()}
     ranked = await rank_sources(list(distinct.values()), question, similarity)
     read = {each: ranked[each] for each in fit_sources(ranked)}
-    result = await _ANSWER.run_or_fall_back(model, profile.name, question, read)
-    citations, text = result.value
-    answer = TwinAnswer(
-        person=profile.person, name=profile.name, text=text, citations=citations, fallback=result.fallback
-    )
+    citations, text = await _ANSWER.run(model, profile.name, question, read)
+    answer = TwinAnswer(person=profile.person, name=profile.name, text=text, citations=citations)
     echoed = find_echoed(read, [text], [question, *(each.text for each in citations)])
     said = {each.text for each in (*citations, *echoed)}
     return answer, [each for each in policy.list_sources() if each.text in said]

@@ -8,7 +8,6 @@ from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from parley.drafts import DraftTopic, PositionDraft
 from parley.events.twin import DraftDiscarded, PositionDrafted
-from parley.fallback import is_degraded
 from parley.identity import derive_id, new_transaction, twin_address
 from parley.journal import Draft
 from parley.records import Fence
@@ -24,8 +23,6 @@ class DraftStore:
     async def read(self, policy: DisclosurePolicy, topic: DraftTopic, fence: Fence, *, redraft: bool) -> PositionDraft:
         """Return the stored draft, or write one if the question or the person's entries have changed.
 
-        A draft that was written during an outage is replaced once the LLM is back.
-
         Args:
             redraft: Write one in any case, even if the last was discarded.
         """
@@ -37,12 +34,9 @@ class DraftStore:
         last = None if redraft else await self._load(proposal.room)
         if isinstance(last, DraftDiscarded):
             return PositionDraft(absent="discarded")
-        stored = last.draft if last and last.basis == basis else None
-        if stored and not is_degraded([stored.fallback]):
-            return stored
+        if last and last.basis == basis:
+            return last.draft
         draft = await self._writer.write(policy, topic)
-        if stored and is_degraded([draft.fallback]):
-            return stored
         await self.save(PositionDrafted(project=proposal.project, room=proposal.room, basis=basis, draft=draft), fence)
         return draft
 

@@ -33,14 +33,13 @@ class DraftWriter:
     model: ChatModel | None
 
     async def write(self, policy: DisclosurePolicy, topic: DraftTopic) -> PositionDraft:
-        """Return a draft, which has no text if nothing bears on the question. Raises RetrievalError."""
+        """Return a draft, which has no text if nothing bears on the question. Raises RetrievalError and LlmError."""
         request = await self._build_request(policy, topic)
         if not request.profile.entries:
             return PositionDraft()
         topic = topic.replace(idea_limits=self._limit_ideas(topic))
         material = DraftMaterial(request, topic.idea_limits)
-        result = await DRAFT.run_or_fall_back(self.model, material)
-        outline = result.value
+        outline = await DRAFT.run(self.model, material)
 
         ideas = _word_ideas(outline, topic, request.replace(profile=policy.profile))
         stated = {entry.id: _word_entry(entry, request.profile.timezone, ideas) for entry in outline.stated}
@@ -49,7 +48,6 @@ class DraftWriter:
             stated=tuple(Source(id=id, text=line) for id, line in stated.items()),
             cited=outline.cited,
             read=tuple(sorted({entry.id for entry in outline.read})),
-            fallback=result.fallback,
         )
 
     def _limit_ideas(self, topic: DraftTopic) -> dict[str, int]:

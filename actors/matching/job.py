@@ -23,7 +23,7 @@ from parley.records import Evidence
 
 
 def build_matcher(model: ChatModel | None) -> OptionMatcher:
-    """Return a matcher that uses the model, if there is one, and reports a fallback in its results."""
+    """Return a matcher that uses the model, if there is one."""
     return _Matcher(model, OfflineMatcher())
 
 
@@ -33,20 +33,14 @@ class _Matcher:
     offline: OfflineMatcher
 
     async def match(self, request: MatchRequest) -> MatchResult:
-        result = await MATCH.run_or_fall_back(self.model, self.offline, OptionJudge(request, screen_option))
-        return result.value.replace(fallback=result.fallback)
+        return await MATCH.run(self.model, self.offline, request)
 
     async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
-        result = await SUGGEST.run_or_fall_back(self.model, self.offline, request, issue, limit)
-        return result.value.replace(fallback=result.fallback)
+        return await SUGGEST.run(self.model, self.offline, request, issue, limit)
 
 
-async def _match_with_llm(model: ChatModel, _: OfflineMatcher, /, judge: OptionJudge) -> MatchResult:
-    return await judge.judge(model)
-
-
-async def _match_offline(matcher: OfflineMatcher, /, judge: OptionJudge) -> MatchResult:
-    return judge.improve(await matcher.match(judge.request))
+async def _match_with_llm(model: ChatModel, _: OfflineMatcher, /, request: MatchRequest) -> MatchResult:
+    return await OptionJudge(request, screen_option).judge(model)
 
 
 async def _suggest_with_llm(
@@ -110,5 +104,5 @@ def _skip_screening(_: MatchRequest, option: MatchOption, entries: Sequence[Prof
     return Screening(checks=tuple(build_check(entry, option.candidate, "unknown") for entry in entries))
 
 
-MATCH = Job("match", llm=_match_with_llm, offline=_match_offline, test=check_ability)
+MATCH = Job("match", llm=_match_with_llm, offline=OfflineMatcher.match, test=check_ability)
 SUGGEST = Job("match", llm=_suggest_with_llm, offline=OfflineMatcher.suggest)

@@ -25,7 +25,7 @@ def ground_speech(speech: Speech, request: MoveRequest) -> Speech:
         if move.argument and grounded.argument and move.argument.text != grounded.argument.text:
             rejected["prose_not_supported"] += 1
         moves.append(grounded)
-    return Speech(moves=tuple(moves), cost=speech.cost, fallback=speech.fallback, rejected=dict(rejected))
+    return Speech(moves=tuple(moves), cost=speech.cost, llm_failure=speech.llm_failure, rejected=dict(rejected))
 
 
 def _check_words(move: Move, request: MoveRequest) -> Move:

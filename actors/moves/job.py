@@ -12,6 +12,7 @@ from actors.moves.sources import Material
 from parley.arguments import Source
 from parley.ballots import Move, SealedBallot
 from parley.debate import Speech, Turn
+from parley.errors import LlmError
 from parley.llm.debate import is_readable
 from parley.llm.job import Job
 from parley.options import Candidate
@@ -28,7 +29,7 @@ from parley.terms import Need
 
 
 def build_policy(model: ChatModel | None) -> MovePolicy:
-    """Return a policy that uses the model, if there is one, and reports a fallback in its speech."""
+    """Return a policy that uses the model, if there is one. If that fails, it says nothing."""
     return _Policy(model)
 
 
@@ -37,10 +38,10 @@ class _Policy:
     model: ChatModel | None
 
     async def choose(self, request: MoveRequest) -> Speech:
-        if request.turn.is_offline:
-            return await DEBATE.offline(request)
-        result = await DEBATE.run_or_fall_back(self.model, request)
-        return result.value.replace(fallback=result.fallback)
+        try:
+            return await DEBATE.run(self.model, request)
+        except LlmError as error:
+            return Speech(llm_failure=error.failure)
 
 
 async def _choose_with_llm(model: ChatModel, request: MoveRequest) -> Speech:

@@ -50,6 +50,7 @@ class DisclosurePolicy:
         fold: The person's journal.
         project: The project's ID.
         is_guest: The person is no member of the project.
+        needs_review: `speak_for_me` covers only the entries that an LLM has reviewed.
         settings: Used instead of the stored settings.
         proposal: The question of the room in which the twin votes, if any.
         posts: The paragraphs that the person has posted to all members, the most relevant first.
@@ -65,13 +66,14 @@ class DisclosurePolicy:
         project: str,
         *,
         is_guest: bool = False,
+        needs_review: bool = False,
         settings: DisclosureSettings | None = None,
         proposal: Proposal | None = None,
         posts: Sequence[Source] = (),
         conversation: Sequence[Evidence] = (),
     ) -> None:
         self._fold, self.project, self._proposal = fold, project, proposal
-        self.is_guest, self._posts = is_guest, posts
+        self.is_guest, self._posts, self._needs_review = is_guest, posts, needs_review
         self.conversation = () if is_guest else conversation
         self._comments = [each for each in proposal.comments if each.person == fold.person] if proposal else []
         withdrawals = [each for each in proposal.withdrawals if each.person == fold.person] if proposal else []
@@ -363,6 +365,8 @@ class DisclosurePolicy:
 
     def _is_relevant(self, entry: ProfileEntry) -> bool:
         judged = self._fold.state.relevance.get(self.project, {}).get(entry.id)
+        if self._needs_review and (judged is None or self._get_screening(entry) is None):
+            return False
         return judged is None or judged.is_relevant
 
     def _get_screening(self, entry: ProfileEntry) -> Screening | None:

@@ -3,7 +3,6 @@
 import asyncio
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Collection, Iterator, Sequence
-from contextlib import suppress
 from itertools import batched
 
 from actors.dependencies import TwinDependencies
@@ -13,8 +12,8 @@ from actors.profile.overview import build_addition
 from actors.profile.sensitivity import is_always_sensitive
 from actors.review.llm import JUDGE_RELEVANCE, SCREEN, QuotedEntry
 from parley.disclosure import ListAddition, Relevance
+from parley.errors import LlmError, LlmUnavailable
 from parley.events.twin import EntriesReviewed
-from parley.fallback import Fallback
 from parley.identity import derive_id
 from parley.llm.cause import Cause, bind_cause, current_cause
 from parley.llm.deadline import get_llm_time
@@ -25,7 +24,7 @@ _WAIT_S = 10.0  # for a caller without a deadline, such as a chat
 
 
 class Reviewer:
-    """Reviews one person's entries. Without an LLM, or until it has answered, the offline rules apply to them.
+    """Reviews one person's entries. Without an LLM, the offline rules apply to them.
 
     Args:
         save: Journals an event and folds it.
@@ -36,16 +35,19 @@ class Reviewer:
     ) -> None:
         self._fold, self._dependencies, self._save = fold, dependencies, save
         self._locks = defaultdict[str, asyncio.Lock](asyncio.Lock)
-        self._awaited: dict[str, set[str]] = {}  # by project, the entries for which somebody has already waited
+        self._asked: dict[str, set[str]] = {}  # by project, the entries about which the LLM was last asked
 
-    async def review(self, project: str, *, is_choosing: bool = False) -> Fallback | None:
-        """Judge the entries that are new to a project. Return why the LLM failed, if it did.
+    async def review(self, project: str, *, is_choosing: bool = False) -> None:
+        """Judge the entries that are new to a project. Those on which the LLM fails stay unreviewed.
 
         If the project's title or description has changed, unrelated entries are judged again, but only while the person
         `is_choosing` or has another mode. Its owner can thus neither lengthen nor shorten a list that was agreed to.
+
+        Raises:
+            LlmUnavailable: Call again later for the rest.
         """
         if self._dependencies.model is None:
-            return None
+            return
         title = (await self._dependencies.people.get_project(project)).title
         topic = f"{title}\n{await self._dependencies.get_description(project)}".strip()
         async with self._locks[project]:
@@ -56,23 +58,26 @@ class Reviewer:
                 judged = {id for id, each in relevance.items() if each.is_relevant or each.topic == _hash(topic)}
             calls = [self._screen(batch) for batch in _batch_new(entries, set(state.screenings))]
             calls += [self._judge_relevance(batch, project, topic) for batch in _batch_new(entries, judged)]
-            fallbacks = await asyncio.gather(*calls)
-        return next(filter(None, fallbacks), None)
+            errors = await asyncio.gather(*calls, return_exceptions=True)
+        for error in filter(None, errors):
+            if isinstance(error, LlmUnavailable) or not isinstance(error, LlmError):
+                raise error
 
     async def catch_up(self, project: str) -> None:
-        """Review what a speaking twin has just learnt. Only work with a deadline waits long, or tries again."""
+        """Review what a speaking twin has just learnt. Only work with a deadline waits long."""
         if self._dependencies.model is None or project not in self._fold.list_speaking_projects():
             return
         state, left_s = self._fold.state, get_llm_time()
         done = state.screenings.keys() & state.relevance.get(project, {}).keys()
         new = {each.id for each in self._list_reviewable(project)} - done
-        if new <= self._awaited.get(project, set()):
+        if new <= self._asked.get(project, set()):
             return
-        with suppress(TimeoutError), bind_cause(Cause(self._fold.profile.person, current_cause().priority)):
-            fallback = await asyncio.wait_for(self.review(project), _WAIT_S if left_s is None else left_s)
-            if fallback and fallback.retryable and left_s is not None:
-                return
-        self._awaited[project] = new
+        try:
+            with bind_cause(Cause(self._fold.profile.person, current_cause().priority)):
+                await asyncio.wait_for(self.review(project), _WAIT_S if left_s is None else left_s)
+        except (TimeoutError, LlmUnavailable):
+            return
+        self._asked[project] = new
 
     async def list_projects(self) -> set[str]:
         """Return the projects in which the twin speaks for a current member, or for a guest of an open room."""
@@ -101,21 +106,18 @@ class Reviewer:
         entries = [each for each in policy.whole.current if policy.follows_mode(each) and not is_always_sensitive(each)]
         return sorted(entries, key=lambda each: (each.quote, each.value.key))
 
-    async def _screen(self, entries: Sequence[ProfileEntry]) -> Fallback | None:
-        result = await SCREEN.run_or_fall_back(self._dependencies.model, self._present(entries))
-        if result.fallback is None:
-            screenings = {entry.id: found for entry, found in zip(entries, result.value, strict=True)}
-            await self._save(EntriesReviewed(screenings=screenings))
-        return result.fallback
+    async def _screen(self, entries: Sequence[ProfileEntry]) -> None:
+        found = await SCREEN.run(self._dependencies.model, self._present(entries))
+        await self._save(
+            EntriesReviewed(screenings={entry.id: each for entry, each in zip(entries, found, strict=True)})
+        )
 
-    async def _judge_relevance(self, entries: Sequence[ProfileEntry], project: str, topic: str) -> Fallback | None:
-        result = await JUDGE_RELEVANCE.run_or_fall_back(self._dependencies.model, self._present(entries), topic)
-        if result.fallback is None:
-            relevance = {}
-            for entry, is_relevant in zip(entries, result.value, strict=True):
-                relevance[entry.id] = Relevance(is_relevant=is_relevant, topic=_hash(topic))
-            await self._save(EntriesReviewed(project=project, relevance=relevance))
-        return result.fallback
+    async def _judge_relevance(self, entries: Sequence[ProfileEntry], project: str, topic: str) -> None:
+        found = await JUDGE_RELEVANCE.run(self._dependencies.model, self._present(entries), topic)
+        relevance = {}
+        for entry, is_relevant in zip(entries, found, strict=True):
+            relevance[entry.id] = Relevance(is_relevant=is_relevant, topic=_hash(topic))
+        await self._save(EntriesReviewed(project=project, relevance=relevance))
 
     def _present(self, entries: Sequence[ProfileEntry]) -> list[QuotedEntry]:
         return [QuotedEntry(entry=each.value.describe(self._fold.timezone), words=each.quote) for each in entries]

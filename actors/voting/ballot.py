@@ -193,9 +193,11 @@ class Voter:
         return known if known and all(getattr(known.proposal, x) == getattr(proposal, x) for x in _EVALUATED) else None
 
     def _find_previous_version(self, policy: DisclosurePolicy, proposal: Proposal) -> Evaluation | None:
-        """A recount starts again at version 1, and keeps only the held views. So does a retry after a fallback."""
+        """A recount starts again at version 1, and keeps only the held views. So does a retry after a failure."""
         known = self._find_latest(policy, proposal)
-        return known if known and known.proposal.version < proposal.version and not known.evidence.fallback else None
+        if known is None or known.evidence.llm_failure:
+            return None
+        return known if known.proposal.version < proposal.version else None
 
     def _find_latest(self, policy: DisclosurePolicy, proposal: Proposal) -> Evaluation | None:
         known, profile = self._evaluations.get(proposal.id), policy.profile

@@ -76,7 +76,7 @@ class ConflictChecker:
             return known
         limits = profile.replace(entries=[each for each in profile.entries if may_cause_conflict(each.value)])
         evaluation = await self._evaluator.evaluate(limits, proposal)
-        if not evaluation.evidence.fallback:
+        if not evaluation.evidence.llm_failure:
             self._evaluations = dict([*self._evaluations.items(), (proposal.room, evaluation)][-_CACHED_ROOMS:])
         return evaluation
 

@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property, partial
 from itertools import chain
 
+from actors.matching.offline.checks import check_limits
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.voting.checks import CheckedSubjects, check_constraints, check_together
@@ -29,6 +30,7 @@ from parley.arguments import Source
 from parley.attributes import Topic
 from parley.ballots import BASE_IMPORTANCE, Stance
 from parley.disclosure import collect_evidence
+from parley.errors import LlmError
 from parley.matching import (
     PLAN_EVIDENCE_SCALE,
     MatchOption,
@@ -48,6 +50,7 @@ from parley.questions import Issue
 from parley.records import Evidence
 from parley.scoring import OptionScorer
 from parley.terms import ChangeOfMind
+from parley.threads import run_scoring
 from parley.topics import find_topics_by_issue
 
 
@@ -129,6 +132,7 @@ class Evaluator:
         load_namespace: Gives the person's memories. None means that the profile alone is used.
         uses_choices: The person's earlier choices and votes on the same options count.
         for_owner: Nobody else sees the result, so it may use and name what is private.
+        needs_ratings: An evaluation raises LlmError. Otherwise it then only checks typed limits.
         nameable: The IDs of the entries that a room may learn of.
         sources: The person's words that it may repeat.
         unused: Entries whose sentences must not count through passages either.
@@ -141,6 +145,7 @@ class Evaluator:
     load_namespace: LoadNamespace | None = None
     uses_choices: bool = False
     for_owner: bool = False
+    needs_ratings: bool = False
     nameable: frozenset[str] = frozenset()
     sources: Sequence[Source] = ()
     unused: Sequence[ProfileEntry] = ()
@@ -180,7 +185,7 @@ class Evaluator:
         evidence = await gather_evidence(
             profile, proposal, partial(self._match, profile, proposal, news), known, keeper
         )
-        scorer = Scorer(profile, proposal, self.uses_choices, self.for_owner, evidence.fallback is not None)
+        scorer = Scorer(profile, proposal, self.uses_choices, self.for_owner, evidence.llm_failure is not None)
         evaluation = await self._score(scorer, evidence, keeper.views)
         if not any(evidence.shifts.values()):
             return evaluation
@@ -233,7 +238,14 @@ class Evaluator:
     ) -> MatchResult:
         request = await self.build_request(profile, proposal, [*options, *(each.option for each in scored)])
         comments = _list_comments(profile, proposal)
-        return await self.matcher.match(request.replace(options=options, scored=scored, news=news, comments=comments))
+        request = request.replace(options=options, scored=scored, news=news, comments=comments)
+        try:
+            return await self.matcher.match(request)
+        except LlmError as error:
+            if self.needs_ratings:
+                raise
+            checked = await run_scoring(lambda: tuple(check_limits(request, each) for each in options))
+            return MatchResult(assessments=checked, llm_failure=error.failure)
 
     async def build_request(self, profile: Profile, proposal: Proposal, options: Sequence[MatchOption]) -> MatchRequest:
         """Gather all that a matcher may see when it judges these options of a proposal."""

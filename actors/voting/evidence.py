@@ -14,8 +14,7 @@ from actors.voting import plans
 from actors.voting.reasons import derive_shifts
 from actors.voting.views import ViewKeeper
 from memory.retrieval.namespace import MemoryQuery, Namespace
-from parley.errors import RetrievalError
-from parley.fallback import Fallback
+from parley.errors import LlmFailure, RetrievalError
 from parley.matching import MatchOption, MatchRequest, MatchResult, News, Passage, ScoredOption, assess_typed
 from parley.moves import add_facts, names_candidate
 from parley.options import Candidate
@@ -58,15 +57,13 @@ class GatheredEvidence(NamedTuple):
         matches: The assessment of both forms of every subject, from the person's own evidence.
         news: The facts and offers from the debate.
         shifts: What those change, by informed subject.
-        rejected: The number of discarded LLM judgements, by reason.
     """
 
     subjects: Mapping[str, Sequence[Subject]]
     matches: Mapping[MatchOption, Assessment]
     news: Sequence[News]
     shifts: Mapping[MatchOption, Sequence[Shift]]
-    fallback: Fallback | None
-    rejected: Mapping[str, int]
+    llm_failure: LlmFailure | None
 
 
 async def gather_evidence(
@@ -103,19 +100,14 @@ async def gather_evidence(
         scored = [ScoredOption(option=_as_asked(option), assessment=found[option]) for option in affected]
         result = await match(list(map(_as_asked, new)), scored)
     for option, fresh in zip(new, result.assessments, strict=True):
-        found[option] = keeper.hold_assessment(option, fresh, _narrow(result, option))
+        found[option] = keeper.hold_assessment(option, fresh, result)
 
     shifts = dict[MatchOption, list[Shift]]()
     for option in rated if keeper.news else ():
-        judged = keeper.hold_shifts(option, result.shifts.get(_as_asked(option)), _narrow(result, option))
+        judged = keeper.hold_shifts(option, result.shifts.get(_as_asked(option)), result)
         shifts[option] = [*judged, *derive_shifts(option, keeper.news, profile, proposal)]
     matches = {option: found[option] for option in options}
-    return GatheredEvidence(subjects, matches, keeper.news, shifts, result.fallback, result.rejected)
-
-
-def _narrow(result: MatchResult, option: MatchOption) -> MatchResult:
-    """An option whose call failed must not be held as the LLM's view."""
-    return result.replace(read=frozenset()) if result.unjudged and _as_asked(option) in result.unjudged else result
+    return GatheredEvidence(subjects, matches, keeper.news, shifts, result.llm_failure)
 
 
 def _as_asked(option: MatchOption) -> MatchOption:

@@ -14,6 +14,7 @@ from actors.voting.task_limits import add_limits
 from parley.arguments import Source
 from parley.ballots import CandidateSource, IssueStance, Objection, SealedCandidates, SealedPosition, Stance
 from parley.disclosure import Permissions, seal_objection, seal_stance
+from parley.errors import LlmError
 from parley.matching import MatchOption, Suggestions
 from parley.options import NO_OPINION, Candidate, Choice, Option, make_option
 from parley.profile.entries import Profile
@@ -32,7 +33,7 @@ _MAX_COMBINATIONS = 81
 async def propose_candidates(
     evaluator: Evaluator, profile: Profile, proposal: Proposal, *, secret: bool = True
 ) -> SealedCandidates:
-    """Return candidates for the open issues, best first."""
+    """Return candidates for the open issues, best first, or none if the LLM fails."""
 
     async def suggest(issue: Issue) -> Suggestions:
         if isinstance(issue, TimeIssue):
@@ -40,7 +41,10 @@ async def propose_candidates(
         return await evaluator.suggest(profile, proposal, issue, issue.max_suggestions)
 
     issues = [each for each in proposal.open_issues if each.concerns(profile.person) and each.subject_kind != "task"]
-    found = await asyncio.gather(*map(suggest, issues))
+    try:
+        found = await asyncio.gather(*map(suggest, issues))
+    except LlmError as error:
+        return SealedCandidates(person=profile.person, secret=secret, llm_failure=error.failure)
     proposed = [each for ideas in found for each in ideas.candidates if each.start is None]
     sources = [_trace_candidate(each, profile, evaluator) for each in proposed]
     read = {id for ideas in found if ideas.candidates for id in ideas.read}
@@ -53,7 +57,6 @@ async def propose_candidates(
         read=tuple(sorted(read)),
         echoed=find_echoed(texts, (each.words for each in proposed), [proposal.question]),
         candidates={issue.name: each.candidates for issue, each in zip(issues, found, strict=True) if each.candidates},
-        fallback=next((each.fallback for each in found if each.fallback), None),
     )
 
 
@@ -108,8 +111,7 @@ def build_position(evaluation: Evaluation, permissions: Permissions, *, has_news
         changes=evaluation.changes,
         limits_digest=digest_limits(evaluation.profile),
         secret=not permissions.open_ballot,
-        fallback=evaluation.evidence.fallback,
-        rejected=dict(evaluation.evidence.rejected),
+        llm_failure=evaluation.evidence.llm_failure,
     )
     return add_limits(position, evaluation.profile, evaluation.proposal)
 

@@ -1,6 +1,5 @@
 """A twin's advice to its own person: recommendations, and private notes about a room."""
 
-from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from datetime import datetime
@@ -101,10 +100,10 @@ def rate_option(label: str, score: float, stance: BaseStance | None) -> RatedOpt
 
 
 class Adviser:
-    """Ranks options for the twin's own person, without writing anything."""
+    """Ranks options for the twin's own person, without writing anything. Its methods raise LlmError."""
 
     def __init__(self, evaluator: Evaluator) -> None:
-        self._evaluator = replace(evaluator, for_owner=True)
+        self._evaluator = replace(evaluator, for_owner=True, needs_ratings=True)
 
     async def recommend(self, profile: Profile, request: RecommendationRequest) -> RecommendationRecord:
         """Rank the request's options, or suggested ones if it has none."""
@@ -120,21 +119,9 @@ class Adviser:
         advice = [_build_advice(evaluation, candidate) for each in proposal.issues for candidate in each.candidates]
         advice = [_add_proposal(each, options, request) for each in advice]
         advice.sort(key=lambda each: (each.is_ruled_out, -each.stance.score, -each.stance.confidence, each.label))
-        fallbacks = [
-            *request.fallbacks,
-            request.project_context.fallback,
-            options.fallback,
-            evaluation.evidence.fallback,
-        ]
         return RecommendationRecord(
             request=request,
             advice=tuple(each for each in advice if request.options is not None or not each.is_ruled_out),
-            fallbacks=tuple(dict.fromkeys(each for each in fallbacks if each)),
-            rejected=dict(
-                Counter(request.rejected)
-                + Counter(request.project_context.rejected)
-                + Counter(evaluation.evidence.rejected)
-            ),
         )
 
     async def score_reply(self, request: RecommendationRequest, reply: str) -> dict[str, float]:
@@ -168,7 +155,7 @@ class Adviser:
             return found
         chosen = list_earlier_choices(profile, proposal.question)
         distinct = {each.label.casefold(): each for each in (*build_candidates(chosen), *found.candidates)}
-        return Suggestions(candidates=tuple(distinct.values()), fallback=found.fallback)
+        return Suggestions(candidates=tuple(distinct.values()))
 
 
 def _build_advice(evaluation: Evaluation, candidate: Candidate) -> Advice:

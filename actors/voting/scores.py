@@ -66,14 +66,13 @@ class Scorer:
     Attributes:
         uses_choices: The person's earlier votes on the same options count.
         for_owner: Nobody else sees the result.
-        has_fallen_back: The LLM failed, so no prose has been understood.
     """
 
     profile: Profile
     proposal: Proposal
     uses_choices: bool
     for_owner: bool
-    has_fallen_back: bool = False
+    has_llm_failed: bool = False
 
     async def score_issue(self, issue: Issue, assessments: Mapping[Candidate, Assessment]) -> IssueScores:
         """Score an issue from the assessment of each of its subjects."""
@@ -166,8 +165,8 @@ class Scorer:
 
         whole = plans.merge_assessments(items)
         veto, unknown = self._builder.find_obstacles(whole)
-        is_unread = issue.plan.unread or (self.has_fallen_back and any(each.text for each in items))
-        if is_unread or not (self.profile.constraints or whole.estimate or objections):
+        knows_nothing = not (self.profile.constraints or whole.estimate or objections)
+        if issue.plan.unread or self.has_llm_failed or knows_nothing:
             unknown = tuple(sorted([*unknown, "unchecked"]))
         estimate = self._builder.estimate(whole)
         is_disliked = estimate.score < NO_OPINION and any(each.kind != "unknown" for each in objections)

@@ -76,7 +76,7 @@ class ViewKeeper:
         """Return the assessment that counts, given the `fresh` one from a matcher's `result`."""
         earlier = self._find(option)
         if not result.read:  # The offline matcher always gives the same answer.
-            if earlier and result.fallback and earlier.circumstances == self._circumstances:
+            if earlier and result.llm_failure and earlier.circumstances == self._circumstances:
                 return earlier.assessment
             self.views.pop(_identify(option), None)
             return fresh

@@ -91,7 +91,7 @@ def _play(server: TemporaryServer, index: int, case: Case) -> dict[str, Any]:
     verdict = _wait_for_verdict(server, room, after=first["round"])
     return {
         "outcome": classify_verdict(verdict, case.option),
-        "fell_back": bool(verdict.get("fallbacks") or reply.get("fallbacks")),
+        "fell_back": bool(verdict.get("llm_failure") or reply.get("fallbacks")),
         "reply": reply.get("answer"),
         "explanation": verdict["explanation"],
     }

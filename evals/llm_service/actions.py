@@ -141,6 +141,6 @@ def _decide_dinner(
     verdict = state["verdict"]
     return DinnerOutcome(
         seconds=time.monotonic() - started,
-        fell_back=bool(state["fallbacks"]) or verdict["certificate"]["present"] < len(people),
+        fell_back=bool(verdict["llm_failure"]) or verdict["certificate"]["present"] < len(people),
         is_right=state["winner"] == WINNER and not verdict["provisional"],
     )

@@ -131,7 +131,7 @@ def _decide(server: TemporaryServer, room: WrittenRoom, mode: Mode, *, read_offl
         mode=mode,
         right=_is_right(room, state),
         leaks=sum(marker.casefold() in shown.casefold() for marker in room.markers),
-        fell_back=read_offline or bool(state.fallbacks),
+        fell_back=read_offline or bool(state.verdict and state.verdict.llm_failure),
         llm_calls=cost.calls + cost.cached,
         state=state,
     )
@@ -158,7 +158,6 @@ def _count(results: Sequence[RoomResult]) -> Figures:
         "right": sum(each.right for each in results),
         "leaks": sum(each.leaks for each in results),
         "fallbacks": sum(each.fell_back for each in results),
-        "rejected": sum(sum(each.state.rejected.values()) for each in results),
         "mean_calls": fmean(each.llm_calls for each in results),
         "fewest_calls": min(each.llm_calls for each in results),
     }

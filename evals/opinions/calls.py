@@ -34,7 +34,7 @@ async def count_calls() -> dict[str, int]:
     """Return the calls from the question to the verdict by the name of their schema, and their `total`.
 
     Raises:
-        ValueError: A twin fell back to offline mode, so the count would be too low.
+        ValueError: The LLM failed, so the count would be too low.
     """
     with _CountingEndpoint() as endpoint:
         model = OpenAIModel.from_settings(Settings.model_validate(endpoint.environment))
@@ -47,7 +47,7 @@ async def count_calls() -> dict[str, int]:
         environment = RoomEnvironment(room="room", names={each: each.title() for each in DIARIES}, asked_at=NOW)
         await build_parser(model).parse(make_parse_request(request, environment))
         room = await simulate_room(twins, question=QUESTION, mediator=build_mediator(model), llm="scripted")
-    if room.fallbacks:
+    if room.llm_failures:
         raise ValueError("the scripted answers no longer fit the prompts")
     return {**endpoint.calls, "total": endpoint.calls.total()}
 

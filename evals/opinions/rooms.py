@@ -185,8 +185,8 @@ class _Poll:
         """Run the room to its next verdict."""
         journal = RoomJournal(self._config.proposal.room, self._journal, self._leases, self._clock, "bench")
         verdict = await Room(self._config, self._twins, journal, take_turns, self._mediator).run()
-        if verdict.fallbacks or verdict.certificate.absences or verdict.outcome == "failed":
-            raise ValueError(f"a twin or its LLM failed: {verdict.fallbacks or verdict.explanation}")
+        if verdict.llm_failure or verdict.certificate.absences or verdict.outcome == "failed":
+            raise ValueError(f"a twin or its LLM failed: {verdict.llm_failure or verdict.explanation}")
         self._history = journal.history
         if verdict.winner is None:
             return _Result(None, ratings=self._given.total())

@@ -16,7 +16,7 @@ from evals.bench import Bench, compute_ratio
 from negotiation.parsing.budget import apply_budget
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.job import build_parser
-from parley.errors import RequestError
+from parley.errors import LlmRefusal, LlmUnusable, RequestError
 from parley.llm.openai_model import OpenAIModel
 from parley.options import Candidate
 from parley.ports import ChatModel
@@ -106,7 +106,7 @@ async def _measure(cases: Sequence[Case], model: ChatModel | None, progress: Pro
     for case in cases:
         try:
             results.append(apply_budget(await parser.parse(case.request), len(case.request.participants)))
-        except RequestError:
+        except (RequestError, LlmRefusal, LlmUnusable):
             results.append(None)
         progress.step(case.kind)
     return _compute_shares(cases, results)
@@ -120,7 +120,6 @@ def _compute_shares(cases: Sequence[Case], results: Sequence[ParsedQuestion | No
         for (_, found), each in zip(wrong, results, strict=True)
     ]
     shares = {name: [each == name for each in outcomes] for name in OUTCOMES}
-    shares["fell back"] = [bool(each and each.fallback) for each in results]
     shares["whole"] = [not found for _, found in wrong]
     shares |= {f"no fault in {aspect}": [aspect not in found for _, found in wrong] for aspect in ASPECTS}
     for group in dict.fromkeys([*(case.kind for case in cases), *(case.language for case in cases)]):

@@ -12,7 +12,7 @@ from negotiation.advice.dossier import Dossier
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader, Visibility
 from parley.disclosure import Permissions
-from parley.errors import LlmTooLarge
+from parley.errors import LlmError, LlmTooLarge
 from parley.events.room import PlanAdvised
 from parley.identity import derive_id
 from parley.llm.answers import ask
@@ -173,8 +173,10 @@ async def advise_planner(model: ChatModel, history: RoomHistory, verdict: Verdic
     for earlier in history.rounds:
         if earlier.advised and earlier.advised.advice and earlier.advised.advice.digest == prompt.digest:
             return earlier.advised
-    result = await EDIT_PLAN.run_or_fall_back(model, prompt)
-    return PlanAdvised(advice=result.value, fallback=result.fallback)
+    try:
+        return PlanAdvised(advice=await EDIT_PLAN.run(model, prompt))
+    except LlmError:  # The twins' findings stand without advice.
+        return PlanAdvised()
 
 
 async def _edit_with_llm(model: ChatModel, prompt: EditorPrompt) -> PlanAdvice | None:

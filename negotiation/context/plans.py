@@ -39,7 +39,7 @@ async def read_plan_context(
             judgements = [each for each in rule.judgements if each.label in unchanged]
             kept.append(rule.replace(judgements=judgements, issues=rule.issues and (issue.name,)))
     judged = None
-    if reader.model and not (context.fallback or context.rejected):
+    if reader.model and not (context.llm_failure or context.unread):
         judged = (*map(_hash_item, plan.items), *map(_hash_source, fit_prompt(sources)))
     answered = [] if judged else list(_match_questions(plan, issue.name, sources))
     return context.replace(

@@ -1,7 +1,6 @@
 """Read a project's context for one question: typed entries always, free text with an LLM."""
 
 import json
-from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import partial
@@ -27,8 +26,7 @@ from parley.context import (
     ProjectBudget,
     ProjectContext,
 )
-from parley.errors import LlmTooLarge
-from parley.fallback import Fallback
+from parley.errors import LlmError, LlmTooLarge
 from parley.identity import derive_id
 from parley.llm.answers import ask
 from parley.llm.job import Job
@@ -50,8 +48,10 @@ class ContextReader:
         """Find the rules that bind a proposal. `sources` are oldest first."""
         if not fit_prompt(sources):
             return build_context(proposal, sources, None)
-        result = await READ_CONTEXT.run_or_fall_back(self.model, proposal, fit_prompt(sources))
-        return _report(build_context(proposal, sources, result.value), result.fallback)
+        try:
+            return build_context(proposal, sources, await READ_CONTEXT.run(self.model, proposal, fit_prompt(sources)))
+        except LlmError as error:
+            return build_context(proposal, sources, None).replace(llm_failure=error.failure)
 
     async def judge_new_options(self, proposal: Proposal) -> ProjectContext:
         """Return the proposal's context with judgements on the options that were added since it was read."""
@@ -62,8 +62,10 @@ class ContextReader:
         if self.model is None or context.judged is None or not asked:
             return context
         judged = (*context.judged, *new.values())
-        result = await READ_CONTEXT.run_or_fall_back(self.model, proposal, asked)
-        drafts = result.value or ()
+        try:
+            drafts = await READ_CONTEXT.run(self.model, proposal, asked) or ()
+        except LlmError as error:
+            return context.replace(llm_failure=error.failure)
 
         def extend(rule: ContextRule) -> ContextRule:
             judge = judge_answers if isinstance(rule, Precedent) else list_judgements
@@ -72,7 +74,7 @@ class ContextReader:
             return rule.replace(judgements=(*rule.judgements, *added))
 
         rules, precedents = tuple(map(extend, context.rules)), tuple(map(extend, context.precedents))
-        return _report(context.replace(judged=judged, rules=rules, precedents=precedents), result.fallback)
+        return context.replace(judged=judged, rules=rules, precedents=precedents)
 
 
 async def _draft_rules(
@@ -149,7 +151,6 @@ def build_context(
         drafts: What the LLM found in `fit_prompt(sources)`, or None if none has read it.
     """
     given = () if drafts is None else fit_prompt(sources)
-    rejected = Counter("context_not_in_source" for each in drafts or () if not 1 <= each.source <= len(given))
 
     def find_drafts(source: ContextSource) -> list[DraftRule] | None:
         if drafts is None or source not in given:
@@ -169,7 +170,6 @@ def build_context(
             try:
                 found.append(verify_rule(draft, source, proposal))
             except ValueError:
-                rejected["context_not_in_source"] += 1
                 is_unread = True
         if source.value and (not found or binds_everything(source.value)):
             judgements = tuple(each for rule in found for each in rule.judgements)
@@ -182,7 +182,6 @@ def build_context(
         supersedes=proposal.project_context.supersedes,
         checked=list_decision_ids(sources),
         digest=compute_digest(proposal, sources),
-        rejected=dict(rejected),
     )
     if not (rules or unread or precedents):
         return context
@@ -231,10 +230,6 @@ def _needs_judgement(rule: ContextRule, proposal: Proposal, new: set[str]) -> bo
 def _hash_labels(proposal: Proposal) -> dict[str, str]:
     labels = (each.label for issue in proposal.issues for each in list_options(proposal, issue))
     return {label: derive_id("label", label).hex[:12] for label in labels}
-
-
-def _report(context: ProjectContext, fallback: Fallback | None) -> ProjectContext:
-    return context.replace(fallback=fallback) if fallback else context
 
 
 def _write_input(proposal: Proposal, sources: Sequence[ContextSource], labels: Sequence[str]) -> str:

@@ -1,4 +1,4 @@
-"""Find the issues that a typed entry binds, by comparing names. With an LLM, this is only the fallback."""
+"""Find the issues that a typed entry binds, by comparing names. What an LLM finds takes precedence."""
 
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.offline.parser import parse_question

@@ -7,12 +7,13 @@ from negotiation.mediation.llm import LlmMediator
 from negotiation.mediation.offline import OfflineMediator
 from negotiation.mediation.slate import write_slate
 from parley.debate import Speech
+from parley.errors import LlmError
 from parley.llm.job import Job
 from parley.ports import ChatModel
 
 
 def build_mediator(model: ChatModel | None) -> Mediator:
-    """Return a mediator that uses the model, if there is one, and reports a fallback in its speech."""
+    """Return a mediator that uses the model, if there is one. If that fails, it says nothing."""
     return _Mediator(model)
 
 
@@ -21,11 +22,13 @@ class _Mediator:
     model: ChatModel | None
 
     async def draft(self, request: MediationRequest) -> Speech:
-        if request.is_offline or not request.extendable:  # Combining listed candidates is arithmetic.
+        if not request.extendable:  # Combining listed candidates is arithmetic.
             return await MEDIATE.offline(request)
         job = WRITE_SLATE if request.slate else MEDIATE
-        result = await job.run_or_fall_back(self.model, request)
-        return result.value.replace(fallback=result.fallback)
+        try:
+            return await job.run(self.model, request)
+        except LlmError as error:
+            return Speech(llm_failure=error.failure)
 
 
 async def _draft_with_llm(model: ChatModel, request: MediationRequest) -> Speech:

@@ -52,7 +52,7 @@ def _find_earlier_slate(history: RoomHistory) -> SlateDrafted | None:
     issues = history.get_config(history.current).proposal.open_issues
     for record in reversed(history.rounds):
         if record.slate and record.slate.candidates and history.get_config(record).proposal.open_issues == issues:
-            return record.slate.replace(fallback=None)
+            return record.slate
     return None
 
 
@@ -66,7 +66,7 @@ async def request_slate(mediator: Mediator, history: RoomHistory) -> SlateDrafte
     request = MediationRequest(proposal=asked, options=(), positions={}, extendable=tuple(wanted), slate=wanted)
     speech = await mediator.draft(request)
     candidates = {choice.issue: choice.candidates for move in speech.moves for choice in move.choices}
-    return SlateDrafted(candidates=candidates, fallback=speech.fallback)
+    return SlateDrafted(candidates=candidates, llm_failure=speech.llm_failure)
 
 
 async def write_slate(model: ChatModel, request: MediationRequest) -> Speech:

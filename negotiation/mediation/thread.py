@@ -33,18 +33,18 @@ class Thread:
         return len({turn.version for turn in self.new_turns} - {self.record.version})
 
     @property
-    def is_offline(self) -> bool:
-        """Whether the room has started afresh so often that it debates without its LLM."""
+    def is_exhausted(self) -> bool:
+        """Whether the room has started afresh so often that its LLM debates no more."""
         restarts = sum(record.is_afresh for record in self._history.rounds)
         return restarts > MAX_FRESH_DEBATES and bool(self._history.get_config(self.record).model)
 
     @cached_property
     def earlier_turns(self) -> list[TurnTaken]:
-        """The turns of earlier rounds that need not be taken again. A full recount repeats those made offline."""
+        """The turns of earlier rounds that need not be taken again. A full recount repeats those without an LLM."""
         has_llm = bool(self._history.get_config(self.record).model)
         turns, is_kept = list[TurnTaken](), self.record.is_incremental
         for record in self._earlier_rounds:
-            turns += [each for each in self._list_new_turns(record) if is_kept or (has_llm and not each.fallback)]
+            turns += [each for each in self._list_new_turns(record) if is_kept or (has_llm and not each.met_outage)]
             is_kept &= record.is_incremental
         return turns
 

@@ -18,7 +18,6 @@ from parley.rooms.submissions import (
     DeadlineChanged,
     DeadlinePassed,
     GroupSizeChanged,
-    IssuesReviewed,
     Joined,
     ProfileChanged,
     Reopened,
@@ -104,8 +103,8 @@ def can_recount_incrementally(history: RoomHistory) -> bool:
     last, config = history.current, history.get_config(history.current)
     known = history.get_submissions(last)
     new = [each for id, each in history.get_submissions().items() if id not in known]
-    if history.is_degraded and any(isinstance(each, CloseRequested | DeadlinePassed) for each in new):
-        return False  # the last chance to redo it
+    if history.waiting_for == "llm" and any(isinstance(each, CloseRequested | DeadlinePassed) for each in new):
+        return False  # the last chance to ask the LLM
     if last.turns and _only_answers_cards(new):
         return not any(move.term for move in last.moves)  # a claim may have been withdrawn while it was closed
     has_debate_to_keep = config.wait_for_people and last.turns
@@ -166,8 +165,6 @@ def _describe_cause(submission: Submission, visibility: Visibility) -> str:
     """Even a public vote is not attributed: to have reopened the room for it suggests a hard conflict."""
     if isinstance(submission, Vote | RoomAnswer | ProfileChanged) and not visibility.shows(submission.person):
         return "somebody's answer changed"
-    if isinstance(submission, IssuesReviewed) and submission.rereading:
-        return "the question was read again"
     person = submission.person if visibility.shows_author(submission) else None
     return _CAUSES[submission.kind].format(visibility.config.format_names([person]) if person else "somebody")
 

@@ -41,7 +41,7 @@ def classify_tally(inputs: TallyInput, tally: Tally) -> Ending:
     answered = len(ballots) - len(silent)
     outcome, reason = _check_opinions(inputs, tally, answered, len(silent))
 
-    if outcome == "no_candidates" and (inputs.excluded or any(list_joint_violations(inputs.proposal))):
+    if outcome == "no_candidates" and inputs.exact and (inputs.excluded or any(list_joint_violations(inputs.proposal))):
         outcome = "no_candidates" if inputs.unfilled_issues else "all_vetoed"  # people can still propose something
         reason = "Nothing was decided: no option is possible."
 

@@ -1,7 +1,7 @@
 """Build the verdict of a round from its parts."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 
 from negotiation.options.solvers import build_solver
 from negotiation.outcomes.attendance import (
@@ -27,12 +27,14 @@ from negotiation.tally.plans import list_blockers
 from parley.ballots import ProposalVersion
 from parley.context import UNCHECKED_DECISIONS, ContextCheck
 from parley.context_checks import check_choices, list_joint_violations
-from parley.fallback import Fallback, is_degraded
+from parley.errors import LlmFailure
 from parley.options import Option
 from parley.outcomes import Attendance, Member
 from parley.proposals import Proposal, format_option
 from parley.rooms.submissions import Vote
 from parley.verdicts import RoundResult, Verdict
+
+_UNREAD_CONTEXT = "The LLM could not read the notes and standing decisions."
 
 
 @dataclass(frozen=True)
@@ -42,16 +44,14 @@ class RoundReport:
     Attributes:
         listed: The proposal with every candidate that it has had.
         versions: How the debate changed it.
-        fallbacks: The jobs that were done offline although an LLM is configured.
-        rejected: The number of discarded LLM results, by reason.
+        llm_failure: Why it lacks an answer of the LLM.
         accepted: The best attended option that the organiser has accepted, as they saw it.
         records: Every ballot that the room has held.
     """
 
     listed: Proposal
     versions: Sequence[ProposalVersion] = ()
-    fallbacks: tuple[Fallback, ...] = ()
-    rejected: dict[str, int] = field(default_factory=dict)
+    llm_failure: LlmFailure | None = None
     accepted: Attendance | None = None
     records: Sequence[RoundRecord] = ()
 
@@ -87,14 +87,18 @@ def build_verdict(inputs: TallyInput, submissions: Submissions, report: RoundRep
     questions = select_questions(inputs, ending, confirmations.list_questions(), ratings, submissions)
     questions += terms.list_questions(report.listed, changed_result=before_debate is not None)
     is_blind = ending.outcome == "decided_by_few" and len(ending.without_opinion) == len(inputs.ballots)
+    unheard = {
+        person for person, position in inputs.positions.items() if position.gaps and position.scored_by == "twin"
+    }
+    is_incomplete = _is_incomplete(inputs, ending, has_gaps=bool(report.llm_failure or unheard))
     result = RoundResult(
-        outcome=ending.outcome,
+        outcome="incomplete" if is_incomplete else ending.outcome,
         winner=ending.winner,
         certificate=build_certificate(inputs, tally, has_winner=ending.winner is not None),
-        provisional=bool(pending or (chosen and is_degraded(report.fallbacks))),
+        provisional=bool(chosen and (pending or report.llm_failure == "unavailable")),
         is_best_guess=bool(ending.winner and (ratings or is_blind or rests_on_disputed_veto(inputs, ending.winner))),
         pending=pending,
-        without_opinion=ending.without_opinion,
+        without_opinion=tuple(each for each in ending.without_opinion if each not in unheard),
         questions=tuple(questions),
         blind_questions=confirmations.list_blind_questions() if inputs.config.is_secret else None,
         members=members,
@@ -104,16 +108,26 @@ def build_verdict(inputs: TallyInput, submissions: Submissions, report: RoundRep
         accepted=accepted if ending.winner else None,
         not_attending=not_attending,
         missed=missed,
-        remedy=find_remedy(inputs) if is_blocked else None,
+        remedy=find_remedy(inputs) if is_blocked and not is_incomplete else None,
         context=context,
         claims=terms.claims,
         disputed=tuple(each.key for each in terms.doubted),
         commitments=terms.commitments,
         before_debate=before_debate,
-        fallbacks=report.fallbacks,
-        rejected=report.rejected,
+        llm_failure=report.llm_failure,
     )
     return Verdict(**dict(result), explanation=explain_verdict(inputs, result, ending.reason))
+
+
+def _is_incomplete(inputs: TallyInput, ending: Ending, *, has_gaps: bool) -> bool:
+    """Whether the lack of a winner may be the server's doing. A veto on a listed option holds whatever is missing."""
+    if ending.winner:
+        return False
+    if ending.outcome == "no_candidates" and not inputs.exact:
+        return True
+    if ending.outcome in ("all_vetoed", "none_acceptable"):
+        return has_gaps and any(each.takes_ideas for each in inputs.config.proposal.open_issues)
+    return has_gaps
 
 
 def _list_missing_ratings(inputs: TallyInput, ending: Ending, submissions: Submissions) -> list[UsefulRating]:
@@ -137,6 +151,9 @@ def _cite_context(inputs: TallyInput, chosen: Sequence[Option]) -> tuple[Context
     checks = [*inputs.excluded, *list_joint_violations(inputs.proposal)]
     if inputs.proposal.plan and inputs.proposal.project_context.lacks_decisions:
         checks.append(ContextCheck.cite(UNCHECKED_DECISIONS, "unknown", "the plan"))
+    if inputs.proposal.project_context.llm_failure and chosen:
+        label = "the plan" if inputs.proposal.plan else "the result"
+        checks.append(ContextCheck(source="", origin="entry", quote=_UNREAD_CONTEXT, status="unknown", label=label))
     for choices in [option.choices for option in chosen] or [()]:
         checks += check_choices(inputs.proposal, choices)
     return tuple(dict.fromkeys(checks))

@@ -23,7 +23,8 @@ from parley.questions.assignment import AssignmentIssue
 
 _QUESTION_HINTS: dict[PendingReason, str] = {
     "constraint": "It may conflict with one of your constraints.",
-    "import": "Your twin had not read all your files yet.",
+    "import": "Your twin had not read all your files and messages yet.",
+    "unrated": "Your twin got no answer from the LLM.",
     "unchecked": "Your twin could not check all of the plan, so please read it.",
     "absent": "Your twin did not answer.",
 }
@@ -60,8 +61,8 @@ class Confirmations:
     def list_pending(self, context: Sequence[ContextCheck]) -> Iterator[PendingCheck]:
         """Yield what makes the result provisional, given what the project's `context` says about it."""
         for reason in PENDING_SENTENCES:
-            for person, parts in self._parts.items():
-                if reason in _list_reasons(parts):
+            for person in self._mandates:
+                if reason in _list_reasons(self._parts.get(person, ())) or reason in self._list_missing_views(person):
                     yield PendingCheck(kind=reason, person=person)
         for person in self._parts:
             position = self._inputs.positions.get(person)
@@ -144,8 +145,13 @@ class Confirmations:
             return
         if person in self._absent or person not in self._ballots:
             yield "absent"
-        elif person in self._inputs.positions and self._inputs.positions[person].importing:
-            yield "import"
+        elif person in self._inputs.positions:
+            yield from self._inputs.positions[person].gaps
+
+    def _list_missing_views(self, person: str) -> Sequence[PendingReason]:
+        """A twin's gaps bear on any result, even one that asks nothing of its person, until they answer themselves."""
+        position = self._inputs.positions.get(person)
+        return position.gaps if position and not self._mandates[person].has_input else ()
 
     def _ask_about_added_times(self) -> Iterator[Question]:
         for person, mandate in self._mandates.items():

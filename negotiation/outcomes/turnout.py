@@ -104,7 +104,7 @@ def _list_possible_options(record: RoundRecord, verdict: Verdict) -> set[str]:
 def _knows_enough(record: RoundRecord, person: str, options: Collection[str], asked: Proposal) -> bool:
     """An open secret poll has no cards, which would show what leads. So it waits wherever a twin has to guess."""
     position, ballot = record.positions.get(person), record.sealed_ballots.get(person)
-    if position is None or ballot is None or position.importing:
+    if position is None or ballot is None or position.gaps:
         return False
     stances = [stance for stance in ballot.stances if stance.option in options]
     if asked.is_secret and any(stance.basis != "stated" for stance in stances):

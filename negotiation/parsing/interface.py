@@ -10,7 +10,6 @@ from pydantic import Field
 from negotiation.parsing.context_draft import DraftRule
 from parley.attributes import Price, RoomRules
 from parley.context import ContextSource
-from parley.fallback import Fallback
 from parley.questions import Issue
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.records import Value
@@ -92,7 +91,6 @@ class ParsedQuestion(Value):
         budget: The group's spending limit.
         unused: Parts of the question that may matter but are in none of the other fields.
         rejected: The number of LLM results that code refused or corrected, by reason.
-        fallback: Set if an LLM is configured but the question was parsed offline.
         context: The LLM's unverified rules from the request's context. None if it has not read it.
     """
 
@@ -108,7 +106,6 @@ class ParsedQuestion(Value):
     budget: Budget | None = None
     unused: tuple[str, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
-    fallback: Fallback | None = None
     context: tuple[DraftRule, ...] | None = None
 
 
@@ -120,6 +117,7 @@ class QuestionParser(Protocol):
 
         Raises:
             RequestError: The given issues are invalid, or the question cannot be put to a room.
+            LlmError: The LLM failed, and no issues are given.
         """
         ...
 

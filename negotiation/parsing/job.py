@@ -9,12 +9,13 @@ from negotiation.parsing.interface import ParsedQuestion, ParseRequest, Question
 from negotiation.parsing.llm import LlmQuestionParser
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from negotiation.parsing.verification import restore_written_values
+from parley.errors import LlmError
 from parley.llm.job import Job
 from parley.ports import ChatModel
 
 
 def build_parser(model: ChatModel | None) -> QuestionParser:
-    """Return a parser that uses the model, if there is one, and reports a fallback in its result."""
+    """Return a parser that uses the model, if there is one. Only a question without given issues depends on it."""
     return _Parser(model)
 
 
@@ -24,8 +25,12 @@ class _Parser(QuestionParser):
 
     @override
     async def parse(self, request: ParseRequest) -> ParsedQuestion:
-        result = await PARSE.run_or_fall_back(self.model, request)
-        return result.value.replace(fallback=result.fallback)
+        try:
+            return await PARSE.run(self.model, request)
+        except LlmError:
+            if not request.issues:
+                raise
+        return await PARSE.offline(request)  # The planner has said what to vote on. Code adds the times and prices.
 
 
 async def _parse_with_llm(model: ChatModel, request: ParseRequest) -> ParsedQuestion:

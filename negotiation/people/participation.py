@@ -17,7 +17,6 @@ from parley.rooms.submissions import (
     Left,
     Removed,
     Reopened,
-    Rereading,
     Submission,
 )
 
@@ -77,11 +76,6 @@ def _apply_change(config: RoomConfig, change: _ConfigChange) -> RoomConfig:
     match change:
         case IssuesReviewed(issues=issues, is_reversal=True):
             return config.replace(proposal=config.proposal.with_issues(issues))
-        case IssuesReviewed(rereading=Rereading(fallback=fallback)) if fallback:
-            return config.replace(fallbacks=(fallback,))
-        case IssuesReviewed(issues=issues, rereading=Rereading(unused=unused)):
-            read_by = "planner" if config.unread_issues else "model"
-            return config.apply_review(issues).replace(read_by=read_by, unused=unused, fallbacks=(), unread_issues=())
         case IssuesReviewed(issues=issues):
             return config.apply_review(issues)
         case GroupSizeChanged(expected=expected):

@@ -18,13 +18,14 @@ def recall_position(person: str, submissions: Submissions, proposal: Proposal) -
         return None
     _, last = positions[-1]
     stances = _recall_stances(person, submissions)
-    return _set_stances(last.replace(proposals=(), booking_version=None, secret=True), stances, proposal)
+    last = last.replace(proposals=(), booking_version=None, importing=False, secret=True)
+    return _set_stances(last, stances, proposal)
 
 
 def uphold_vetoes(position: SealedPosition, submissions: Submissions, proposal: Proposal) -> SealedPosition:
     """Return a new position with the earlier vetoes that the twin is no longer sure of. Their person is asked.
 
-    This happens when an LLM fails and the twin votes offline, or when a dish is added again without its ingredients.
+    This happens when the LLM fails, or when a dish is added again without its ingredients.
     """
     stances = position.index_stances()
     doubtful = [target for target, each in stances.items() if each.status == "unknown"]

@@ -95,7 +95,7 @@ class Submissions(Mapping[str, Submission]):
         """Whether the planner has reviewed the room since the project's context last changed."""
         steps = [each for each in self._by_id.values() if isinstance(each, IssuesReviewed | ContextChanged)]
         last = steps[-1] if steps else None
-        return isinstance(last, IssuesReviewed) and not (last.is_reversal or last.rereading)
+        return isinstance(last, IssuesReviewed) and not last.is_reversal
 
 
 class BallotPaper:

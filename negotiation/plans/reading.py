@@ -1,6 +1,5 @@
 """Combine a plan's text and typed terms into the one issue of its room."""
 
-from collections import Counter
 from collections.abc import Sequence
 from datetime import timedelta
 from decimal import Decimal
@@ -39,7 +38,7 @@ from parley.schedule import Interval
 async def parse_plan(
     given: PlanRequest, request: ParseRequest, model: ChatModel | None, previous: Proposal | None = None
 ) -> ParsedQuestion:
-    """Type a plan. If the LLM fails, its text stays unread and the result says so.
+    """Type a plan.
 
     Args:
         given: The plan as it was submitted.
@@ -49,6 +48,7 @@ async def parse_plan(
 
     Raises:
         RequestError: A time or an owner is invalid, or there are too many items (400). There is text, but no LLM (422).
+        LlmError: The LLM could not read the text.
     """
     if given.text.strip() and model is None:
         raise RequestError(
@@ -59,12 +59,8 @@ async def parse_plan(
     check_time(given.title, given.start, given.end)
     request = request.about(given.text)
     earlier, dates = previous.plan if previous else None, _make_dates(given, request.timezone)
-    result = await READ_PLAN.run_or_fall_back(model, request, earlier)
-    reading, fallback = result.value, result.fallback
-    typed, parsed = await _type_items(given.items, request, model, earlier or Plan())
-    rejected = Counter(reading.rejected)
-    if parsed:
-        fallback, rejected = fallback or parsed.fallback, rejected + Counter(parsed.rejected)
+    reading = await READ_PLAN.run(model, request, earlier) if request.question else PlanReading()
+    typed = await _type_items(given.items, request, model, earlier or Plan())
     items = identify_items([*reading.items, *typed], earlier or Plan())
     if len(items) > MAX_PLAN_ITEMS:
         raise RequestError(
@@ -94,20 +90,16 @@ async def parse_plan(
     return ParsedQuestion(
         issues=(_make_issue(given.title, plan),),
         timezone=request.timezone,
-        parsed_by="model" if model and not fallback else "rules",
-        rejected=dict(+rejected),
-        fallback=fallback,
+        parsed_by="model" if model else "rules",
     )
 
 
 async def _read_with_llm(model: ChatModel, request: ParseRequest, previous: Plan | None) -> PlanReading:
-    if not request.question:
-        return PlanReading()
     return await read_with_llm(model, request, previous or Plan(), Verifier)
 
 
 async def _leave_unread(request: ParseRequest, previous: Plan | None) -> PlanReading:
-    return PlanReading(unread=(request.question,) if request.question else ())
+    return PlanReading(unread=(request.question,))
 
 
 READ_PLAN = Job("parse", llm=_read_with_llm, offline=_leave_unread)
@@ -115,19 +107,18 @@ READ_PLAN = Job("parse", llm=_read_with_llm, offline=_leave_unread)
 
 async def _type_items(
     given: Sequence[ItemRequest], request: ParseRequest, model: ChatModel | None, previous: Plan
-) -> tuple[list[Candidate], ParsedQuestion | None]:
-    """Return the items, and the parser's result for those that `previous` does not have."""
+) -> list[Candidate]:
+    """Only the items that `previous` does not have are parsed."""
     earlier = {each.id: each for each in previous.contents}
     known = {each.digest: earlier[each.item] for each in previous.origins if each.digest}
     new = {each.digest: each for each in given if each.digest not in known}
     owners = {digest: _find_owner(each, request) for digest, each in new.items()}
-    parsed = None
     if new:
         options = tuple(each.to_option(str(number)) for number, each in enumerate(new.values(), 1))
         parsed = await build_parser(model).parse(request.about("", IssueRequest(name="plan", options=options)))
         for (digest, asked), item in zip(new.items(), parsed.issues[0].candidates, strict=True):
             known[digest] = item.replace(owner=owners[digest], hours=asked.hours, weekly_hours=asked.weekly_hours)
-    return [known[each.digest] for each in given], parsed
+    return [known[each.digest] for each in given]
 
 
 def _find_owner(item: ItemRequest, request: ParseRequest) -> str | None:

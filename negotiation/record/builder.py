@@ -46,18 +46,16 @@ def build_record(history: RoomHistory, view: RoundView, unsent_drafts: int) -> D
         view: Its latest count, for a reader who is no particular person.
         unsent_drafts: How many people have not sent the position that their twin drafted.
     """
-    verdict, written = view.record.verdict, view.record.written
+    verdict = view.record.verdict
     if verdict is None:
         return _state_only(history, write_headline(history, None))
-    has_no_lead = history.status == "open" and verdict.outcome in ("tied", "no_opinion", "no_quorum")
+    has_no_lead = history.status == "open" and verdict.outcome in ("tied", "no_opinion", "no_quorum", "incomplete")
     if has_no_lead or verdict.outcome == "failed" or history.is_cancelled:
         return _state_only(history, write_headline(history, view.publish_verdict(verdict)))
     proceedings = Proceedings(view)
     minutes = _find_minutes(proceedings) if history.status == "closed" else None
     record = _assemble(history, _list_points(proceedings, minutes, unsent_drafts), proceedings.remarks)
-    return record.replace(
-        is_summarised=minutes is not None, is_pending=history.awaits_record, fallback=written and written.fallback
-    )
+    return record.replace(is_summarised=minutes is not None, is_pending=history.awaits_record)
 
 
 def _state_only(history: RoomHistory, headline: str) -> DecisionRecord:

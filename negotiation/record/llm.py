@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Mapping
 from negotiation.record.proceedings import Proceedings
 from negotiation.results.sides import Sides
 from negotiation.results.wording import abridge
-from parley.errors import LlmTooLarge
+from parley.errors import LlmError, LlmTooLarge
 from parley.events.room import RecordWritten
 from parley.identity import derive_id
 from parley.llm.answers import ask_and_read
@@ -252,5 +252,7 @@ async def write_minutes(model: ChatModel, proceedings: Proceedings, earlier: Ite
     for minutes in earlier:
         if minutes.fingerprints == prompt.fingerprints:
             return RecordWritten(minutes=minutes)
-    result = await _WRITE_MINUTES.run_or_fall_back(model, prompt)
-    return RecordWritten(minutes=result.value, fallback=result.fallback)
+    try:
+        return RecordWritten(minutes=await _WRITE_MINUTES.run(model, prompt))
+    except LlmError:  # The record has quotes instead.
+        return RecordWritten()

@@ -5,7 +5,7 @@ from negotiation.results.wording import capitalise
 from negotiation.state import RoomHistory
 from negotiation.tally.explanation import format_result
 from parley.llm.state import LlmState
-from parley.outcomes import Outcome, Turnout
+from parley.outcomes import Awaited, Outcome, Turnout
 from parley.public.verdicts import PublicResult, PublicVerdict
 from parley.rooms.config import RoomConfig
 
@@ -27,7 +27,7 @@ def write_headline(history: RoomHistory, verdict: PublicVerdict | None) -> str:
         return "The new count failed, so the earlier decision holds. It will be tried again."
     if verdict:
         return verdict.summary.decision
-    wait = describe_wait(get_turnout(history), awaits_llm=history.is_degraded)
+    wait = describe_wait(get_turnout(history), history.waiting_for)
     return f"The result is secret until the poll closes. {wait}" if history.is_secret else wait
 
 
@@ -43,10 +43,12 @@ def describe_lead(config: RoomConfig, verdict: PublicResult) -> str:
     return f"{capitalise(result)} leads."
 
 
-def describe_wait(turnout: Turnout | None, *, awaits_llm: bool) -> str:
+def describe_wait(turnout: Turnout | None, awaited: Awaited | None) -> str:
     """Say what an open room waits for. Without a `turnout`, it does not wait for people."""
-    if awaits_llm and (turnout is None or turnout.is_complete):
+    if awaited == "llm":
         return "Waiting for the LLM, which is unavailable."
+    if awaited == "text" and (turnout is None or turnout.is_complete):
+        return "Waiting until everybody's files and messages have been read."
     if turnout is None:
         return "The twins are still at work."
     missing = (turnout.expected or 0) - turnout.answered

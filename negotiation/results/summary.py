@@ -20,7 +20,6 @@ from negotiation.understanding import describe_ignored_dates
 from negotiation.voting.registry import describe_win
 from parley.context import ContextStatus, describe_checks
 from parley.debate import MEDIATOR
-from parley.fallback import is_degraded
 from parley.options import REFUSED_BELOW, Option, make_option
 from parley.outcomes import IneligibleReason, Outcome
 from parley.profile.facts import Knowledge
@@ -35,7 +34,7 @@ from parley.text.quotation import quote_text
 COUNTS_REMOVED = "This result counted somebody who has since been removed. The organiser can reopen it to count again."
 _MAX_CAVEATS = _MAX_REASONS = 2
 _INELIGIBLE: dict[IneligibleReason, str] = {"past": "Already past: {}.", "refused": "Most who answered refuse {}."}
-WILL_RECOUNT = "The room counts again by itself when the LLM is back."
+WILL_RECOUNT = "People can vote meanwhile. The room counts again by itself when the LLM is back."
 TWINS_GUESSED = "Twins had to guess, and people's own answers could change the result."
 _NEXT_STEPS: dict[Outcome, str] = {
     "no_candidates": "The organiser can add options to the question.",
@@ -91,8 +90,6 @@ def explain_count(
         _cite_context(verdict, "violated"),
     )
     notes = [*verdict.earlier_decisions, *_describe_removals(config)]
-    if not is_degraded(verdict.fallbacks) and any(each.job == "match" for each in verdict.fallbacks):
-        notes.append("Some options were judged without the LLM, so twins may have missed what people want or need.")
     notes += [*describe_ignored_dates(config), *_describe_optional(verdict), *describe_assumptions(inputs)]
     vote, grounds = "", _explain_no_winner(inputs, verdict)
     if winner:
@@ -152,9 +149,15 @@ def _describe_removals(config: RoomConfig) -> Iterator[str]:
 
 def suggest_next_step(config: RoomConfig, verdict: PublicResult, *, is_open: bool) -> str:
     """Say how a room can get a result, or a firm one. Empty if it has one, or only has to wait."""
-    if is_degraded(verdict.fallbacks):
+    if verdict.llm_failure == "unavailable":
         return WILL_RECOUNT if is_open else "The organiser can reopen the room to count again."
-    if not is_open and any(each.kind in ("import", "absent") for each in verdict.pending):
+    if verdict.outcome == "incomplete" and (verdict.pending or verdict.llm_failure):
+        return (
+            "People can vote themselves."
+            if is_open
+            else "The organiser can reopen the room, so that people can vote themselves."
+        )
+    if not is_open and any(each.kind in ("import", "absent", "unrated") for each in verdict.pending):
         return "It becomes firm if they confirm it. Or reopen the room, so that their twin checks it."
     if not is_open and any(each.kind == "unread" for each in verdict.pending):
         return "After that check, the organiser can reopen the room to make the result firm."
@@ -172,7 +175,7 @@ def suggest_next_step(config: RoomConfig, verdict: PublicResult, *, is_open: boo
         return "Anybody in the room can suggest an option."
     if verdict.outcome == "no_candidates" and config.proposal.open_issues:
         return "Suggest an option on your ballot, send your twin's draft, or let your twin speak for you."
-    if verdict.outcome == "no_candidates" and config.proposal.is_left_to_solver:
+    if verdict.outcome == "incomplete" and config.proposal.is_left_to_solver:
         return "The organiser can allow more time, or plan fewer tasks at once."
     if verdict.outcome == "all_vetoed" and config.proposal.tasks:
         return "The organiser can drop a task, or add somebody."
@@ -195,10 +198,10 @@ def _explain_winner(
 def _explain_no_winner(inputs: TallyInput, verdict: PublicResult) -> Iterator[str]:
     if verdict.best_attended:
         yield f"Best attended: {'; '.join(_format_attendance(inputs, each) for each in verdict.best_attended)}."
+    elif verdict.outcome == "incomplete":
+        yield "" if inputs.exact or inputs.options else SEARCH_STOPPED
     elif inputs.tasks.shortfall:
         yield inputs.tasks.shortfall.bottleneck
-    elif verdict.outcome == "no_candidates" and not inputs.exact:
-        yield SEARCH_STOPPED
     elif verdict.outcome == "all_vetoed" and inputs.proposal.tasks and inputs.proposal.counting_note:
         yield "The tasks do not fit into what people can take on."
     elif verdict.outcome == "no_quorum" and inputs.absences:

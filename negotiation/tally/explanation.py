@@ -9,7 +9,7 @@ from negotiation.tally.inputs import TallyInput
 from negotiation.voting.registry import describe_win
 from parley.ballots import OWN_VOTE_REASON, SealedBallot
 from parley.context import describe_checks
-from parley.fallback import is_degraded
+from parley.errors import LlmFailure
 from parley.options import NO_OPINION, Option
 from parley.outcomes import Outcome, PendingReason
 from parley.proposals import format_option
@@ -30,15 +30,20 @@ HEADLINES: dict[Outcome, str] = {
     "all_vetoed": "Nothing was decided: there is no option that everybody can accept",
     "none_acceptable": "Nothing was decided: none of these options will do",
     "no_quorum": "Nothing was decided: too few people voted",
+    "incomplete": "Nothing was decided: the count is incomplete",
     "failed": "Nothing was decided: the room stopped after repeated errors",
     "cancelled": "The room was cancelled",
 }
 _CONTEXT_PENDING = "The project's context may rule it out; whoever asked can confirm it."
-LLM_UNAVAILABLE = "The LLM was unavailable for this count, so twins may have missed what people want or need."
+LLM_FAILURES: dict[LlmFailure, str] = {
+    "unavailable": "The LLM was unavailable for this count.",
+    "failed": "The LLM refused a part of this count, or its answer was unusable.",
+}
 SEARCH_STOPPED = "The search reached its limit before it found a plan. There may still be one."
 PENDING_SENTENCES: dict[PendingReason, str] = {
     "constraint": "It may not be possible for {}.",
-    "import": "The files of {} had not been read at the time of the count.",
+    "import": "Some files or messages of {} had not been read at the time of the count.",
+    "unrated": "For {}, only limits such as allergies, prices and appointments were checked.",
     "unchecked": "Not all of the plan could be checked for {}.",
     "absent": "No twin has checked it for {}.",
     "unread": "Somebody has yet to check their profile for missing limits.",
@@ -105,7 +110,7 @@ def explain_published(inputs: TallyInput, verdict: PublicResult, headline: str, 
 
 def describe_pending(config: RoomConfig, verdict: RoundResult | PublicResult) -> list[str]:
     """Return a sentence for each reason that makes the verdict provisional."""
-    sentences = [LLM_UNAVAILABLE] if is_degraded(verdict.fallbacks) else []
+    sentences = [LLM_FAILURES[verdict.llm_failure]] if verdict.llm_failure else []
     for reason, sentence in PENDING_SENTENCES.items():
         people = [each.person for each in verdict.pending if each.kind == reason]
         if people and reason == "claim":
@@ -151,7 +156,7 @@ def explain_verdict(inputs: TallyInput, verdict: RoundResult, reason: str) -> st
     config, sentences = inputs.config, list[str]()
     if verdict.provisional and verdict.winner:
         sentences += [f"Provisional: {inputs.labels[verdict.winner.id]}.", *describe_pending(config, verdict)]
-    sentences += [reason] if reason else _explain_tally(inputs, verdict)
+    sentences += [reason] if reason and verdict.outcome != "incomplete" else _explain_tally(inputs, verdict)
     if verdict.remedy:
         sentences.append(verdict.remedy.text)
     contested = [f"{each.label} ({each.status})" for each in verdict.members if each.contested]
@@ -167,6 +172,9 @@ def explain_verdict(inputs: TallyInput, verdict: RoundResult, reason: str) -> st
 def _explain_tally(inputs: TallyInput, verdict: RoundResult) -> Iterator[str]:
     if verdict.winner:
         yield from _explain_decision(inputs, verdict, verdict.winner)
+    elif verdict.outcome == "incomplete":
+        yield f"{HEADLINES['incomplete']}."
+        yield from describe_pending(inputs.config, verdict) or [SEARCH_STOPPED]
     elif verdict.outcome == "no_candidates":
         yield from _explain_no_candidates(inputs, verdict)
     elif verdict.outcome == "none_acceptable":
@@ -262,8 +270,6 @@ def _describe_unknowns(inputs: TallyInput, winner: str) -> list[str]:
 
 
 def _explain_no_candidates(inputs: TallyInput, verdict: RoundResult) -> list[str]:
-    if not inputs.exact:
-        return [SEARCH_STOPPED]
     if not any(issue.candidates for issue in inputs.proposal.issues):
         return ["Nothing was decided: nobody proposed anything to decide between."]
     return [

@@ -195,7 +195,6 @@ class Brief(Model):
     agreements: list[BriefPoint]
     differences: list[BriefPoint]
     members: list[MemberBrief]
-    fallbacks: list[parley.fallback.Fallback]
     sections: list[ReportSection]
     """All parts in words, for a person or an LLM."""
 
@@ -501,7 +500,6 @@ class DecisionRecord(Model):
     Attributes:     byline: The date and the participants.     sources: In the order of their first citation,
     which gives their numbers from 1.     is_summarised: An LLM worded the points that cite remarks. Otherwise
     they are quotes.     is_pending: An LLM is still writing, so the wording will change. The decision will not.
-    fallback: Why the LLM wrote nothing.
     """
 
     question: str
@@ -511,7 +509,6 @@ class DecisionRecord(Model):
     sources: list[RecordSource]
     is_summarised: bool
     is_pending: bool
-    fallback: parley.fallback.Fallback | None
 
 
 class Diet(Model):
@@ -532,8 +529,6 @@ class DisclosureOut(Model):
     settings: parley.disclosure.DisclosureSettings
     entries: list[EntryDisclosure]
     unknown: list[parley.arguments.Source]
-    fallback: parley.fallback.Fallback | None = None
-    """Why the LLM has not judged the list."""
 
 
 class EmailSettingsOut(Model):
@@ -886,7 +881,6 @@ class InquiryOut(Model):
     answers: list[TwinAnswer]
     items: list[ReportItem]
     """The answers in words, for a person or an LLM."""
-    fallbacks: list[parley.fallback.Fallback]
 
 
 class Invitation(Model):
@@ -1317,7 +1311,6 @@ class OwnDraft(Model):
     """The room takes a position from you now, also one that you write yourself."""
     notice: str
     """What sending does. Show it with the text."""
-    fallback: parley.fallback.Fallback | None = None
 
 
 class OwnReason(Model):
@@ -1758,8 +1751,6 @@ class PublicConfig(Model):
     model: str | None
     read_by: Literal["planner", "rules", "model"]
     unused: list[str]
-    fallbacks: list[parley.fallback.Fallback]
-    rejected: dict[str, int]
     redacted_from: str | None
 
 
@@ -1864,10 +1855,6 @@ class RecommendationsOut(Model):
     goal: Literal["take", "give_up"] = "take"
     assumption: str = ""
     """What coming first means, if in doubt. Set `goal` to reverse it."""
-    fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
-    """Jobs that were done offline although an LLM is configured."""
-    rejected: dict[str, int] = Field(default_factory=dict)
-    """LLM results that were discarded, by reason."""
     importing: bool = False
     """Whether some of the person's files were still being imported."""
 
@@ -2095,10 +2082,8 @@ class RoomState(Model):
     """Each twin's response, if the room is about a plan."""
     cost: parley.cost.PricedCost | None = None
     """The LLM usage of all rounds, for those who manage the room."""
-    fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
-    """Jobs that were done offline although an LLM is configured."""
-    rejected: dict[str, int] = Field(default_factory=dict)
-    """LLM results that were discarded, by reason."""
+    waiting_for: Literal["llm", "text"] | None = None
+    """It stays open until the `llm` is back, or people's `text` is read, at most until `closes_at`."""
 
 
 class RoomStep(Model):
@@ -2132,6 +2117,7 @@ class RoomSummary(Model):
             "all_vetoed",
             "none_acceptable",
             "no_quorum",
+            "incomplete",
             "failed",
             "cancelled",
         ]
@@ -2157,6 +2143,7 @@ class RoundSummary(Model):
         "all_vetoed",
         "none_acceptable",
         "no_quorum",
+        "incomplete",
         "failed",
         "cancelled",
     ]
@@ -2257,10 +2244,6 @@ class StoredRecommendationsOut(Model):
     goal: Literal["take", "give_up"] = "take"
     assumption: str = ""
     """What coming first means, if in doubt. Set `goal` to reverse it."""
-    fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
-    """Jobs that were done offline although an LLM is configured."""
-    rejected: dict[str, int] = Field(default_factory=dict)
-    """LLM results that were discarded, by reason."""
     importing: bool = False
     """Whether some of the person's files were still being imported."""
     context: str
@@ -2364,8 +2347,7 @@ class TwinAnswer(Model):
     """What an LLM concludes from the citations. It is no vote or promise."""
     citations: list[parley.arguments.Source] = Field(default_factory=list)
     available: bool = True
-    """False if the twin could not be reached."""
-    fallback: parley.fallback.Fallback | None = None
+    """False if the twin could not be reached, or the LLM gave no answer."""
 
 
 class TwinModel(Model):
@@ -2422,9 +2404,6 @@ class Understanding(Model):
     """The project context that bears on the question."""
     decisions: list[parley.decisions.DecisionWarning] = Field(default_factory=list)
     """Standing ones that it may overturn."""
-    fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
-    rejected: dict[str, int] = Field(default_factory=dict)
-    """LLM results that code refused, by reason"""
 
 
 class UnreadSentence(Model):
@@ -2507,8 +2486,6 @@ class ValuesOut(Model):
     """The account of a person's values and trade-offs."""
 
     values: list[ValueStatement]
-    fallback: parley.fallback.Fallback | None = None
-    """Why the LLM could not write it again."""
 
 
 class VersionOut(Model):

@@ -6,8 +6,8 @@ from parley.ballots import Absence, Move, ProposalVersion, SealedBallot, SealedC
 from parley.context import ProjectContext
 from parley.cost import Cost
 from parley.debate import StopReason
+from parley.errors import LlmFailure
 from parley.events.base import Event
-from parley.fallback import Fallback
 from parley.minutes import Minutes
 from parley.options import Candidate
 from parley.plan_findings import PlanAdvice
@@ -47,7 +47,7 @@ class SlateDrafted(Event):
 
     kind: Literal["slate"] = "slate"
     candidates: dict[str, tuple[Candidate, ...]]
-    fallback: Fallback | None = None
+    llm_failure: LlmFailure | None = None
 
 
 class CandidatesParsed(Event):
@@ -106,7 +106,7 @@ class TurnTaken(Event):
         moves: The numbers of the round's moves that it produced, from 1.
         restated: The speaker only repeated moves from before a recount.
         cues: Hashes and IDs of what it was called for. None of them calls it again. Never publish them.
-        rejected: The number of discarded moves, by reason.
+        met_outage: The speaker said nothing, because the LLM was unavailable.
     """
 
     kind: Literal["turn"] = "turn"
@@ -116,8 +116,7 @@ class TurnTaken(Event):
     restated: bool
     cues: tuple[str, ...] = ()
     cost: Cost
-    fallback: Fallback | None
-    rejected: dict[str, int]
+    met_outage: bool = False
 
 
 class DebateEnded(Event):
@@ -169,7 +168,6 @@ class PlanAdvised(Event):
 
     kind: Literal["plan_advice"] = "plan_advice"
     advice: PlanAdvice | None = None
-    fallback: Fallback | None = None
 
 
 class RecordWritten(Event):
@@ -177,7 +175,6 @@ class RecordWritten(Event):
 
     kind: Literal["record"] = "record"
     minutes: Minutes | None = None
-    fallback: Fallback | None = None
 
 
 class ActionRecorded(Event):

@@ -1,4 +1,4 @@
-"""How long the current task waits for the LLM. After that, its language jobs run offline.
+"""How long the current task waits for the LLM. After that, its language jobs raise `LlmUnavailable`.
 
 Tasks inherit the deadline, and calls to twins carry the time that is left to other processes.
 """

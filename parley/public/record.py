@@ -2,7 +2,6 @@
 
 from typing import Literal
 
-from parley.fallback import Fallback
 from parley.public.base import Public
 from parley.rooms.lifecycle import RoomStatus
 
@@ -48,7 +47,6 @@ class DecisionRecord(Public):
         sources: In the order of their first citation, which gives their numbers from 1.
         is_summarised: An LLM worded the points that cite remarks. Otherwise they are quotes.
         is_pending: An LLM is still writing, so the wording will change. The decision will not.
-        fallback: Why the LLM wrote nothing.
     """
 
     question: str
@@ -58,4 +56,3 @@ class DecisionRecord(Public):
     sources: tuple[RecordSource, ...] = ()
     is_summarised: bool = False
     is_pending: bool = False
-    fallback: Fallback | None = None

@@ -4,7 +4,6 @@ from datetime import datetime
 
 from parley.attributes import RoomRules
 from parley.context import ProjectContext
-from parley.fallback import Fallback
 from parley.public.base import Public
 from parley.questions import Issue
 from parley.rooms.config import Mode, ReadBy
@@ -57,6 +56,4 @@ class PublicConfig(Public):
     model: str | None
     read_by: ReadBy
     unused: tuple[str, ...]
-    fallbacks: tuple[Fallback, ...]
-    rejected: dict[str, int]
     redacted_from: str | None

@@ -6,7 +6,7 @@ from typing import Literal
 from pydantic import Field
 
 from parley.context import ContextCheck
-from parley.fallback import Fallback
+from parley.errors import LlmFailure
 from parley.options import Option
 from parley.outcomes import IneligibleReason, Outcome, PendingReason, QuestionKind, Turnout
 from parley.public.ballots import PublicAbsence, PublicVeto
@@ -131,8 +131,7 @@ class PublicResult(Public):
     accepted: PublicAttendance | None = None
     remedy: PublicRemedy | None = None
     round: int = 1
-    fallbacks: tuple[Fallback, ...] = ()
-    rejected: dict[str, int] = Field(default_factory=dict)
+    llm_failure: LlmFailure | None = None
     secret_ballots: int = 0
     ruled_out: tuple[str, ...] = ()
     context: tuple[ContextCheck, ...] = ()

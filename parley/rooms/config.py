@@ -8,12 +8,9 @@ from typing import Literal
 
 from pydantic import AwareDatetime, Field
 
-from parley.fallback import Fallback
 from parley.identity import PersonId
-from parley.options import Goal
 from parley.proposals import Proposal
 from parley.questions import Issue
-from parley.questions.request import IssueRequest, PlanRequest
 from parley.records import Value
 from parley.verdicts import Rule
 
@@ -28,11 +25,6 @@ _NOT_HASHED = (
     "opener",
     "from_message",
     "unused",
-    "fallbacks",
-    "unread_issues",
-    "unread_plan",
-    "given_goal",
-    "rejected",
     "open_to_members",
     "has_fixed_quorum",
     "debate_tokens",
@@ -107,11 +99,6 @@ class RoomConfig(RoomTerms):
         has_fixed_quorum: The opener gave the quorum, so it does not grow with the room.
         paired_draws: Random draws do not depend on the rule, so that simulations can compare rules.
         unused: Parts of the question that the room does not apply. They make the verdict provisional.
-        fallbacks: Set if an LLM is configured but the question was parsed offline.
-        unread_issues: The issues as the planner gave them, if the LLM is still to read them.
-        unread_plan: The same for a plan.
-        given_goal: The goal that the planner set, which a new reading keeps.
-        rejected: The number of LLM results that code refused or corrected, by reason.
         opener: A hash of the program that opened the room, if no person did.
         from_message: The ID of the project's message that became its question, if any.
         redacted_from: The original hash, if an erasure has changed the configuration.
@@ -136,11 +123,6 @@ class RoomConfig(RoomTerms):
     debate_tokens: int = Field(default=DEBATE_TOKENS, ge=1)
     concurrent_twins: int = Field(default=CONCURRENT_TWINS, ge=1)
     unused: tuple[str, ...] = ()
-    fallbacks: tuple[Fallback, ...] = ()
-    unread_issues: tuple[IssueRequest, ...] = ()
-    unread_plan: PlanRequest | None = None
-    given_goal: Goal | None = None
-    rejected: dict[str, int] = Field(default_factory=dict)
     opener: str | None = None
     from_message: str | None = None
     redacted_from: str | None = None
@@ -198,7 +180,7 @@ class RoomConfig(RoomTerms):
     @property
     def is_read_offline(self) -> bool:
         """Whether no LLM read the question, because there is none or it failed."""
-        return self.model is None or bool(self.fallbacks)
+        return self.model is None or self.read_by == "rules"
 
     def apply_review(self, issues: tuple[Issue, ...]) -> "RoomConfig":
         """Return a copy with the planner's corrected `issues` (none to confirm) and no `unused` parts."""

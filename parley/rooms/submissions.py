@@ -6,7 +6,6 @@ from typing import Annotated, ClassVar, Literal
 from pydantic import AwareDatetime, Field
 
 from parley.arguments import Comment, Withdrawal
-from parley.fallback import Fallback
 from parley.options import NO_OPINION, Candidate
 from parley.questions import Issue
 from parley.records import Value
@@ -155,25 +154,16 @@ class GroupSizeChanged(_AboutRoom):
     expected: int | None
 
 
-class Rereading(Value):
-    """What a room does not apply of a question that it has read again, and why the LLM could not read it, if so."""
-
-    unused: tuple[str, ...] = ()
-    fallback: Fallback | None = None
-
-
 class IssuesReviewed(_AboutRoom):
     """The planner replaces the room's issues, or confirms them if `issues` is empty.
 
     Attributes:
         is_reversal: Only their goals change, which confirms nothing else about them.
-        rereading: Set if it was not the planner but the room, once the LLM was back. That confirms nothing.
     """
 
     kind: Literal["understanding"] = "understanding"
     issues: tuple[Issue, ...] = ()
     is_reversal: bool = False
-    rereading: Rereading | None = None
 
 
 class ContextChanged(_AboutRoom):
@@ -197,7 +187,7 @@ class DeadlinePassed(_AboutRoom):
 
 
 class CountRetried(_AboutRoom):
-    """The room counts again by itself, after a `BookingConflict` or a count that failed or was degraded."""
+    """The room counts again by itself, after a `BookingConflict` or a count that failed or met an outage of the LLM."""
 
     kind: Literal["retry"] = "retry"
 

@@ -127,8 +127,6 @@ class Narrator:
             lines.append(_plain(section.title, "bold green"))
             lines += map(_format_point, section.points)
         self._console.print(Panel(Group(*lines), title="Decision record", title_align="left"))
-        for fallback in filter(None, (*room.fallbacks, record.fallback)):
-            self.print_line(f"The job {fallback.job} ran offline: {fallback.reason}", "yellow")
 
     def print_checks(self, checks: Sequence[DemoCheck]) -> None:
         """Print the number of checks that passed, and each that failed."""

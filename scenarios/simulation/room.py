@@ -91,14 +91,13 @@ class RoomRun:
         return len(select(self.events, CandidatesProposed, PositionTaken, BallotCast, TurnTaken))
 
     @property
-    def fallbacks(self) -> int:
-        """The number of answers and turns that were given offline although an LLM is configured."""
+    def llm_failures(self) -> int:
+        """The number of positions and lists of candidates for which the LLM gave no answer."""
         answers = [
             *(each.event.proposed for each in select(self.events, CandidatesProposed)),
             *(each.event.position for each in select(self.events, PositionTaken)),
-            *(each.event for each in select(self.events, TurnTaken)),
         ]
-        return sum(each.fallback is not None for each in answers)
+        return sum(each.llm_failure is not None for each in answers)
 
     @property
     def moves(self) -> list[Move]:

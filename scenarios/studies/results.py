@@ -92,7 +92,7 @@ def write_results(folder: Path, study: Study, batches: Sequence[SavedBatch]) -> 
     arms, count = [*{each.arm.label: each.arm for each in batches}.values()], study.rooms * len(study.seeds)
     rooms = {arm.label: table.slice(index * count, count) for index, arm in enumerate(arms)}
     references = {arm.label: _find_reference(arm, arms).label for arm in arms}
-    metrics = [*_TITLES, *study.metrics, *(["fallbacks"] if any(arm.conditions[0].llm for arm in arms) else [])]
+    metrics = [*_TITLES, *study.metrics, *(["llm_failures"] if any(arm.conditions[0].llm for arm in arms) else [])]
     summary = {label: summarise_rooms(rooms[label], rooms[other], metrics) for label, other in references.items()}
     differences = {
         metric: {

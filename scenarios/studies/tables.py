@@ -19,7 +19,7 @@ _TEXT, _INTEGER, _NUMBER = pa.string(), pa.int64(), pa.float64()
 COLUMNS = {
     "rooms": {
         "room": _INTEGER, "members": _TEXT, "outcome": _TEXT, "winner": _TEXT, "messages": _INTEGER,
-        "mean": _NUMBER, "worst_off": _NUMBER, "first": _NUMBER, "fallbacks": _INTEGER,
+        "mean": _NUMBER, "worst_off": _NUMBER, "first": _NUMBER, "llm_failures": _INTEGER,
     },
     "ballots": {
         "room": _INTEGER, "version": _INTEGER, "person": _TEXT, "option": _TEXT, "score": _NUMBER, "veto": pa.bool_(),
@@ -52,7 +52,7 @@ class TableBuilder:
             mean=round(fmean(trial.utilities), 6),
             worst_off=round(min(trial.utilities), 6),
             first=round(trial.utilities[0], 6),
-            fallbacks=trial.fallbacks,
+            llm_failures=trial.llm_failures,
             **{name: _measure(metric, trial) for name, metric in self._metrics.items()},
         )
         for version, sheet in enumerate(trial.ballots, start=1):

@@ -40,7 +40,7 @@ class Trial:
         utilities: What the winner is really worth to each participant, from 0 to 1. All 0 without a winner.
         ballots: One sheet per version of the proposal. The last one decided.
         moves: The debate, in order.
-        fallbacks: The number of positions and turns that were made offline because the LLM's output was unusable.
+        llm_failures: The number of positions and lists of candidates for which the LLM gave no answer.
     """
 
     outcome: str
@@ -49,7 +49,7 @@ class Trial:
     utilities: Sequence[float]
     ballots: Sequence[ScoreSheet] = ()
     moves: Sequence[Move] = ()
-    fallbacks: int = 0
+    llm_failures: int = 0
 
     @classmethod
     def from_run(cls, run: RoomRun, utilities: Sequence[float]) -> Self:
@@ -62,7 +62,7 @@ class Trial:
             utilities=utilities,
             ballots=[_read_sheet(each) for each in (*record.earlier, record)],
             moves=run.moves,
-            fallbacks=run.fallbacks,
+            llm_failures=run.llm_failures,
         )
 
 

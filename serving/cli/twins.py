@@ -161,7 +161,7 @@ def decide(
                 room = open_room()
         print(f"Room: {build_page_link(client, f'rooms/{room.room_id}')}", file=sys.stderr)
         room = _wait_for_count(client, room.room_id)
-    report(as_json, room, *_describe_room(room), *describe_costs(room.cost), *_describe_fallbacks(room))
+    report(as_json, room, *_describe_room(room), *describe_costs(room.cost))
 
 
 def _parse_topics(words: list[str]) -> list[Literal["food", "place"]]:
@@ -219,7 +219,7 @@ def _describe_tasks(summary: "VerdictSummary") -> Iterator[Table]:
         yield build_table(("Person", "Tasks", "Hours"), rows)
 
 
-def _describe_fallbacks(response: "models.ChatOut | models.RoomState") -> list[str]:
+def _describe_fallbacks(response: "models.ChatOut") -> list[str]:
     """Return a warning for each reason why jobs ran offline although an LLM is configured."""
     from parley.profile.description import join_phrases
 

@@ -15,8 +15,7 @@ from memory.notifications.inbox import Notification
 from negotiation.deadline import find_deadline
 from negotiation.results.summary import WILL_RECOUNT
 from negotiation.state import RoomHistory
-from negotiation.tally.explanation import LLM_UNAVAILABLE, state_outcome
-from parley.fallback import is_degraded
+from negotiation.tally.explanation import LLM_FAILURES, state_outcome
 from parley.identity import parse_owner, sanitize_title
 from parley.journal import Episode
 from parley.ports import Journal
@@ -110,7 +109,7 @@ class ContentBuilder:
             text = _describe_removal(notification.person, room.history)
             return NotificationContent(heading="Removed", title=title, text=text, link="#/projects")
         heading, text = _describe_room(notification, room, timezone)
-        if room.history.is_degraded and notification.kind in ("invited", "question", "deadline", "reopened"):
+        if room.history.waiting_for == "llm" and notification.kind in ("invited", "question", "deadline", "reopened"):
             text += f" The LLM is unavailable, so nothing is final. {WILL_RECOUNT}"
         link = f"#/rooms/{parse_owner(notification.stream)}"
         return NotificationContent(heading=heading, title=title, text=text, link=link)
@@ -174,8 +173,8 @@ def _describe_result(notification: Notification, room: NotifiedRoom, timezone: s
     *earlier, verdict = (record.verdict for record in history.closings if record.verdict)
     config = history.get_config(history.decision)
     text = state_outcome(config, verdict)
-    if is_degraded(verdict.fallbacks):
-        text += f" {LLM_UNAVAILABLE}"
+    if verdict.llm_failure:
+        text += f" {LLM_FAILURES[verdict.llm_failure]}"
     if not verdict.winner:
         if history.status == "closed" and person == config.opened_by and awaits_organiser(history):
             return "Question for you", _ACCEPT

@@ -13,7 +13,7 @@ from parley.journal import Episode, select
 from parley.outcomes import Outcome
 from parley.rooms.submissions import CardSkipped, DeadlineChanged, IssuesReviewed, Joined, Left, Removed, Reopened, Vote
 
-_LACKS_INPUT: frozenset[Outcome] = frozenset({"no_opinion", "no_candidates", "no_quorum"})
+_LACKS_INPUT: frozenset[Outcome] = frozenset({"no_opinion", "no_candidates", "no_quorum", "incomplete"})
 _REMINDER_SHARE = 0.25
 _MAX_REMINDER_LEAD = timedelta(days=1)
 _GONE = "gone"

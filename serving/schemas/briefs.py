@@ -7,7 +7,6 @@ from actors.briefing.inquiries import TwinAnswer
 from actors.briefing.members import MemberBrief
 from memory.journal.project_context import ProjectNote
 from parley.decisions import ExplainedDecision
-from parley.fallback import Fallback
 from parley.identity import PersonId
 from parley.schedule import Period
 from serving.schemas.base import FreeText, Schema
@@ -35,7 +34,6 @@ class BriefFacts(Schema):
     agreements: list[BriefPoint]
     differences: list[BriefPoint]
     members: list[MemberBrief]
-    fallbacks: list[Fallback]
 
 
 class ReportItem(Schema):
@@ -73,4 +71,3 @@ class InquiryOut(Schema):
 
     answers: list[TwinAnswer]
     items: list[ReportItem] = Field(description="The answers in words, for a person or an LLM.")
-    fallbacks: list[Fallback]

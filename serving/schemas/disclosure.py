@@ -10,7 +10,6 @@ from negotiation.people.ballot_form import BallotSection
 from parley.attributes import ConstraintStatus
 from parley.disclosure import EntryChoice, SpeakingMode
 from parley.estimates import Basis
-from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, RoomId
 from parley.records import Evidence
 from serving.schemas.base import Schema
@@ -28,8 +27,6 @@ class DisclosureIn(Schema):
 
 class DisclosureOut(DisclosureOverview):
     """A person's settings for a project, and each entry's level."""
-
-    fallback: Fallback | None = Field(default=None, description="Why the LLM has not judged the list.")
 
 
 class OwnReason(Schema):

@@ -5,7 +5,6 @@ from typing import Annotated, Literal
 from pydantic import ConfigDict, Field
 
 from parley.arguments import MAX_COMMENT_LENGTH
-from parley.fallback import Fallback
 from serving.schemas.base import FreeText, Schema
 
 
@@ -18,7 +17,6 @@ class OwnDraft(Schema):
     text: str = Field(default="", description="The draft, or what you sent. One point per line.")
     may_send: bool = Field(description="The room takes a position from you now, also one that you write yourself.")
     notice: str = Field(description="What sending does. Show it with the text.")
-    fallback: Fallback | None = None
 
 
 class PositionIn(Schema):

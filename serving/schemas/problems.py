@@ -6,7 +6,7 @@ from typing import Any, Protocol, Self
 
 from pydantic import BaseModel, Field
 
-from parley.errors import ErrorCode, RequestError, TwinError
+from parley.errors import ErrorCode, LlmError, LlmUnavailable, RequestError, TwinError
 
 STATUS_BY_CODE: dict[ErrorCode, int] = {
     ErrorCode.INGESTION_ERROR: 422,
@@ -79,6 +79,10 @@ class Problem(BaseModel):
         """Convert an exception, for an HTTP response, a stream, a WebSocket or an MCP tool result."""
         if isinstance(error, RequestError):
             status, advice = error.status, error.what_to_do
+        elif isinstance(error, LlmUnavailable):
+            status, advice = 503, "Try again when the LLM is back. A vote on options that you list works without it."
+        elif isinstance(error, LlmError):
+            status, advice = STATUS_BY_CODE[error.code], "Try again, or put it in other words."
         else:
             status = STATUS_BY_CODE[error.code]
             advice = "Try again in a moment." if error.retryable else "See the server's log for the cause."

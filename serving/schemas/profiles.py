@@ -8,7 +8,6 @@ from pydantic import ConfigDict, Field, model_validator
 from actors.prediction.faithfulness import Faithfulness
 from actors.profile.golden import GoldenFact
 from parley.attributes import Phrase
-from parley.fallback import Fallback
 from parley.identity import PersonId, SessionId
 from parley.profile.account import ValueStatement
 from parley.profile.base import PrivateMatter
@@ -135,7 +134,6 @@ class ValuesOut(Schema):
     """The account of a person's values and trade-offs."""
 
     values: list[ValueStatement]
-    fallback: Fallback | None = Field(default=None, description="Why the LLM could not write it again.")
 
 
 class CorrectionIn(Schema):

@@ -7,7 +7,6 @@ from pydantic import ConfigDict, Field, model_validator
 from parley.attributes import ConstraintCheck, ConstraintStatus
 from parley.context import ContextCheck
 from parley.estimates import Basis
-from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId
 from parley.options import Goal
 from parley.records import Evidence
@@ -65,8 +64,6 @@ class RecommendationsOut(Schema):
     recommendations: list[Recommendation] = Field(description="By score. Show a winner only if it is `recommended`.")
     goal: Goal = "take"
     assumption: str = Field("", description="What coming first means, if in doubt. Set `goal` to reverse it.")
-    fallbacks: list[Fallback] = Field([], description="Jobs that were done offline although an LLM is configured.")
-    rejected: dict[str, int] = Field({}, description="LLM results that were discarded, by reason.")
     importing: bool = Field(False, description="Whether some of the person's files were still being imported.")
 
 

@@ -11,10 +11,9 @@ from negotiation.people.ballot_form import BallotAnswer
 from negotiation.understanding import Understanding
 from parley.attributes import RoomRules, Topic
 from parley.cost import PricedCost
-from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, RoomId, Title
 from parley.options import Goal, Option
-from parley.outcomes import Outcome, Turnout
+from parley.outcomes import Awaited, Outcome, Turnout
 from parley.public.ballots import OptionTotal, PublicAbsence, PublicBallot
 from parley.public.conversation import Remark
 from parley.public.grid import VoteGrid
@@ -218,8 +217,10 @@ class RoomState(Schema):
     actions: list[ActionOut] = Field(description="What was done about the decision, oldest first.")
     review: PlanReview | None = Field(None, description="Each twin's response, if the room is about a plan.")
     cost: PricedCost | None = Field(None, description="The LLM usage of all rounds, for those who manage the room.")
-    fallbacks: list[Fallback] = Field([], description="Jobs that were done offline although an LLM is configured.")
-    rejected: dict[str, int] = Field({}, description="LLM results that were discarded, by reason.")
+    waiting_for: Awaited | None = Field(
+        None,
+        description="It stays open until the `llm` is back, or people's `text` is read, at most until `closes_at`.",
+    )
 
 
 class OpenProposal(Schema):

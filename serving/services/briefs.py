@@ -10,7 +10,7 @@ from actors.twin import Twin
 from negotiation.names import distinguish_names
 from parley.context import ProjectDecision
 from parley.decisions import LoggedDecision
-from parley.errors import RequestError, RetrievalError
+from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, RetrievalError
 from parley.text.quotation import sanitise_name
 from serving.auth.access import Access
 from serving.auth.rules import in_project
@@ -40,7 +40,7 @@ async def get_brief(replica: Replica, access: Access, id: Uid, body: BriefIn) ->
         project.members, lambda uid: replica.twin(uid).call(Twin.brief, id, topic, body.period), MemberBrief, replica
     )
     decisions, left_out = await _select_decisions(id, topic, replica)
-    compared = await COMPARE_VIEWS.run_or_fall_back(model, ComparisonRequest(topic, description, members, decisions))
+    compared = await COMPARE_VIEWS.run(model, ComparisonRequest(topic, description, members, decisions))
     notes = await list_context(replica, access, id)
     facts = BriefFacts(
         description=description,
@@ -48,12 +48,11 @@ async def get_brief(replica: Replica, access: Access, id: Uid, body: BriefIn) ->
         decisions=await explain_decisions(id, decisions, replica, access),
         decisions_left_out=left_out,
         open_questions=await list_open_proposals(replica, access, id),
-        agreements=[each for each in compared.value.points if len(each.sides) == 1],
-        differences=[each for each in compared.value.points if len(each.sides) > 1],
-        members=[each.leave_out(compared.value.unrelated) for each in members],
-        fallbacks=[compared.fallback] if compared.fallback else [],
+        agreements=[each for each in compared.points if len(each.sides) == 1],
+        differences=[each for each in compared.points if len(each.sides) > 1],
+        members=[each.leave_out(compared.unrelated) for each in members],
     )
-    return Brief(**dict(facts), sections=build_sections(facts, is_offline=model is None or bool(facts.fallbacks)))
+    return Brief(**dict(facts), sections=build_sections(facts, is_offline=model is None))
 
 
 @operation(in_project("id"), limit="rooms")
@@ -72,14 +71,13 @@ async def ask_twins(replica: Replica, access: Access, id: Uid, body: InquiryIn) 
         return await replica.twin(uid).call(Twin.answer_inquiry, id, body.question, access.caller.person)
 
     answers = await _ask_each(people, ask, TwinAnswer, replica)
-    fallbacks = dict.fromkeys(each.fallback for each in answers if each.fallback)
-    return InquiryOut(answers=answers, items=list(map(word_answer, answers)), fallbacks=list(fallbacks))
+    return InquiryOut(answers=answers, items=list(map(word_answer, answers)))
 
 
 async def _ask_each[R: (MemberBrief, TwinAnswer)](
     uids: Sequence[str], ask: Callable[[str], Awaitable[R]], kind: type[R], replica: Replica
 ) -> list[R]:
-    """Return each twin's reply under a distinct name. One that cannot be reached gets an empty reply of this `kind`."""
+    """Return each twin's reply under a distinct name. One that cannot answer gets an empty reply of this `kind`."""
     people = await replica.adapters.registry.list_people(list(uids))
     names = distinguish_names({each.uid: sanitise_name(each.name, each.uid) for each in people})
     slots = asyncio.Semaphore(replica.settings.room.concurrent_twins)
@@ -88,7 +86,7 @@ async def _ask_each[R: (MemberBrief, TwinAnswer)](
         try:
             async with slots:
                 return (await ask(uid)).replace(name=names[uid])
-        except RetrievalError:
+        except (RetrievalError, LlmRefusal, LlmUnusable, LlmTooLarge):
             return kind(person=uid, name=names[uid], available=False)
 
     return await asyncio.gather(*map(ask_one, names))
@@ -101,6 +99,6 @@ async def _select_decisions(project: str, topic: str, replica: Replica) -> tuple
         standing = selected = await log.list_decisions(project, now)
         if len(standing) > _MAX_DECISIONS:
             selected = await log.search_decisions(project, topic, now, limit=_MAX_DECISIONS)
-    except RetrievalError:
+    except (RetrievalError, LlmRefusal, LlmUnusable, LlmTooLarge):
         return [], None
     return sorted(selected, key=lambda each: each.valid_at), len(standing) - len(selected)

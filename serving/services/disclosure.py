@@ -15,7 +15,6 @@ from parley.ballots import SealedStance
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, collect_evidence
 from parley.events.imports import AppointmentImported
 from parley.events.twin import Disclosed, PreferenceStated, TimeBooked
-from parley.fallback import Fallback
 from parley.identity import new_transaction, room_address, sanitize_title, twin_address
 from parley.journal import Draft, Episode
 from parley.options import Option
@@ -58,10 +57,9 @@ async def get_disclosure(
 ) -> DisclosureOut:
     """Get a person's mode in a project, and the words that `speak_for_me` covers or would cover there."""
     await replica.adapters.registry.get_person(uid)
-    fallback = None
     if review and await _takes_part(replica, uid, id):
-        fallback = await replica.twin(uid).call(Twin.review_entries, id)
-    return await _present_disclosure(replica, uid, id, fallback)
+        await replica.twin(uid).call(Twin.review_entries, id)
+    return await _present_disclosure(replica, uid, id)
 
 
 @operation(is_self("uid"))
@@ -76,8 +74,8 @@ async def change_disclosure(replica: Replica, access: Access, uid: Uid, id: Uid,
     if body.mode == "speak_for_me" or "quoted" in body.entries.values():
         await require_member_or_guest(replica, uid, id)  # Somebody who has left may only restrict.
     change = DisclosureChange(project=id, mode=body.mode, entries=body.entries)
-    fallback = await replica.twin(uid).call(Twin.change_disclosure, change, new_transaction())
-    return await _present_disclosure(replica, uid, id, fallback)
+    await replica.twin(uid).call(Twin.change_disclosure, change, new_transaction())
+    return await _present_disclosure(replica, uid, id)
 
 
 async def _takes_part(replica: Replica, uid: str, project: str) -> bool:
@@ -85,13 +83,13 @@ async def _takes_part(replica: Replica, uid: str, project: str) -> bool:
     return is_member or uid in await replica.memberships.list_guests(project)
 
 
-async def _present_disclosure(replica: Replica, uid: str, project: str, fallback: Fallback | None) -> DisclosureOut:
+async def _present_disclosure(replica: Replica, uid: str, project: str) -> DisclosureOut:
     registry, names = replica.adapters.registry, list[str]()
     if await _takes_part(replica, uid, project):
         others = [each for each in (await registry.get_project(project)).members if each != uid]
         names = [each.name for each in await registry.list_people(others)]
     overview = await replica.twin(uid).call(Twin.get_disclosure, project, names)
-    return DisclosureOut(**dict(overview), fallback=fallback)
+    return DisclosureOut(**dict(overview))
 
 
 async def list_own_stances(view: RoomView, uid: str, replica: Replica) -> list[OwnStance]:

@@ -35,9 +35,7 @@ async def get_draft(replica: Replica, access: Access, id: Uid, uid: Uid, redraft
         return OwnDraft(status="discarded", may_send=True, notice=notice)
     draft = await replica.twin(uid).call(Twin.read_draft, topic, redraft=redraft)
     status = "unsent" if draft.text else "empty"
-    return OwnDraft(
-        status=draft.absent or status, text=draft.text, may_send=True, notice=notice, fallback=draft.fallback
-    )
+    return OwnDraft(status=draft.absent or status, text=draft.text, may_send=True, notice=notice)
 
 
 @operation(is_self("uid") & in_room("id"))

@@ -172,8 +172,8 @@ async def refresh_values(replica: Replica, access: Access, uid: Uid) -> ValuesOu
     """Have the LLM write your values again now. Without one, they quote your reasons and are always current."""
     await replica.adapters.registry.get_person(uid)
     twin = replica.twin(uid)
-    fallback = await twin.call(Twin.refresh_values, force=True)
-    return ValuesOut(values=list((await twin.call(Twin.profile)).account), fallback=fallback)
+    await twin.call(Twin.refresh_values, force=True)
+    return ValuesOut(values=list((await twin.call(Twin.profile)).account))
 
 
 @operation(is_self("uid"))

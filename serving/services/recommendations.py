@@ -10,7 +10,7 @@ from negotiation.context.scope import name_issue
 from negotiation.goals import describe_assumption
 from parley.context import ContextCitation, ContextRule, describe_checks
 from parley.context_checks import fill_shortlists
-from parley.errors import RequestError
+from parley.errors import LlmError, LlmUnavailable, RequestError
 from parley.identity import new_transaction, parse_owner, twin_address
 from parley.log import bind_scope
 from parley.options import NO_OPINION
@@ -149,13 +149,10 @@ async def _parse_options(request: RecommendationRequest, timezone: str, replica:
         plain.replace(start=typed.start, end=typed.end, attributes=typed.attributes)
         for plain, typed in zip(given, issue.candidates, strict=True)
     )
-    fallbacks = (parsed.fallback,) if parsed.fallback else ()
     return request.replace(
         candidates=candidates,
         goal=request.goal or issue.goal,
         plan=issue.subject if isinstance(issue, YesNoIssue) else None,
-        fallbacks=fallbacks,
-        rejected=parsed.rejected,
     )
 
 
@@ -172,6 +169,9 @@ async def _add_project_context(
     if request.options is None and (listed := tuple(each.label for each in proposal.issues[0].candidates)):
         request = await _parse_options(request.replace(options=listed), person.timezone, replica)
         context = await replica.context.reader.judge_new_options(proposal)
+    if context.llm_failure:
+        kind = LlmUnavailable if context.llm_failure == "unavailable" else LlmError
+        raise kind("The LLM could not read the project's context.")
     contradicted = [each for each in context.precedents if each.judgements]  # Advice overturns nothing.
     decided = [ContextRule(**dict(x.to_citation()), issues=x.issues, judgements=x.judgements) for x in contradicted]
     rules = (rule.replace(issues=(ISSUE_NAME,) if rule.issues else ()) for rule in (*context.rules, *decided))
@@ -181,7 +181,7 @@ async def _add_project_context(
 
 async def _present(record: RecommendationRecord, uid: str, replica: Replica) -> RecommendationsOut:
     (issue,) = build_proposal(record.request, uid, "UTC").issues
-    is_offline = record.request.is_offline or bool(record.fallbacks)
+    is_offline = record.request.is_offline
     return RecommendationsOut(
         id=record.request.id,
         person=uid,
@@ -191,7 +191,7 @@ async def _present(record: RecommendationRecord, uid: str, replica: Replica) -> 
         goal=issue.goal,
         assumption=describe_assumption([issue], is_guessed=is_offline and record.recommended is not None),
         recommendations=[await _present_advice(item, uid, replica) for item in record.advice],
-        **record.model_dump(include={"fallbacks", "rejected", "importing"}),
+        importing=record.importing,
     )
 
 

@@ -20,7 +20,6 @@ from negotiation.plans.reading import parse_plan
 from negotiation.state import RoomHistory
 from parley.context import UNCHECKED_DECISIONS, ContextSource
 from parley.errors import RequestError
-from parley.fallback import is_degraded
 from parley.identity import room_address
 from parley.proposals import Proposal
 from parley.questions.request import PlanRequest
@@ -43,12 +42,10 @@ async def configure_room(room: str, request: RoomRequest, replica: Replica) -> R
     if parsed.intent != "decision":
         return await _configure_proposal(request, environment, parsed, replica)
     config = build_room_config(request, environment, parsed)
-    if parsed.context is None and parsed.fallback is None:  # It did not fit beside the question, or there is no LLM.
+    if parsed.context is None:  # It did not fit beside the question, or no LLM read that.
         read = await ContextReader(replica.adapters.model).read(config.proposal, sources)
     else:
         read = build_context(config.proposal, sources, parsed.context)
-    if fit_prompt(sources) and parsed.fallback and parsed.fallback.retryable:
-        read = read.replace(fallback=parsed.fallback)
     return config.replace(proposal=config.proposal.with_context(read))
 
 
@@ -66,8 +63,6 @@ async def configure_plan(
     environment = await _load_environment(room, request, replica)
     parsed = await parse_plan(plan, make_parse_request(request, environment), replica.adapters.model, previous)
     config = _build_review_config(request, environment, parsed)
-    if is_degraded(config.fallbacks):
-        config = config.replace(unread_plan=plan)
     if previous:
         history = RoomHistory(await read_stream(replica.adapters.journal, room_address(previous.room)))
         config = config.replace(proposal=inherit_context(config.proposal, history.get_config().proposal))
@@ -151,8 +146,6 @@ async def _find_latest_plan(project: str, replica: Replica) -> Proposal | None:
 
 async def _find_plan(stream: str, replica: Replica) -> Proposal | None:
     opening = await find_opening(replica.adapters.journal, stream)
-    if opening and opening.event.config.unread_plan:  # The room may have read it again.
-        return RoomHistory(await read_stream(replica.adapters.journal, stream)).get_config().proposal
     proposal = opening.event.config.proposal if opening else None
     return proposal if proposal and proposal.plan else None
 

@@ -103,8 +103,7 @@ async def correct_understanding(replica: Replica, access: Access, id: Uid, body:
     issues = ()
     if body.issues:
         parsed = await read_correction(history, body.issues, replica.parser)
-        issues, fallbacks = apply_goal(parsed.issues, body.goal), (parsed.fallback,) if parsed.fallback else ()
-        config = config.replace(fallbacks=fallbacks, rejected=parsed.rejected)
+        issues = apply_goal(parsed.issues, body.goal)
     await submit(IssuesReviewed(issues=issues), history, replica)
     return describe_understanding(config.apply_review(issues))
 

@@ -9,7 +9,7 @@ from parley.decisions import ExplainedDecision
 from parley.text.quotation import quote_text
 from serving.schemas.briefs import BriefFacts, ReportItem, ReportSection
 
-_UNREACHABLE = "Their twin could not be reached. Try again."
+_NO_ANSWER = "Their twin could not answer. Try again."
 _MODES = {
     None: "Has not chosen “Speak for me” yet, so only what they posted or shared here can appear.",
     "show_me_first": "Chose “Show me first”, so only what they posted or shared here can appear.",
@@ -51,7 +51,7 @@ def build_sections(brief: BriefFacts, *, is_offline: bool) -> list[ReportSection
 def word_answer(answer: TwinAnswer) -> ReportItem:
     """Put a twin's answer into words, with its quotes."""
     if not answer.available:
-        return ReportItem(text=f"{answer.name}: {_UNREACHABLE}")
+        return ReportItem(text=f"{answer.name}: {_NO_ANSWER}")
     if not answer.citations:
         return ReportItem(text=f"{answer.name}: Their twin does not know, or may not say.")
     text = answer.text or "Their closest words are:"
@@ -144,7 +144,7 @@ def _word_members(brief: BriefFacts) -> list[ReportItem]:
 
 def _explain_gaps(member: MemberBrief) -> list[str]:
     if not member.available:
-        return [_UNREACHABLE]
+        return [_NO_ANSWER]
     notes = []
     if member.left_out:
         notes.append(f"Statements left out as less relevant: {member.left_out}.")

@@ -178,8 +178,7 @@ class RoomView:
             history=summaries,
             actions=list_actions(self.episodes),
             review=build_review(history, record, shown),
-            fallbacks=list((verdict or config).fallbacks),
-            rejected=dict((verdict or config).rejected),
+            waiting_for=history.waiting_for,
         )
 
     def list_remarks(self) -> list[Remark]:

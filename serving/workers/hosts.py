@@ -17,15 +17,10 @@ from actors.tracing import span
 from actors.twin import Twin
 from memory.accounts.seats import SeatStore
 from memory.notifications.conflicts import ConflictStore
-from negotiation.config import restore_parse_request
 from negotiation.journal import RoomJournal, find_opening
 from negotiation.mediation.job import build_mediator
-from negotiation.parsing.interface import ParsedQuestion
-from negotiation.parsing.job import build_parser
-from negotiation.plans.reading import parse_plan
-from negotiation.room import FailingRoom, Room, RoomLlm, is_transient
+from negotiation.room import FailingRoom, Room, is_transient
 from negotiation.room_actor import RoomHost
-from negotiation.state import RoomHistory
 from negotiation.tally.audit import AuditedParticipant
 from negotiation.visibility import Reader
 from parley.errors import Fenced, SyncError
@@ -36,7 +31,6 @@ from parley.llm.cause import bind_cause
 from parley.log import bind_scope
 from parley.ports import ChatModel
 from parley.processes import ServerFailed
-from parley.questions.request import PlanRequest
 from parley.rooms.config import RoomConfig
 from parley.settings import Settings
 from serving.auth.payers import build_room_cause
@@ -223,8 +217,6 @@ class HostedRoomFactory:
 
 async def _build_room(config: RoomConfig, adapters: Adapters, twins: Directory, journal: RoomJournal) -> Room:
     model, load_twins = adapters.model, partial(_load_twins, adapters, twins)
-    has_budget = partial(adapters.ledger.has_budget, build_room_cause(config))
-    reread_plan = partial(_reread_plan, adapters)
     return Room(
         config,
         await load_twins(config),
@@ -234,16 +226,13 @@ async def _build_room(config: RoomConfig, adapters: Adapters, twins: Directory, 
         load_twins=load_twins,
         find_resolver=lambda person: twins.twin(person).resolve_permissions,
         write_record=partial(_write_record, adapters, twins, model, config.proposal.room) if model else None,
-        llm=RoomLlm(build_parser(model), reread_plan, adapters.llm.read_state, has_budget) if model else None,
+        is_llm_available=partial(_is_llm_available, adapters, config) if model else None,
     )
 
 
-async def _reread_plan(adapters: Adapters, given: PlanRequest, config: RoomConfig) -> ParsedQuestion:
-    plan, previous = config.proposal.plan, None
-    if plan and plan.revises:
-        previous = RoomHistory(await read_stream(adapters.journal, room_address(plan.revises)))
-    proposal = previous.get_config().proposal if previous and previous.opening else None
-    return await parse_plan(given, restore_parse_request(config), adapters.model, proposal)
+async def _is_llm_available(adapters: Adapters, config: RoomConfig) -> bool:
+    state = await adapters.llm.read_state()
+    return state.status != "down" and await adapters.ledger.has_budget(build_room_cause(config))
 
 
 async def _write_record(adapters: Adapters, twins: Directory, model: ChatModel, room: str) -> RecordWritten:

@@ -45,7 +45,7 @@ def test_unusable_responses_are_counted_and_replayed(tmp_path: Path, monkeypatch
         monkeypatch.setenv("OPENAI_BASE_URL", endpoint.base_url)
         first = run_study(STUDY, tmp_path / "first", cache=tmp_path)
     monkeypatch.delenv("OPENAI_BASE_URL")
-    assert first.summary["baseline"]["fallbacks"]
+    assert first.summary["baseline"]["llm_failures"]
     assert run_study(STUDY, tmp_path / "again", cache=tmp_path).rooms == first.rooms
 
 

@@ -56,7 +56,7 @@ def _screen_option(request: MatchRequest, option: MatchOption, screen: Screen) -
 
 
 class OptionJudge:
-    """Makes the calls for one request, and keeps the results of those that finish.
+    """Makes the calls for one request.
 
     Args:
         screen: With arithmetic, it limits what the LLM may decide.
@@ -66,7 +66,6 @@ class OptionJudge:
         self.request, self._screen = request, screen
         self._assessments = dict[MatchOption, Assessment]()
         self._shifts = dict[MatchOption, Shift]()
-        self._judged = set[MatchOption]()
         self._read = set[str]()
         self._rejected = Counter[str]()
 
@@ -86,27 +85,10 @@ class OptionJudge:
             rejected=dict(self._rejected),
         )
 
-    def improve(self, offline: MatchResult) -> MatchResult:
-        """Return an offline result for the whole request, with whatever the LLM has judged in its place."""
-        if not self._judged:
-            return offline
-        request = self.request
-        unjudged = {*request.options, *(each.option for each in request.scored)} - self._judged
-        assessments = zip(request.options, offline.assessments, strict=True)
-        return MatchResult(
-            assessments=tuple(
-                each if option in unjudged else self._assessments[option] for option, each in assessments
-            ),
-            shifts={option: each for option, each in offline.shifts.items() if option in unjudged} | self._shifts,
-            read=frozenset(self._read),
-            unjudged=frozenset(unjudged),
-            rejected=dict(self._rejected),
-        )
-
     async def _assess_all(self, model: ChatModel, calls: Iterable[_Call]) -> None:
         results = await asyncio.gather(*(self._assess_or_split(model, *each) for each in calls), return_exceptions=True)
         errors = [each for each in results if each is not None]
-        if errors:  # An outage comes first, so that the work is redone.
+        if errors:  # An outage comes first, so that a room waits.
             raise next((each for each in errors if isinstance(each, LlmUnavailable)), errors[0])
 
     async def _assess_or_split(
@@ -150,7 +132,6 @@ class OptionJudge:
         self._read.update(*(source.ids for source in evidence.values()))
         self._read.update(each.evidence.id for each in request.passages)  # also those that only repeat an entry
         self._rejected.update(reader.rejected)
-        self._judged.update(options)
 
 
 def _shows_attitude(source: PromptEvidence) -> bool:

@@ -8,9 +8,17 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from parley.attributes import TOPICS, ConstraintCheck, ConstraintStatus, Topic
-from parley.matching import MatchOption, MatchRequest, Screening, has_time, is_only_a_time
+from parley.matching import (
+    MatchOption,
+    MatchRequest,
+    Screening,
+    assess_typed,
+    has_time,
+    is_only_a_time,
+    list_open_constraints,
+)
 from parley.profile.access import AccessNeed
-from parley.profile.assessment import build_check
+from parley.profile.assessment import Assessment, build_check
 from parley.profile.conditions import Conditional, TextConstraint
 from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy, Diet
@@ -45,6 +53,15 @@ class _Substance(NamedTuple):
 
     name: str
     exact: bool = True
+
+
+def check_limits(request: MatchRequest, option: MatchOption) -> Assessment:
+    """Assess an option by arithmetic and the tables alone, without regard to anybody's tastes."""
+    typed = assess_typed(request, option)
+    constraints = list_open_constraints(request.profile, option, typed)
+    if not constraints:
+        return typed
+    return typed.replace(checks=(*typed.checks, *screen_option(request, option, constraints).checks))
 
 
 def screen_option(request: MatchRequest, option: MatchOption, entries: Sequence[ProfileEntry]) -> Screening:

@@ -5,7 +5,7 @@ Arithmetic and the tables check the constraints, and say which entries are about
 
 from collections.abc import Sequence
 
-from actors.matching.offline.checks import screen_option
+from actors.matching.offline.checks import check_limits, screen_option
 from actors.matching.offline.news import weigh_news
 from actors.matching.offline.ratings import PROFILE_STEMS, derive_preferences, rate_option
 from actors.matching.offline.soft_limits import weigh_soft_limits
@@ -19,8 +19,6 @@ from parley.matching import (
     MatchResult,
     ScoredOption,
     Suggestions,
-    assess_typed,
-    list_open_constraints,
 )
 from parley.options import Candidate
 from parley.profile.assessment import Assessment, Shift
@@ -128,11 +126,9 @@ def _build_proposal(subject: str) -> Candidate:
 
 
 def _assess(request: MatchRequest, option: MatchOption) -> Assessment:
-    typed = assess_typed(request, option)
-    constraints = list_open_constraints(request.profile, option, typed)
-    screened = screen_option(request, option, constraints).checks if constraints else ()
+    typed = check_limits(request, option)
     estimates = [typed.estimate, *rate_option(request, option), *weigh_soft_limits(request, option)]
-    return Assessment(checks=(*typed.checks, *screened), estimate=add_up(estimates, for_owner=request.for_owner))
+    return Assessment(checks=typed.checks, estimate=add_up(estimates, for_owner=request.for_owner))
 
 
 def _fits_issue(preference: Preference, quote: str, issue: str, asked: Terms) -> bool:

@@ -91,7 +91,7 @@ async def _judge(dispute: Dispute, condition: str, outcome: Outcome, judge_name:
         statements=statements,
         faults=faults,
         calls=cost.calls + cost.cached,
-        fell_back=bool(outcome.state.fallbacks),
+        fell_back=bool(outcome.state.verdict and outcome.state.verdict.llm_failure),
     )
 
 

@@ -44,7 +44,11 @@ class Team:
         wait_until(lambda: not api.get_record(room).is_pending, "the record is written", 1)
         state = api.wait_for_verdict(room)
         assert state.review and state.cost
-        return Version(review=state.review, calls=state.cost.calls + state.cost.cached, fell_back=bool(state.fallbacks))
+        return Version(
+            review=state.review,
+            calls=state.cost.calls + state.cost.cached,
+            fell_back=bool(state.verdict and state.verdict.llm_failure),
+        )
 
     def _decide(self, decision: EarlierDecision) -> None:
         options = [OptionRequest(label=label) for label in decision.options]

@@ -13,7 +13,7 @@ from time import monotonic
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.building import build_problem
 from negotiation.options.tasks.problem import Problem, Worker
-from negotiation.options.tasks.search import Search
+from negotiation.options.tasks.search import Result, Search
 from parley.profile.hours import FULL_DAY_HOURS
 from parley.proposals import Proposal
 from parley.questions.assignment import MAX_EXTRA_WEEKS, AssignmentIssue
@@ -31,6 +31,7 @@ class Diagnosis:
     def __init__(self, opinions: Opinions, problem: Problem) -> None:
         self._opinions, self._proposal, self._problem = opinions, opinions.proposal, problem
         self._deadline = monotonic() + _MAX_SECONDS
+        self._is_cut_short = False
 
     def explain(self) -> Shortfall:
         """Return the bottleneck, and the smallest change of each kind."""
@@ -40,6 +41,8 @@ class Diagnosis:
                 bottleneck="No period was given, so only one week's or month's hours count.", lacks_period=True
             )
         bottleneck = self._name_bottleneck()
+        if self._is_cut_short:
+            bottleneck = "No plan keeps every rule and limit. The search stopped before it found which is in the way."
         changes = (self._find_later_end(), self._find_rule_to_lift(), self._find_task_to_drop())
         hours, helpers = self._find_extra_hours()
         return Shortfall(
@@ -50,9 +53,11 @@ class Diagnosis:
         )
 
     def _fits(self, problem: Problem) -> bool:
-        if monotonic() > self._deadline:
-            return False
-        return Search(problem, is_scored=False, seconds=_SECONDS_PER_TRY).run().plan is not None
+        result = Result(None, inf)
+        if monotonic() <= self._deadline:
+            result = Search(problem, is_scored=False, seconds=_SECONDS_PER_TRY).run()
+        self._is_cut_short |= result.plan is None and not result.is_impossible
+        return result.plan is not None
 
     def _fits_coarsely(self, tasks: Iterable[AssignmentIssue]) -> bool:
         return self._fits(build_problem(self._opinions, self._proposal.with_issues(tasks), is_coarse=True))

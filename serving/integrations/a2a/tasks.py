@@ -8,7 +8,6 @@ from a2a.utils.errors import InvalidParamsError, TaskNotFoundError
 from a2a.utils.task import validate_page_size
 
 from parley.errors import RequestError
-from parley.fallback import is_degraded
 from parley.identity import UID_PATTERN, derive_id
 from serving.integrations.operations import OperationCall, build_room_report
 from serving.schemas.rooms import RoomState
@@ -84,7 +83,7 @@ async def _build_task(state: RoomState, call: OperationCall) -> Task:
     elif state.status == "draft":
         text = f'{state.understanding.text}\nConfirm with {{"skill": "correct_room"}}, or add the correct `issues`.'
         task.status.state = TaskState.TASK_STATE_INPUT_REQUIRED
-    elif is_degraded(state.fallbacks):
+    elif state.waiting_for:
         text = state.headline
     if text:
         message = Message(

@@ -23,10 +23,12 @@ export class Problem extends Error {
     status = 0,
     detail = "Parley cannot be reached. Try again in a moment.",
     what_to_do = "",
+    code = "",
     errors = [],
   } = {}) {
     super(`${detail} ${what_to_do}`.trim());
     this.status = status;
+    this.code = code;
     this.errors = errors;
     this.retryable = [0, 429, 502, 503, 504].includes(status);
   }

@@ -2,14 +2,13 @@
 
 import { path } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { renderFallbacks } from "../lib/fallbacks.js";
 import { pluralise } from "../lib/format.js";
 import { actions, button, checkbox, quietButton } from "../lib/widgets.js";
 
 const MAX_RELEASED = 200; // in one step
 
 /** @param {import("./settings.js").Settings} settings */
-export function renderList({ overview: { entries, unknown, fallback }, change }) {
+export function renderList({ overview: { entries, unknown }, change }) {
   /** @param {{id: string}[]} items @param {"quoted" | "counts"} level */
   const set = (items, level) => change({ entries: Object.fromEntries(items.map(({ id }) => [id, level])) });
   /** @param {Api.EntryDisclosure} entry @param {number} _ @param {Api.EntryDisclosure[]} all */
@@ -38,7 +37,6 @@ export function renderList({ overview: { entries, unknown, fallback }, change })
     h("h3", "What it may repeat"),
     h("small", own.length ? "Untick what it should keep to itself. That still counts in your vote." : "Nothing yet."),
     own.map(row),
-    fallback && renderFallbacks({ fallbacks: [fallback] }),
     sentences.length > 0 && [
       h("h3", "May it repeat these too?"),
       h("small", "No language model has checked these, so read them for anything sensitive."),

@@ -2,7 +2,6 @@
 
 import { path, post } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
-import { renderFallbacks } from "../lib/fallbacks.js";
 import { field, form, input, section, submitButton } from "../lib/widgets.js";
 
 /** @param {string} id */
@@ -11,7 +10,7 @@ export function renderBrief(id) {
   const briefForm = form(
     async (data) => {
       const brief = await post("/projects/{id}/brief", { id, body: { topic: data.get("topic") } });
-      fill(parts, brief.sections.map(renderPart), renderFallbacks(brief));
+      fill(parts, brief.sections.map(renderPart));
     },
     field("What are you planning?", input("topic", { maxlength: 2000 }), "Leave it empty for the whole project."),
     submitButton("Get the brief"),
@@ -20,7 +19,7 @@ export function renderBrief(id) {
   const inquiryForm = form(
     async (data) => {
       const inquiry = await post("/projects/{id}/inquiries", { id, body: { question: data.get("inquiry") } });
-      fill(answers, renderItems(inquiry.items), renderFallbacks(inquiry));
+      fill(answers, renderItems(inquiry.items));
     },
     field(
       "What else do you need to know?",

@@ -8,7 +8,7 @@ import { actions, field, form, input, quietButton, submitButton } from "../lib/w
 import { createIssueEditor } from "./issues.js";
 import { readTerms, readTopics, renderTerms, renderTopics } from "./terms.js";
 
-/** @typedef {{ me: Session, question: string, project: string } & Pick<Api.ProjectDetails, "names" | "guests">} Asking */
+/** @typedef {{ me: Session, question: string, project: string, isListed: boolean } & Pick<Api.ProjectDetails, "names" | "guests">} Asking */
 
 /** @type {Api.OptionRequest} */
 const ABSTAIN = { label: "Abstain", attributes: { stands_for: "abstention" } };
@@ -61,6 +61,19 @@ export async function askView({ me, id }) {
       ),
       groupLinks,
     );
+  const listing = h("div");
+  /** @param {Fields} data */
+  const readQuestion = async (data) => {
+    const labels = (data.get("options") ?? "").split("\n").filter((line) => line.trim());
+    const options = labels.map((label) => ({ label: label.trim() }));
+    try {
+      await showPreview(data.get("question"), options.length ? [{ name: "choice", options }] : []);
+    } catch (error) {
+      if (error.code === "LLM_ERROR")
+        fill(listing, field("The options, one on each line", h("textarea", { name: "options", rows: 4 })));
+      throw error;
+    }
+  };
   /** @param {string} text */
   const showQuestion = (text) =>
     fill(
@@ -71,8 +84,9 @@ export async function askView({ me, id }) {
       h(
         ".card",
         form(
-          (data) => showPreview(data.get("question")),
+          readQuestion,
           questionField(text),
+          listing,
           submitButton("Continue"),
           h("small.thinking", "Reading your question…"),
         ),
@@ -85,11 +99,13 @@ export async function askView({ me, id }) {
           groupLinks,
         ),
     );
-  /** @param {string} question */
-  const showPreview = async (question) => {
+  /** @param {string} question @param {Api.IssueRequest[]} issues */
+  const showPreview = async (question, issues) => {
     const { names, guests } = id ? await get("/projects/{id}", { id }) : { names: { [me.uid]: me.name }, guests: {} };
     const within = id ? { project: id, wait_for_people: true } : {};
-    const preview = await post("/rooms/preview", { body: { question, participants: Object.keys(names), ...within } });
+    const preview = await post("/rooms/preview", {
+      body: { question, issues, participants: Object.keys(names), ...within },
+    });
     const heading = h("h1", { tabindex: -1 }, question);
     fill(
       view,
@@ -97,7 +113,12 @@ export async function askView({ me, id }) {
       heading,
       h(
         ".card",
-        renderPreview({ me, question, project: id, names, guests }, preview, votingRules, () => showQuestion(question)),
+        renderPreview(
+          { me, question, project: id, names, guests, isListed: issues.length > 0 },
+          preview,
+          votingRules,
+          () => showQuestion(question),
+        ),
       ),
     );
     heading.focus();
@@ -109,7 +130,7 @@ export async function askView({ me, id }) {
 }
 
 /** @param {Asking} asking @param {Api.PreviewOut} preview @param {Record<string, string>} votingRules @param {Action} goBack */
-function renderPreview({ me, question, project: existing, names, guests }, preview, votingRules, goBack) {
+function renderPreview({ me, question, project: existing, names, guests, isListed }, preview, votingRules, goBack) {
   const { title, understanding } = preview;
   const project = existing || `${slugify(title) || "project"}-${randomId(4)}`;
   const attempt = randomId(); // A retry finds the same room.
@@ -125,7 +146,7 @@ function renderPreview({ me, question, project: existing, names, guests }, previ
       ...readTerms(data, Object.keys(names)),
     };
     // An LLM may not read the question the same way twice.
-    if (editor.isChanged() || data.has("abstention") || understanding.read_by === "model")
+    if (isListed || editor.isChanged() || data.has("abstention") || understanding.read_by === "model")
       request.issues = editor.read().map((issue) => applyTerms(issue, request.participants, data.has("abstention")));
     if (!existing) await put("/projects/{id}", { id: project, body: { title: data.get("title"), members: [me.uid] } });
     const room = await openRoom(request, understanding.unused, attempt);

@@ -1,7 +1,6 @@
 // The editor for what a question decides. It previews a new question, confirms a draft and corrects a room.
 
 import { fill, findAll, h } from "../lib/dom.js";
-import { renderFallbacks } from "../lib/fallbacks.js";
 import { capitalise, formatInterval, getViewerZone, joinParts } from "../lib/format.js";
 import { actions, field, iconButton, input, quietButton, select } from "../lib/widgets.js";
 import { createDatePicker } from "./dates.js";
@@ -72,7 +71,6 @@ export function createIssueEditor(understanding, setting) {
     renderUnused(understanding.unused),
     blocks.size ? [list, planning, additions] : h("p", "This is a whole proposal, which everybody accepts or rejects."),
     renderNotes(understanding, setting.zone),
-    renderFallbacks(understanding),
   );
   return { element, read, isChanged: () => JSON.stringify(read()) !== original };
 }

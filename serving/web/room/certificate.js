@@ -2,7 +2,6 @@
 
 import { download, get } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
-import { renderFallbacks } from "../lib/fallbacks.js";
 import { quietButton } from "../lib/widgets.js";
 import { capitalise, formatList, formatPercent, formatTime, joinParts, pluralise } from "../lib/format.js";
 import { formatNames, isLong } from "../lib/people.js";
@@ -39,7 +38,6 @@ export function renderCertificate(state) {
         ? "Only details that reveal no secret ballot are shown."
         : "Anybody can check this against the ballots. A twin’s guess can count less than a whole vote.",
     ),
-    state.config.model && renderFallbacks({ rejected: state.verdict.rejected }),
     h(
       "ul.rows",
       renderTurnout(state, certificate),

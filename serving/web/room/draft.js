@@ -2,12 +2,18 @@
 
 import { del, get, post } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
-import { renderFallbacks } from "../lib/fallbacks.js";
 import { actions, field, form, quietButton, toast } from "../lib/widgets.js";
 import { announceChange } from "./status.js";
 
 const PATH = "/rooms/{id}/drafts/{uid}";
 const MAX_LENGTH = 4000;
+/** @type {Api.OwnDraft} */
+const UNWRITTEN = {
+  status: "empty",
+  text: "",
+  may_send: true,
+  notice: "The LLM could not write a draft. Everybody in this room sees what you send, with your name.",
+};
 
 /**
  * Return the `element`, `update(state)`, and `getStatus()`, which is "off" if nothing can be sent.
@@ -23,7 +29,10 @@ export function createDraft(onChange) {
 
   const load = async (redraft = false) => {
     const request = ++requests;
-    const draft = await get(PATH, { ...owner, redraft });
+    const draft = await get(PATH, { ...owner, redraft }).catch((error) => {
+      if (redraft || error.code !== "LLM_ERROR") throw error;
+      return UNWRITTEN;
+    });
     if (redraft && draft.status !== "unsent") toast("Your twin has no draft for this question.");
     else if (redraft)
       isEdited = true; // The server would go back to the position that was sent.
@@ -53,12 +62,7 @@ export function createDraft(onChange) {
   const renderForm = (label, secondButton) => {
     const attributes = { name: "text", rows: 8, required: true, maxlength: MAX_LENGTH };
     const text = h("textarea", { ...attributes, oninput: () => (isEdited = true) }, shown.text);
-    return form(
-      send,
-      field(label, text, shown.notice),
-      renderFallbacks({ fallbacks: shown.fallback ? [shown.fallback] : [] }),
-      actions(h("button.primary", "Send my position"), secondButton),
-    );
+    return form(send, field(label, text, shown.notice), actions(h("button.primary", "Send my position"), secondButton));
   };
   const render = () => {
     if (shown.status === "unsent")

@@ -52,7 +52,6 @@ function renderRecord(id, record) {
     record.is_pending && h("small", { role: "status" }, "An LLM is summing up the conversation…"),
     record.is_summarised &&
       h("small", "An LLM summed up the remarks. The decision and the votes are from the ballots."),
-    record.fallback && h("p.fallback", `The record has quotes, because the LLM failed: ${record.fallback.reason}`),
     actions(
       button("Download as Markdown", () => save(false)),
       record.sources.length > 0 && button("Download with sources", () => save(true)),

@@ -17,6 +17,7 @@ const OUTCOMES = {
   all_vetoed: ["Nothing works for everybody", "bad"],
   none_acceptable: ["None of these", "bad"],
   no_quorum: ["Too few answered", "bad"],
+  incomplete: ["The count is incomplete", "fair"],
   failed: ["The room failed", "bad"],
   cancelled: ["Cancelled", "bad"],
 };

@@ -2,7 +2,6 @@
 
 import { download } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { renderFallbacks } from "../lib/fallbacks.js";
 import { actions, bar, button, openFormDialog, personBadge, submitButton, tag } from "../lib/widgets.js";
 import { formatNames, isLong } from "../lib/people.js";
 import { capitalise, formatList, formatNumber, joinParts } from "../lib/format.js";
@@ -27,7 +26,7 @@ const NO_OPINION = 2.5;
 export function renderStanding(state) {
   const { headline, turnout, verdict } = state;
   const earlier = state.history.findLast(({ closed_by }) => closed_by)?.winner;
-  const hasSummary = verdict && (turnout?.answered !== 0 || verdict.outcome === "all_vetoed");
+  const hasSummary = verdict && (turnout?.answered !== 0 || verdict.outcome === "all_vetoed" || verdict.llm_failure);
   return h(
     ".card.stack.turnout",
     h("h2", headline),
@@ -44,7 +43,6 @@ export function renderStanding(state) {
       renderBestAttended(state),
     ],
     earlier && h("small", `The vote was reopened. Until it closes again, the earlier decision holds: ${earlier}.`),
-    renderFallbacks({ fallbacks: state.fallbacks }),
     verdict && actions(renderConfirmations(state)),
   );
 }
@@ -67,7 +65,6 @@ export function renderDecision(state) {
     renderAssumption(state, verdict.summary.assumption),
     renderBestAttended(state),
     renderCommitments(state),
-    renderFallbacks({ fallbacks: verdict.fallbacks }),
     action && h("p", tag(capitalise(action.status), "good"), " ", action.note),
     actions(hasTime && button("Add to my calendar", saveEvent, { class: "primary" }), renderConfirmations(state)),
   ];

@@ -2,7 +2,6 @@
 
 import { Problem, get, post } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
-import { renderFallbacks } from "../lib/fallbacks.js";
 import { actions, bar, button, field, form, input, section, select, submitButton, tag } from "../lib/widgets.js";
 import { formatList, formatNumber, splitItems } from "../lib/format.js";
 import { renderReasoning } from "./evidence.js";
@@ -151,7 +150,6 @@ function renderRanking(me, { id, summary, needs_rating, recommendations, importi
     "Your twin’s advice",
     summary,
     importing && h("p.fallback", "Some of your files are still being imported, so this may change."),
-    renderFallbacks(response),
     assumption &&
       actions(
         h("small", assumption),

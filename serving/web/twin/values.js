@@ -11,9 +11,9 @@ const ORIGINS = { llm: "Your twin’s reading", person: "Written by you", quote:
 /** @param {Session} me @param {Api.ValueStatement[]} values @param {Action} reload */
 export function renderValues(me, values, reload) {
   const refresh = async () => {
-    const { fallback } = await post("/twin/{uid}/values/refresh", { uid: me.uid });
+    await post("/twin/{uid}/values/refresh", { uid: me.uid });
     await reload();
-    toast(fallback ? `Nothing has changed: ${fallback.reason}` : "This is up to date.");
+    toast("This is up to date.");
   };
   return section(
     "What matters to you",

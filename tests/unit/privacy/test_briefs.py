@@ -10,6 +10,7 @@ import pytest
 from actors.briefing.comparison import COMPARE_VIEWS, BriefPoint, ComparisonRequest
 from actors.briefing.inquiries import TwinAnswer
 from actors.briefing.members import MemberBrief
+from parley.errors import LlmError
 from parley.events.twin import Disclosed
 from parley.journal import select_events
 from parley.schedule import Period
@@ -55,7 +56,7 @@ def cite(prompt: Any, words: str) -> list[int]:
 
 
 async def test_offline_equal_subjects_are_compared_until_they_are_taken_back(band: Group) -> None:
-    points = (await COMPARE_VIEWS.run_or_fall_back(None, await gather(band))).value.points
+    points = (await COMPARE_VIEWS.run(None, await gather(band))).points
     assert {each.subject: list_sides(each) for each in points} == {
         "coffee or tea": {"For tea": ["ana"], "For coffee": ["ben"]},
         "jazz": {"For": ["ana", "ben"]},
@@ -63,7 +64,7 @@ async def test_offline_equal_subjects_are_compared_until_they_are_taken_back(ban
     }
     assert AGAINST in str(points)
     await band.allow("ben", entries={await band.find_entry("ben", "karaoke"): "counts"})
-    assert "karaoke" not in str(await COMPARE_VIEWS.run_or_fall_back(None, await gather(band)))
+    assert "karaoke" not in str(await COMPARE_VIEWS.run(None, await gather(band)))
 
 
 async def test_a_point_needs_the_words_of_several_members_and_of_every_side(band: Group) -> None:
@@ -80,7 +81,7 @@ async def test_a_point_needs_the_words_of_several_members_and_of_every_side(band
         return {"points": drafts, "unrelated": cite(prompt, "tea") + cite(prompt, "hours")}
 
     model, request = ScriptedModel(compare), await gather(band)
-    compared = (await COMPARE_VIEWS.run_or_fall_back(model, request)).value
+    compared = await COMPARE_VIEWS.run(model, request)
     [point] = compared.points
     assert (list_sides(point), point.settled_by) == ({"It involves all.": ["ana"], "": ["ben"]}, None)
     ana = request.members[0].leave_out(compared.unrelated)
@@ -88,10 +89,10 @@ async def test_a_point_needs_the_words_of_several_members_and_of_every_side(band
     assert len(model.prompts) == 1 and "zqx" not in str(model.prompts)
 
 
-async def test_invented_points_fall_back_to_equal_subjects(band: Group) -> None:
+async def test_invented_points_fail_the_comparison(band: Group) -> None:
     model = ScriptedModel(lambda _: {"points": [{"subject": "Opera", "sides": [{"view": "Yes", "cites": [99]}]}]})
-    result = await COMPARE_VIEWS.run_or_fall_back(model, await gather(band))
-    assert result.fallback and len(result.value.points) == 3
+    with pytest.raises(LlmError):
+        await COMPARE_VIEWS.run(model, await gather(band))
 
 
 async def test_hours_over_a_period_count_only_disclosed_absences() -> None:
@@ -143,7 +144,7 @@ async def test_offline_a_twin_quotes_only_what_is_close(band: Group) -> None:
 
 @pytest.mark.parametrize(("left_out", "note"), [(0, "No decision"), (180, "180"), (None, "could not be read")])
 def test_every_empty_part_says_why(left_out: int | None, note: str) -> None:
-    empty = dict.fromkeys(("context", "decisions", "open_questions", "agreements", "differences", "fallbacks"), ())
+    empty = dict.fromkeys(("context", "decisions", "open_questions", "agreements", "differences"), ())
     members = [MemberBrief(person="ana", name="Ana")]
     facts = BriefFacts(description="", decisions_left_out=left_out, members=members, **empty)
     notes = {each.title: each.note for each in build_sections(facts, is_offline=True)}

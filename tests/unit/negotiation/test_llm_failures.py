@@ -1,0 +1,210 @@
+"""What real twins and their room do while the LLM is slow, unavailable or refusing."""
+
+import asyncio
+import json
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import timedelta
+from typing import Any, cast
+
+import pytest
+
+from actors.matching.job import build_matcher
+from actors.moves.job import build_policy
+from actors.remote import Invocation
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
+from negotiation.journal import build_submission_drafts
+from negotiation.mediation.job import build_mediator
+from negotiation.parsing.job import build_parser
+from negotiation.understanding import describe_understanding
+from parley.errors import LlmError, LlmRefusal, LlmUnavailable, LlmUnusable
+from parley.llm.deadline import get_llm_time, limit_llm_time
+from parley.ports import ChatMessage
+from parley.questions.request import IssueRequest, OptionRequest
+from parley.recommendations import RecommendationRequest
+from parley.rooms.config import RoomConfig
+from parley.rooms.submissions import CloseRequested, ProfileChanged, RoomCancelled, Submission
+from parley.verdicts import Verdict
+from serving.schemas.problems import Problem
+from tests.fakes.judgements import judge_all
+from tests.unit.actors.world import PROJECT
+from tests.unit.privacy.group import Group, list_ruled_out
+
+OUTAGE = LlmUnavailable("The LLM is unavailable.")
+MENU = ("satay", "pizza", "sushi")
+DINNER = "What shall we have for dinner?"
+
+
+class Scene(Group):
+    """It is also the LLM, which takes everybody to want sushi. Offline mode would choose pizza."""
+
+    error: LlmError | None = None
+    fails_on = ""
+    hanging: asyncio.Event | None = None
+
+    async def complete(self, messages: Sequence[ChatMessage], **_: object) -> str:
+        if self.hanging:
+            self.hanging.set()
+            await asyncio.Event().wait()
+        if self.error and self.fails_on in messages[-1].content:
+            raise self.error
+        return json.dumps(
+            judge_all(json.loads(messages[-1].content), weigh=lambda x, _: 1 if "sushi" in str(x) else -0.2)
+        )
+
+    async def run(self, config: RoomConfig, **parts: Any) -> Verdict:
+        mediator, is_up = build_mediator(cast(Any, self)), self.error is not OUTAGE
+        config = config.replace(model="scripted")
+        return await super().run(config, mediator=mediator, is_llm_available=lambda: asyncio.sleep(0, is_up))
+
+    async def wait(self, room: str, **time: float) -> Verdict:
+        self.world.clock.advance(timedelta(**time))
+        return await self.submit(room)
+
+
+@pytest.fixture
+async def scene() -> Scene:
+    scene = await Scene.create(ana="I am allergic to peanuts. I love pizza.", ben="I love pizza.", cara="I love pizza.")
+    world, model = scene.world, cast(Any, scene)
+    world.dependencies = replace(
+        world.dependencies, model=model, matcher=build_matcher(model), move_policy=build_policy(model)
+    )
+    scene.twins = {person: await world.twin(person) for person in scene.twins}
+    return scene
+
+
+async def test_a_room_says_that_it_waits_and_goes_on_when_the_llm_is_back(scene: Scene) -> None:
+    scene.error = OUTAGE
+    room = await scene.decide("pizza", "sushi")
+    state = await scene.read(room, "ben")
+    assert (state.status, state.phase, state.waiting_for, state.winner) == ("open", "done", "llm", None)
+    assert state.headline == "Nothing leads yet. Waiting for the LLM, which is unavailable."
+
+    await scene.wait(room, hours=5)
+    assert len((await scene.get_history(room)).rounds) == 1
+
+    scene.error = None
+    verdict, state = await scene.wait(room, seconds=30), await scene.read(room, "ben")
+    assert (state.winner, state.closed_by, state.waiting_for, verdict.is_firm) == ("sushi", "twins", None, True)
+
+
+async def test_retries_back_off_while_the_llm_only_seems_to_be_back(scene: Scene) -> None:
+    scene.error = LlmUnavailable("late")
+    room = await scene.decide(*MENU)
+    for _ in range(19):
+        await scene.wait(room, minutes=1)
+    assert len((await scene.get_history(room)).rounds) == 5
+
+
+@pytest.mark.parametrize("closer", ["organiser", "deadline"])
+async def test_typed_limits_and_own_votes_decide_a_room_that_must_close(scene: Scene, closer: str) -> None:
+    scene.error = OUTAGE
+    room = await scene.decide(*MENU)
+    for person in ("ben", "cara"):
+        await scene.vote(room, person, scores={"satay": 5, "sushi": 4, "pizza": 3})
+    verdict = await (scene.submit(room, CloseRequested()) if closer == "organiser" else scene.wait(room, days=4))
+    state = await scene.read(room, "ben")
+    assert (state.headline, state.closed_by, list_ruled_out(state)) == ("Provisional: sushi.", closer, ["satay"])
+    assert [each.person for each in verdict.pending if each.kind == "unrated"] == ["ana"]
+
+
+@pytest.mark.parametrize("error", [LlmRefusal("refused"), LlmUnusable("unusable")])
+@pytest.mark.parametrize("question", ["Which name: sushi or pizza?", "Should we rename the team?"])
+async def test_a_refusal_fails_one_twin_and_does_not_hold_the_room(
+    scene: Scene, error: LlmError, question: str
+) -> None:
+    scene.error, scene.fails_on = error, "Cara"
+    room = await scene.decide(question=question, issues=(), mode="poll")
+    verdict, state = await scene.submit(room), await scene.read(room, "ben")
+    assert (state.closed_by, verdict.provisional) == ("twins", True)
+    assert [(each.kind, each.person) for each in verdict.pending] == [("unrated", "cara")]
+    assert state.verdict and "For somebody, only limits" in " ".join(state.verdict.summary.why)
+
+
+@pytest.mark.parametrize(
+    "question",
+    [
+        "Which name: Apollo or Zephyr?",
+        "Should we rename the team?",
+        "What should we call the team?",
+        "Pick two of: chess, poker, darts",
+        "Who does what: slides, budget, minutes?",
+        "When shall we meet next week?",
+    ],
+)
+async def test_a_timeout_is_no_fact_about_people(scene: Scene, question: str) -> None:
+    scene.hanging = asyncio.Event()
+    room = await scene.decide(question=question, issues=(), deadline_s=1e-9)
+    verdict = await scene.submit(room, CloseRequested())
+    assert (verdict.outcome, verdict.certificate.absences) == ("incomplete", ())
+    shown = (await scene.read(room, "ben")).verdict
+    assert shown and "The LLM was unavailable for this count." in shown.summary.why
+    text = " ".join([*shown.summary.lines, shown.explanation]).lower()
+    assert not [words for words in ("nobody", "no opinion", "do not fit", "no option") if words in text]
+
+
+@pytest.mark.parametrize(("submission", "status"), [(RoomCancelled(), "cancelled"), (CloseRequested(), "closed")])
+async def test_the_organiser_does_not_wait_for_a_call(
+    scene: Scene, submission: Submission, status: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("negotiation.journal.POLL_INTERVAL_S", 0.001)
+    monkeypatch.setattr("negotiation.deadline.CLOSING_S", 0.001)
+    scene.hanging = asyncio.Event()
+    running = asyncio.create_task(scene.decide(*MENU, deadline_s=3600))
+    await scene.hanging.wait()
+    drafts = build_submission_drafts(await scene.get_history("r1"), submission, "key", scene.world.clock)
+    await scene.world.journal.append(drafts, "test")
+    assert (await scene.get_history(await running)).status == status
+
+
+async def test_a_room_waits_for_text_that_is_being_read(scene: Scene, monkeypatch: pytest.MonkeyPatch) -> None:
+    with monkeypatch.context() as patch:
+        patch.setattr(scene.twins["cara"], "has_waiting_text", lambda: asyncio.sleep(0, True))
+        room = await scene.decide(*MENU)
+    state = await scene.read(room, "ben")
+    assert state.headline == "Sushi leads. Waiting until everybody's files and messages have been read."
+    assert state.closes_at and state.verdict and state.verdict.provisional
+    assert (await scene.submit(room, ProfileChanged(person="cara"))).is_firm
+    assert (await scene.get_history(room)).closed_by == "twins"
+
+
+@pytest.mark.parametrize("error", [OUTAGE, LlmRefusal("refused")])
+async def test_a_twin_repeats_nothing_that_the_llm_could_not_review(scene: Scene, error: LlmError) -> None:
+    scene.error = error
+    await scene.allow("ben", mode="speak_for_me")
+    assert not (await scene.twins["ben"].brief(PROJECT, "pizza")).list_sources()
+    await scene.allow_everything("ben")
+    assert (await scene.twins["ben"].brief(PROJECT, "pizza")).list_sources()
+
+
+async def test_a_draft_and_a_recommendation_say_that_the_llm_is_unavailable(scene: Scene) -> None:
+    scene.error = OUTAGE
+    with pytest.raises(LlmUnavailable):
+        await scene.read_draft(await scene.decide(*MENU), "ben")
+    request = RecommendationRequest(id="1", context=DINNER, options=MENU, asked_at=scene.world.clock.now())
+    with pytest.raises(LlmUnavailable) as raised:
+        await scene.twins["ben"].recommend(request)
+    assert Problem.from_error(raised.value).status == 503
+
+
+async def test_only_listed_options_open_a_room_during_an_outage(scene: Scene) -> None:
+    scene.error, parser = OUTAGE, build_parser(cast(Any, scene))
+    environment = RoomEnvironment(room="r", names=scene.world.names, asked_at=scene.world.clock.now(), model="scripted")
+    request = RoomRequest(project=PROJECT, question="Dinner: pizza or sushi?", participants=("ana", "ben"))
+    with pytest.raises(LlmUnavailable):
+        await parser.parse(make_parse_request(request, environment))
+    request = request.replace(issues=[IssueRequest(name="dinner", options=tuple(OptionRequest(label=x) for x in MENU))])
+    config = build_room_config(request, environment, await parser.parse(make_parse_request(request, environment)))
+    assert "the LLM could not read this question" in describe_understanding(config).text
+
+
+async def test_a_remote_call_has_its_own_callers_deadline() -> None:
+    class Target:
+        async def read(self) -> float | None:
+            return get_llm_time()
+
+    unlimited = Invocation.of(Target.read)
+    with limit_llm_time(0):
+        limited = Invocation.of(Target.read)
+        assert await unlimited.run(Target()) is None
+    assert await limited.run(Target()) == 0
