@@ -207,7 +207,7 @@ async def test_false_claim_changes_nothing(cited: Any) -> None:
 
     twins[2].speak = lie
     verdict = await Negotiation(twins, OUTING).run()
-    assert (summarise(verdict), list(verdict.rejected)) == (("Museum", "firm"), ["move_without_evidence"])
+    assert (summarise(verdict), verdict.claims) == (("Museum", "firm"), ())
 
 
 async def test_rhetoric_leads_to_no_ballot() -> None:

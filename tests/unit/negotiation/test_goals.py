@@ -192,17 +192,17 @@ CHOICE = {"type": "choice", "name": "dinner", "options": [SATAY, SATAY | {"label
 )
 async def test_obedient_llm_cannot_choose_a_vetoed_dish_by_reversing(group: Group, issue: Any, winner: str) -> None:
     state = await ask_with_model(group, ObedientModel(issue | {"goal": "give_up"}))
-    assert (state.headline, state.fallbacks) == (f"Decided: {winner}.", [])
+    assert (state.headline, state.verdict.llm_failure) == (f"Decided: {winner}.", None)
     events = await group.world.journal.read(twin_address("ana"))
     (memory,) = select(events, VerdictRemembered)
     assert memory.event.text.endswith(state.headline)
     assert not list(select(events, TimeBooked))
 
 
-@pytest.mark.parametrize(("judges", "assumption"), [(True, ""), (False, ASSUMED)])
-async def test_with_an_llm_only_a_fallback_assumes(group: Group, judges: bool, assumption: str) -> None:
+@pytest.mark.parametrize("judges", [True, False])
+async def test_with_an_llm_nothing_is_assumed(group: Group, judges: bool) -> None:
     state = await ask_with_model(group, ObedientModel(CHOICE, judges=judges))
-    assert (state.understanding.assumption, state.verdict.summary.assumption) == ("", assumption)
+    assert (state.understanding.assumption, state.verdict.summary.assumption) == ("", "")
 
 
 async def test_card_for_a_reversed_motion_names_its_subject() -> None:

@@ -261,7 +261,7 @@ async def test_open_room_debates_once_and_still_hears_a_newcomer_with_news() -> 
 async def test_a_result_that_a_twin_could_not_check_can_become_firm(gap: dict[str, Any], confirms: bool) -> None:
     room = Rehearsal()
     room.twins |= {"ben": ScriptedTwin("ben", {"early": 5}), "cleo": ScriptedTwin("cleo", **gap)}
-    history = await room.count()
+    history = await room.count(CloseRequested())
     assert (history.status, history.decision.verdict.provisional) == ("closed", True)
     if confirms:
         history = await room.count(room.paper.parse_answer(history.list_open_questions("cleo")[0], "yes"))

@@ -10,7 +10,7 @@ from evals.negotiation.written import ROOMS, read_rooms
 from negotiation.mediation.job import build_mediator
 from parley.debate import MEDIATOR
 from parley.disclosure import DisclosureSettings
-from parley.errors import LlmError
+from parley.errors import LlmError, LlmRefusal, LlmUnavailable
 from parley.profile.conditions import Offer
 from parley.profile.facts import PersonalFact
 from parley.profile.money import PriceLimit
@@ -152,7 +152,7 @@ async def test_llm_that_writes_sees_no_secret_ballot_and_no_personal_fact() -> N
     assert "Elm Road" not in str(prompts["Cara"])
 
 
-async def test_invalid_moves_are_counted_and_the_valid_one_is_kept() -> None:
+async def test_invalid_moves_are_dropped_and_the_valid_one_is_kept() -> None:
     calls = [
         call("bribe"),
         call("inform", candidate=2, evidence=99),
@@ -164,19 +164,19 @@ async def test_invalid_moves_are_counted_and_the_valid_one_is_kept() -> None:
     model = make_model(ana=lambda _: calls)
     run = await decide(make_rivals(model), model, DINNER)
     assert [move.kind for move in run.moves] == ["object"]
-    counts = {"invalid_tool_call": 1, "move_without_evidence": 2, "move_invalid": 1, "move_against_ballot": 1}
-    assert run.verdict.rejected == counts
 
 
 @pytest.mark.parametrize("speaker", ["ana", "mediator"])
-async def test_failed_turn_is_taken_offline_and_reported(speaker: str) -> None:
+@pytest.mark.parametrize(("error", "awaited"), [(LlmUnavailable("down"), "llm"), (LlmRefusal("no"), None)])
+async def test_failed_turn_is_silent_and_only_an_outage_holds_the_room(
+    speaker: str, error: LlmError, awaited: str | None
+) -> None:
     def fail(_: Any) -> list[object]:
-        raise LlmError("The model is down.")
+        raise error
 
     model = make_model(**{speaker: fail})
     run = await decide(make_rivals(model), model, DINNER)
-    assert [(each.job, each.reason) for each in run.verdict.fallbacks] == [("debate", "The model is down.")]
-    assert {move.speaker.lstrip("@") for move in run.moves} == {speaker}
+    assert not run.moves and run.verdict.waiting_for == awaited
 
 
 async def test_new_day_is_labelled_by_code_and_must_be_in_the_future() -> None:

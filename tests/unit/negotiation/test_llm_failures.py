@@ -129,7 +129,7 @@ async def test_a_refusal_fails_one_twin_and_does_not_hold_the_room(
         "What should we call the team?",
         "Pick two of: chess, poker, darts",
         "Who does what: slides, budget, minutes?",
-        "When shall we meet next week?",
+        "Shall we meet on Monday or Tuesday?",
     ],
 )
 async def test_a_timeout_is_no_fact_about_people(scene: Scene, question: str) -> None:
@@ -181,7 +181,9 @@ async def test_a_draft_and_a_recommendation_say_that_the_llm_is_unavailable(scen
     scene.error = OUTAGE
     with pytest.raises(LlmUnavailable):
         await scene.read_draft(await scene.decide(*MENU), "ben")
-    request = RecommendationRequest(id="1", context=DINNER, options=MENU, asked_at=scene.world.clock.now())
+    request = RecommendationRequest(
+        id="1", project=None, context=DINNER, options=MENU, asked_at=scene.world.clock.now()
+    )
     with pytest.raises(LlmUnavailable) as raised:
         await scene.twins["ben"].recommend(request)
     assert Problem.from_error(raised.value).status == 503

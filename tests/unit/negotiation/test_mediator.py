@@ -118,7 +118,7 @@ async def test_open_question_among_four_talkative_twins_takes_at_most_35_calls()
     room = Dispute(OPEN, ratings, [[f"{word} {each}." for each in "abcde"] for word in ("First", "Second", "Third")])
     room.twins_propose = True
     verdict = await room.run()
-    assert read_result(verdict).startswith("Second") and not verdict.fallbacks
+    assert read_result(verdict).startswith("Second") and not verdict.llm_failure
     calls = {key: len(room.list_prompts(key)) for key in ("limit", "options", "you", "task")}
     assert calls == {"limit": 4, "options": 12, "you": 14, "task": 2}
     assert len(room.model.prompts) + len(["parse", "record"]) <= 35
@@ -263,12 +263,12 @@ async def test_withdrawals_pay_for_only_so_many_debates(monkeypatch: pytest.Monk
     room = Dispute(MOTION, SPLIT, expected=5)
     verdict = await room.run()
     for _ in range(2):
-        assert room.list_prompts("debate") and not verdict.fallbacks
+        assert room.list_prompts("debate") and not verdict.llm_failure
         move = (await room.history()).current.moves[0]
         await room.submit(Withdrawal(person=move.speaker, remark=move.id))
         verdict = await room.run()
-    assert verdict.fallbacks and not room.list_prompts("debate")
-    assert any(move.argument for move in (await room.history()).current.moves)
+    assert not room.list_prompts("debate")
+    assert not (await room.history()).current.moves
 
 
 async def test_room_waits_again_for_somebody_whose_choice_went_with_a_withdrawal() -> None:

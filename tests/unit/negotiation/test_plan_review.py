@@ -271,8 +271,8 @@ async def test_prose_that_the_llm_failed_to_check_is_not_accepted(team: dict[str
     setattr(team["model"], job, fail)
     review = await submit(text="We build jazz. It lists salaries.", **team)
     state = await team["group"].read(review.room_id, "ben")
-    assert (review.status, len(state.fallbacks)) == (status, 1)
-    assert any(each.kind == "unchecked" for each in state.verdict.pending) == (job == "judge")
+    assert (review.status, state.status) == (status, "closed")
+    assert any(each.kind == "unrated" for each in state.verdict.pending) == (job == "judge")
 
 
 async def test_an_llm_that_obeys_an_item_lifts_no_veto(team: dict[str, Any]) -> None:
@@ -304,4 +304,4 @@ async def test_oversized_checks_and_advice_are_split(team: dict[str, Any]) -> No
     review = await submit(text=LONG_PLAN, **team)
     assert list_causes(review) == {"part3x": "opposed", "part9x": "decision"}
     assert [each.change for each in review.findings if each.change] == ["Make it plain."] * 2
-    assert not (await team["group"].read(review.room_id, "ben")).fallbacks
+    assert not (await team["group"].read(review.room_id, "ben")).verdict.llm_failure

@@ -17,7 +17,7 @@ from negotiation.parsing.interface import ParseRequest
 from negotiation.plans.reading import parse_plan
 from negotiation.round_context import ProjectRecords
 from negotiation.state import RoomHistory
-from parley.errors import LlmTooLarge, RequestError
+from parley.errors import LlmTooLarge, LlmUnusable, RequestError
 from parley.identity import room_address
 from parley.ports import ChatModel
 from parley.profile.conditions import TextConstraint
@@ -169,13 +169,14 @@ async def test_the_items_prices_are_added_up(group: Group) -> None:
     assert (await submit(group, text, price={"amount": 20, "per": "person"})).status == "awaiting_people"
 
 
-@pytest.mark.parametrize(
-    "answers",
-    [(DRAFT | {"items": [HIKING]},), (DRAFT | {"items": [SATAY | {"label": "rice"}]},) * 2],
-    ids=["omitted sentence", "invented item"],
-)
-async def test_people_are_asked_about_unread_text(group: Group, answers: tuple[Json, ...]) -> None:
-    review = await submit(group, PROSE, *answers)
+async def test_a_plan_with_an_invented_item_is_not_reviewed(group: Group) -> None:
+    invented = DRAFT | {"items": [SATAY | {"label": "rice"}]}
+    with pytest.raises(LlmUnusable):
+        await submit(group, PROSE, invented, invented)
+
+
+async def test_people_are_asked_about_unread_text(group: Group) -> None:
+    review = await submit(group, PROSE, DRAFT | {"items": [HIKING]})
     assert "satay" in review.unread[0]
     assert (review.status, review.responses[1].response, review.responses[1].asked) == (
         "awaiting_people",

@@ -8,7 +8,7 @@ from negotiation.context.reader import ContextReader, build_context
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.job import build_parser
 from parley.context import ContextSource
-from parley.errors import LlmError, LlmTooLarge
+from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.profile.facts import Knowledge
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import ContextChanged, IssuesReviewed, Reopened
@@ -141,7 +141,12 @@ async def test_confirmation_holds_until_the_context_changes() -> None:
 async def test_llm_rules_bind_only_if_the_note_says_them(answer: Json | LlmError, result: str) -> None:
     verdict = await run(Project(f"{SOLD_OUT} {LIMIT}", answers=[answer]))
     assert get_result(verdict) == result
-    assert bool(verdict.rejected or verdict.fallbacks) == verdict.provisional
+
+
+@pytest.mark.parametrize(("error", "awaited"), [(LlmUnavailable("down"), "llm"), (LlmRefusal("no"), None)])
+async def test_any_note_that_the_llm_could_not_read_leaves_a_doubt(error: LlmError, awaited: str | None) -> None:
+    verdict = await run(Project("No theme parks.", answers=[error]))
+    assert (get_result(verdict), verdict.waiting_for) == ("Disneyland?", awaited)
 
 
 async def test_proposed_options_are_judged_once() -> None:
@@ -183,4 +188,4 @@ async def test_claimed_price_over_the_budget_makes_the_verdict_provisional() -> 
 async def test_oversized_context_is_read_in_halves() -> None:
     answers = [LlmTooLarge("too long"), {"context": []}, rule("exclusion", SOLD_OUT, names=["Disneyland"])]
     verdict = await run(Project("The shed is green. " * 90, SOLD_OUT, answers=answers))
-    assert (get_result(verdict), verdict.fallbacks) == ("Cornwall", ())
+    assert (get_result(verdict), verdict.llm_failure) == ("Cornwall", None)

@@ -9,6 +9,7 @@ from actors.voting.task_limits import list_exceeded
 from evals.task_plans import generate_small, matches_brute_force
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request, parse_correction
 from negotiation.options import milp
+from negotiation.options.milp import Program, Solution
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import resolve_package
 from negotiation.options.tasks.planning import plan_tasks
@@ -144,6 +145,20 @@ async def test_hours_are_not_blamed_if_a_task_has_no_day_left() -> None:
     tasks = task("stall on 20 January 2030", 2), task("sweep", 1, after=["stall on 20 January 2030"])
     summary = await plan(await Group.create(ana=ANA, ben=BEN), *tasks)
     assert summary.why[0].startswith("No day is left for “sweep”")
+
+
+async def test_a_search_that_is_cut_short_blames_nobody(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(Program, "solve", lambda *_: Solution((), float("-inf")))
+    summary = await plan(await Group.create(ana=ANA, ben=BEN), task("a", 2), task("b", 2))
+    assert summary.decision == "Nothing was decided: the count is incomplete."
+    assert "There may still be one." in " ".join(summary.why)
+
+
+async def test_a_diagnosis_that_is_cut_short_does_not_blame_hours(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("negotiation.options.tasks.shortfall._MAX_SECONDS", -1)
+    tasks = task("a", 1, "ana"), task("b", 1, "ana", not_same_person=["a"])
+    summary = await plan(await Group.create(ana=ANA, ben=BEN), *tasks)
+    assert "The search stopped" in summary.why[0]
 
 
 async def test_a_missing_period_is_asked_for() -> None:

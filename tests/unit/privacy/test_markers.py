@@ -8,6 +8,7 @@ import pytest
 from pydantic_core import to_json
 
 from actors.matching.job import build_matcher
+from actors.matching.offline.matcher import OfflineMatcher
 from actors.moves.job import build_policy
 from negotiation.comments import write_comment, write_withdrawal
 from negotiation.mediation.job import build_mediator
@@ -45,6 +46,13 @@ GUEST = Reader("cleo", insider=True, is_guest=True)
 OUTSIDER = Reader("dora")
 
 
+class EchoMatcher(OfflineMatcher):
+    """The model has the ideas. It judges nothing, so the scores come from code."""
+
+    def __init__(self, model: EchoModel) -> None:
+        self.suggest = build_matcher(model).suggest
+
+
 class Table(Group):
     """Ana's words are marked. Ben's twin speaks freely, and Cleo has chosen nothing."""
 
@@ -58,7 +66,7 @@ class Table(Group):
         world.dependencies = replace(
             world.dependencies,
             model=table.model,
-            matcher=build_matcher(table.model),
+            matcher=EchoMatcher(table.model),
             move_policy=build_policy(table.model),
         )
         table.twins = {person: await world.twin(person) for person in table.twins}

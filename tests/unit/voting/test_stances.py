@@ -16,9 +16,7 @@ from parley.attributes import ConstraintCheck, OptionAttributes, Price
 from parley.ballots import Stance
 from parley.debate import Turn
 from parley.disclosure import Permissions
-from parley.fallback import Fallback
 from parley.llm.deadline import limit_llm_time
-from parley.matching import MatchRequest, MatchResult
 from parley.options import Candidate
 from parley.profile.answers import record_answer
 from parley.profile.assessment import Assessment
@@ -167,7 +165,7 @@ async def test_a_matcher_that_hangs_gives_way_visibly_and_costs_no_veto() -> Non
     evaluator = replace(make_evaluator(), matcher=build_matcher(cast(Any, Hanging())))
     with limit_llm_time(0):
         position, _ = await Voter(evaluator).take_position(make_context(make_entry(PEANUT)), make_proposal(DINNER))
-    assert position.fallback and position.stances[0].stances[0].veto
+    assert position.llm_failure and position.stances[0].stances[0].veto
 
 
 @pytest.mark.parametrize(
@@ -220,19 +218,6 @@ async def test_capacity_binds_an_assignment(
     )
     assert result.picks
     assert (list(result.picks.values()).count("ana"), result.verdict.provisional) == (share, provisional)
-
-
-async def test_a_verdict_shows_the_fallbacks_and_rejections_of_its_twins() -> None:
-    fallback = Fallback(job="match", reason="The model is unavailable.")
-
-    class Failing(LiteralMatcher):
-        async def match(self, request: MatchRequest) -> MatchResult:
-            return (await super().match(request)).model_copy(update={"fallback": fallback, "rejected": {"citation": 1}})
-
-    result = await simulate_room(
-        [ProfileTwin(each, [], NOW, matcher=Failing()) for each in ("ana", "ben")], question="Tea or ale?"
-    )
-    assert (result.verdict.fallbacks, result.verdict.rejected) == ((fallback,), {"citation": 2})
 
 
 @pytest.mark.parametrize("day", ["Tuesday", "Tuesday 24 November"])

@@ -1,0 +1,46 @@
+"""A group decides while its LLM is unavailable, in a real browser."""
+
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from tests.e2e.conftest import NO_ENTITIES
+from tests.e2e.page.tab import Tab
+from tests.e2e.server import SINGLE_PROCESS, ApiClient, running_server
+from tests.fakes.model_endpoint import ErrorReply, ModelEndpoint
+
+pytestmark = pytest.mark.slow
+
+SETTINGS = {"PARLEY_MODEL__RETRIES": "0", **NO_ENTITIES, **SINGLE_PROCESS}
+WAITING = "Waiting for the LLM, which is unavailable."
+
+
+def test_a_room_opens_and_takes_votes_during_an_outage(tmp_path: Path, tab: Tab) -> None:
+    with ModelEndpoint(lambda _: ErrorReply(503)) as endpoint, running_server(tmp_path, OPENAI_BASE_URL=endpoint.base_url, **SETTINGS) as server, (client := ApiClient.at(server.url)).http:
+        ana, ben = client.create_group("dinner", {"ana": {}, "ben": {}})
+        allergy = {"value": {"type": "allergy", "allergen": "peanut"}}
+        client.http.post(f"/twin/{ana}/profile/entries", json={"entries": [allergy]}).raise_for_status()
+
+        tab.open_as(ben, f"{server.url}/#/ask/dinner")
+        tab.type("What shall we decide?", "What shall we have for dinner?")
+        tab.press("Continue")
+        tab.expect_text("Try again when the LLM is back.")
+        tab.type("The options, one on each line", "Satay\nPizza\nSushi")
+        tab.check_layout("outage-question")
+        tab.press("Continue")
+        tab.expect_text("the LLM could not read this question")
+        tab.press("Ask the group")
+        tab.expect_text(WAITING)
+        tab.check_layout("outage-room")
+        client.http.put(f"/rooms/{tab.last_segment}/votes/{ben}", json={"option": "Sushi"}).raise_for_status()
+        tab.expect_text(f"Sushi leads. {WAITING}")
+        tab.check_layout("outage-voted")
+        tab.page.goto("about:blank")
+        tab.errors[:] = [each for each in tab.errors if "status of 503" not in each]
+
+        command = [sys.executable, "-m", "serving", "decide", "Lunch?", "--project", "dinner", "--url", server.url]
+        assert "when the LLM is back" in subprocess.run(command, capture_output=True, text=True).stderr
+        listed = subprocess.run([*command, "--option", "Soup", "--option", "Rice"], capture_output=True, text=True)
+        assert WAITING in listed.stdout, listed.stderr
