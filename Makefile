@@ -25,7 +25,7 @@ help: ## List the targets
 
 install: .venv/.ready ## Install Parley with its embedded databases into .venv
 
-extras: ## Add every optional feature: connectors, OCR, voice notes, S3, Gemini and studies
+extras: ## Add every optional feature: connectors, OCR, voice notes, S3 and studies
 	@tools/install.sh requirements/extras.lock
 
 dev: .venv/.dev ## Add the extras and the development tools

@@ -4,8 +4,8 @@ The provider and the current span are private to this module: FastAPI, AutoGen a
 the global ones.
 """
 
-from collections.abc import AsyncIterator, Generator, Sequence
-from contextlib import contextmanager
+from collections.abc import AsyncGenerator, Generator, Sequence
+from contextlib import aclosing, contextmanager
 from contextvars import ContextVar
 
 from opentelemetry.context import Context
@@ -93,8 +93,9 @@ class TracedModel:
         with call_span(self._name):
             return await self._model.complete(messages, schema=schema)
 
-    async def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
+    async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
         """Yield the wrapped model's text chunks, recording one span for the whole stream."""
         with call_span(self._name):
-            async for piece in self._model.stream(messages):
-                yield piece
+            async with aclosing(self._model.stream(messages)) as pieces:
+                async for piece in pieces:
+                    yield piece

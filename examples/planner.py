@@ -222,13 +222,16 @@ def show(heading: str, lines: list[str]) -> None:
 
 def connect_model(settings: Settings) -> ChatCompletionClient:
     """Return the LLM that the environment or .env names, or exit with what to set."""
-    if not (settings.openai_api_key or settings.openai_base_url):
-        sys.exit("The planner needs an LLM. Set OPENAI_API_KEY, or OPENAI_BASE_URL and PARLEY_MODEL__NAME.")
+    if settings.llm is None or settings.llm.provider not in (None, "openai"):
+        sys.exit(
+            "The planner needs an OpenAI-compatible LLM. Set OPENAI_API_KEY, or OPENAI_BASE_URL and PARLEY_MODEL__NAME."
+        )
+    base_url, key = settings.llm.account
     info = ModelInfo(family="unknown", vision=False, function_calling=False, json_output=True, structured_output=True)
     return OpenAIChatCompletionClient(
-        model=settings.model.name,
-        base_url=settings.openai_base_url or "https://api.openai.com/v1",
-        api_key=settings.openai_api_key.get_secret_value() if settings.openai_api_key else "unused",
+        model=settings.llm.name,
+        base_url=base_url or "https://api.openai.com/v1",
+        api_key=key.get_secret_value() if key else "unused",
         model_info=info,
     )
 

@@ -81,7 +81,7 @@ class ModelLedger:
         await self._postgres.execute("expect_model_answer", person=person, request=request, transaction_id=transaction)
 
     async def save_response(self, person: str, request: str, answer: str) -> None:
-        """Cache a response, unless one exists or an erasure has cleared the cache since `expect_response`."""
+        """Cache a response, unless an erasure has cleared the cache since `expect_response`."""
         await self._postgres.execute("keep_model_answer", person=person, request=request, answer=answer)
 
     async def _reserve(self, cause: Cause, call: UUID, tokens: int) -> _SpentBudget | None:
@@ -122,9 +122,9 @@ def _parse_priced(row: Sequence[Any]) -> PricedCost:
 
 
 def _describe_spent(budget: _SpentBudget, cause: Cause) -> str:
-    whose = {"server": "the server's", "room": "this room's", "payer": "the organiser's" if cause.room else "your"}
+    whose = {"server": "The server's", "room": "This room's", "payer": "The organiser's" if cause.room else "Your"}
     setting = "SERVER_TOKENS_PER_DAY" if budget == "server" else "TOKENS_PER_DAY"
     return (
         f"{whose[budget]} daily LLM budget is too low. It renews at 00:00 UTC, "
-        f"or the operator can raise PARLEY_MODEL__{setting}"
+        f"or the operator can raise PARLEY_MODEL__{setting}."
     )

@@ -65,18 +65,11 @@ SELECT CASE WHEN every(dollars IS NOT NULL OR calls = 0) THEN sum(dollars) END,
        sum(calls), sum(tokens_read), sum(tokens_cached), sum(tokens_written), sum(cached), sum(over_budget)
 FROM model_usage WHERE room = %(room)s;
 
--- name: model_abilities
-SELECT job, passed FROM model_ability WHERE model = %(model)s;
-
--- name: save_model_ability
-INSERT INTO model_ability (model, job, passed) VALUES (%(model)s, %(job)s, %(passed)s)
-ON CONFLICT (model, job) DO UPDATE SET passed = excluded.passed;
-
 -- name: model_answer
 SELECT answer FROM model_answer WHERE person = %(person)s AND request = %(request)s;
 
 -- name: keep_model_answer
-UPDATE model_answer SET answer = %(answer)s WHERE person = %(person)s AND request = %(request)s AND answer = '';
+UPDATE model_answer SET answer = %(answer)s WHERE person = %(person)s AND request = %(request)s;
 
 -- name: expect_model_answer
 INSERT INTO model_answer (person, request, answer, transaction_id)

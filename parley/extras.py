@@ -5,7 +5,6 @@ from importlib.metadata import PackageNotFoundError, version
 EXTRAS = {
     "embedded": ("falkordb-bin",),
     "caldav": ("caldav", "requests"),
-    "gemini": ("google-genai",),
     "google-calendar": (
         "google-api-python-client",
         "google-auth",

@@ -1,7 +1,7 @@
 """Ports: the Protocols that adapters implement, and through which packages of one layer use each other."""
 
 import json
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import AsyncGenerator, Sequence
 from datetime import datetime
 from typing import Any, Protocol, runtime_checkable
 
@@ -328,7 +328,7 @@ class ChatModel(Protocol):
         """Return the complete response. JSON of `schema` is asked for; `parley.llm.answers` checks it."""
         ...
 
-    def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
+    def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
         """Yield the response in pieces as it is generated."""
         ...
 

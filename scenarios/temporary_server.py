@@ -18,6 +18,7 @@ import httpx
 from memory import embedded_postgres
 from parley.client import Client, Timeouts
 from parley.settings import REPOSITORY
+from parley.settings.model_choice import LLM_VARIABLES, NO_LLM
 
 NOW = "2026-06-01T09:00:00+00:00"
 _TIMEOUT_S = 1_800.0
@@ -26,9 +27,7 @@ _NOT_INHERITED = (
     "PARLEY_EMBEDDING__",
     "PARLEY_RAY__ADDRESS",
     "RAY_SERVE_",
-    "GEMINI_",
     "MEM0_API",
-    "GOOGLE_API_KEY",
 )
 
 
@@ -84,9 +83,9 @@ class TemporaryServer:
 
     def restart(self, now: str, *, with_model: bool = False) -> None:
         """Restart with the clock at `now`, and optionally with the LLM that this process's environment configures."""
-        model = {name: value for name, value in os.environ.items() if name.startswith("OPENAI_")}  # noqa: TID251
+        model = {name: value for name, value in os.environ.items() if name.startswith(LLM_VARIABLES)}  # noqa: TID251
         if with_model and not model:
-            raise ValueError("no LLM is configured: set OPENAI_API_KEY or OPENAI_BASE_URL")
+            raise ValueError(NO_LLM)
         self.stop()
         self.environment = {**self.environment, **(model if with_model else {}), "PARLEY_NOW": now}
         self.api.http.timeout = _TIMEOUT_S
@@ -178,7 +177,7 @@ def temporary_server(
         endpoint: Variables for another LLM: `OPENAI_BASE_URL` and its key.
     """
     state = Path(tempfile.mkdtemp(prefix="parley-bench-"))
-    dropped = _NOT_INHERITED if with_model else (*_NOT_INHERITED, "OPENAI_")
+    dropped = _NOT_INHERITED if with_model else (*_NOT_INHERITED, *LLM_VARIABLES)
     inherited = {name: value for name, value in os.environ.items() if not name.startswith(dropped)}  # noqa: TID251
     if os.environ.get("PARLEY_RAY__ADDRESS") == "none":  # noqa: TID251  any other address is somebody's cluster
         inherited["PARLEY_RAY__ADDRESS"] = "none"

@@ -27,7 +27,6 @@ from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox
 from memory.journal.registry import Registry
 from memory.llm.traffic import RedisTrafficStore
-from memory.model_abilities import ModelAbilities
 from memory.model_ledger import ModelLedger
 from memory.postgres import Postgres
 from memory.streams import RedisStreams
@@ -88,17 +87,12 @@ class Adapters:
         return GraphDecisionLog(self.journal, self.stores.graph, self.stores.embedder)
 
     @property
-    def abilities(self) -> ModelAbilities:
-        """The stored results of the LLM's ability tests."""
-        return ModelAbilities(self.postgres, self.llm.settings)
-
-    @property
     def model(self) -> ChatModel | None:
         """The model to pass to `Job.run`, or None offline."""
         model = self.llm.model
         if model is None:
             return None
-        return CachedModel(model, self.ledger, self.llm.settings.model.name)
+        return CachedModel(model, self.ledger, f"{self.llm.name} {self.llm.settings.model.thinking}")
 
     async def close(self) -> None:
         """Close the connections to the LLM, Redis and Postgres."""

@@ -1,27 +1,25 @@
 """`parley doctor`: check the installation, the stores, the server and the LLM."""
 
-import asyncio
 import importlib.metadata
 import shutil
 import sys
 from collections.abc import AsyncIterator, Iterator
-from contextlib import AsyncExitStack, suppress
-from dataclasses import dataclass
-from typing import Literal
+from contextlib import AsyncExitStack, aclosing, suppress
+from functools import partial
 
 import httpx
-from pydantic import SecretStr
 from rich.console import Console
 from rich.markup import escape
 
 from memory import embedded_postgres
 from memory.llm.traffic import RedisTrafficStore
-from memory.model_abilities import ModelAbilities
 from memory.postgres import Postgres
 from memory.streams import RedisStreams
-from parley.errors import LlmError, LlmTooLarge, RequestError, SyncError
+from parley.errors import LlmError, RequestError, SyncError
 from parley.extras import EXTRAS, format_install_hint, has_extra
-from parley.llm.abilities import check_abilities
+from parley.llm.abilities import DoctorFinding, check_abilities, check_context
+from parley.llm.endpoint import LlmEndpoint
+from parley.llm.job import AbilityTest
 from parley.llm.limiter import TrafficStore
 from parley.llm.state import describe_trouble
 from parley.processes import ServerFailed, make_private
@@ -34,28 +32,16 @@ from serving.runtime.record import find_server, find_supervisor
 type _Check = tuple[bool, str, str]
 """Whether the check passed, its name, and the result or the advice."""
 
-_ADVICE_BY_STATUS = {
-    401: "Enter a valid API key. A stored key is never sent to a new address.",
-    404: "Check the model's name and the address, which usually ends in /v1.",
-    429: "Check your account's credit and rate limits.",
-}
+_CHAT_PROMPT_TOKENS = 1_000  # besides the evidence
+_MAX_DETAIL_CHARS = 300
 _KEY_PACKAGES = ("ray", "autogen-agentchat", "mem0ai", "graphiti-core", "psycopg", "onnxruntime", "pypdf")
-
-
-@dataclass(frozen=True)
-class DoctorFinding:
-    """The result of one check. `weak` means usable with limits; `detail` has the result or what to do."""
-
-    status: Literal["ok", "weak", "failed"]
-    name: str
-    detail: str
 
 
 _OFFLINE = DoctorFinding("ok", "language model", "none, so Parley runs in offline mode")
 
 
 async def run_checks(settings: Settings, *, quiet: bool = False) -> list[DoctorFinding]:
-    """Run all checks and store which language jobs the configured LLM can do.
+    """Run all checks. They only advise, and change nothing.
 
     Args:
         quiet: Do not print each finding as it arrives.
@@ -84,50 +70,49 @@ async def run_checks(settings: Settings, *, quiet: bool = False) -> list[DoctorF
     return findings
 
 
-async def check_llm(
-    settings: Settings, postgres: Postgres, traffic: TrafficStore | None = None
-) -> AsyncIterator[DoctorFinding]:
-    """Check the LLM's protocol and, if that works, test and store its abilities.
-
-    Args:
-        traffic: Shares the queue of a running server.
-    """
-    is_usable = True
-    async for check in _check_protocol(settings, traffic):
-        is_usable &= check[0]
-        yield _build_finding(check, settings.openai_api_key)
-    if is_usable:
-        async for check in _check_abilities(settings, postgres, traffic):
-            yield _build_finding(check, settings.openai_api_key)
+async def check_llm(settings: Settings, traffic: TrafficStore | None = None) -> AsyncIterator[DoctorFinding]:
+    """Check the selected LLM's connection, announced shutdown and abilities. `traffic` shares a server's queue."""
+    assert settings.llm is not None
+    async with aclosing(LlmEndpoint(settings.llm, settings, traffic, settings.model.timeout_s)) as endpoint:
+        with suppress(LlmError):  # The next check reports it.
+            if shutdown := (await endpoint.connect()).describe_shutdown():
+                yield DoctorFinding("weak", "model, shutdown", shutdown)
+        try:
+            await require_response(settings)
+        except RequestError as error:
+            yield DoctorFinding("failed", "model, connection", f"{error} {error.what_to_do}")
+            return
+        async for finding in check_abilities(_list_tests(settings), endpoint):
+            yield finding
 
 
 async def require_response(settings: Settings) -> None:
-    """Send the LLM one short request.
+    """Send the selected LLM one short request.
 
     Raises:
-        RequestError: It failed (409). The endpoint's own message is left out, because it may repeat the key.
+        RequestError: It failed (409). The advice has the provider's own words, without the key.
     """
-    from parley.llm.openai_endpoint import PROBE, OpenAIEndpoint
-
-    # In a thread, because the first import is slow.
-    endpoint = await asyncio.to_thread(OpenAIEndpoint, settings, settings.model.name, patience_s=0)
+    assert settings.llm is not None
     try:
-        with suppress(LlmTooLarge):
-            await endpoint.complete(PROBE, None)
+        async with aclosing(LlmEndpoint(settings.llm, settings, patience_s=0)) as endpoint:
+            await endpoint.probe()
     except LlmError as error:
-        if isinstance(status := error.context.get("status"), int):
-            advice = _ADVICE_BY_STATUS.get(status, "Check the address, the model's name and the API key.")
-            raise RequestError(f"The provider answered with HTTP {status}.", 409, advice) from None
-        advice = "Check that it is running, and that Parley's server can reach it."
-        raise RequestError("No LLM answered at this address.", 409, advice) from None
-    finally:
-        await endpoint.close()
+        cause: BaseException = error
+        while isinstance(cause, LlmError) and cause.__cause__:
+            cause = cause.__cause__
+        detail, key = str(cause), settings.llm.account.api_key
+        if key:
+            detail = detail.replace(key.get_secret_value(), "[key]")
+        advice = "Check the model's name, the API key and any address, which usually ends in /v1."
+        if detail and cause is not error:
+            advice += f" Details: {detail[:_MAX_DETAIL_CHARS]}"
+        raise RequestError(str(error), 409, advice) from None
 
 
-def _build_finding(check: _Check, key: SecretStr | None = None) -> DoctorFinding:
+def _build_finding(check: _Check) -> DoctorFinding:
     usable, name, detail = check
     if not usable:
-        return DoctorFinding("failed", name, detail.replace(key.get_secret_value(), "[key]") if key else detail)
+        return DoctorFinding("failed", name, detail)
     return DoctorFinding("weak" if detail.startswith("weak: ") else "ok", name, detail.removeprefix("weak: "))
 
 
@@ -145,17 +130,19 @@ async def _check_active_llm(settings: Settings) -> AsyncIterator[DoctorFinding]:
         await llm.refresh()
         if llm.is_unreadable:
             yield DoctorFinding("failed", "language model", "the encryption key has changed; connect it again")
-        elif llm.name is None:
+        elif (choice := llm.settings.llm) is None:
             yield _OFFLINE
         else:
-            yield DoctorFinding("ok", "language model", f"{llm.name} at {llm.settings.openai_base_url or 'OpenAI'}")
+            yield DoctorFinding(
+                "ok", "language model", f"{choice.name} at {choice.account.base_url or choice.provider}"
+            )
             await stack.enter_async_context(llm.meter.count())
             traffic = None
             if settings.stores.redis_url or find_server(settings):
                 redis = RedisStreams(redis_source(settings))
                 stack.push_async_callback(redis.close)
                 traffic = RedisTrafficStore(redis)
-            async for finding in check_llm(llm.settings, postgres, traffic):
+            async for finding in check_llm(llm.settings, traffic):
                 yield finding
 
 
@@ -217,21 +204,7 @@ def _check_server(settings: Settings) -> Iterator[_Check]:
         yield True, "server's LLM", f"weak: {trouble}"
 
 
-async def _check_protocol(settings: Settings, traffic: TrafficStore | None) -> AsyncIterator[_Check]:
-    from parley.llm.capabilities import probe_capabilities
-    from parley.llm.openai_endpoint import OpenAIEndpoint
-
-    endpoint = OpenAIEndpoint(settings, settings.model.name, traffic, patience_s=settings.model.timeout_s)
-    try:
-        async for check in probe_capabilities(endpoint, settings.model.evidence_tokens):
-            yield check
-    finally:
-        await endpoint.close()
-
-
-async def _check_abilities(
-    settings: Settings, postgres: Postgres, traffic: TrafficStore | None
-) -> AsyncIterator[_Check]:
+def _list_tests(settings: Settings) -> dict[str, AbilityTest]:
     # These imports are slow, and only a configured LLM needs them.
     from actors.chat.job import ANSWER
     from actors.matching.job import MATCH
@@ -239,15 +212,10 @@ async def _check_abilities(
     from actors.review.llm import SCREEN
     from ingestion.extraction.job import EXTRACT
     from negotiation.parsing.job import PARSE
-    from parley.llm.openai_endpoint import OpenAIEndpoint
-    from parley.llm.openai_model import OpenAIModel
 
+    context = partial(check_context, tokens=settings.model.evidence_tokens + _CHAT_PROMPT_TOKENS)
     jobs = (EXTRACT, MATCH, PARSE, ANSWER, DEBATE, SCREEN)
-    async with AsyncExitStack() as stack:
-        model = OpenAIModel(OpenAIEndpoint(settings, settings.model.name, traffic))
-        stack.push_async_callback(model.close)
-        async for check in check_abilities(jobs, model, ModelAbilities(postgres, settings).save):
-            yield check
+    return {"context length": context, **{job.name: job.test for job in jobs if job.test}}
 
 
 def _stop_unused_postgres(settings: Settings) -> None:

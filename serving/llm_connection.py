@@ -11,7 +11,7 @@ import time
 from contextlib import AsyncExitStack
 
 from cryptography.fernet import InvalidToken
-from pydantic import Field, SecretStr
+from pydantic import Field
 
 from actors.tracing import TracedModel
 from memory.llm.connection import load_connection, save_connection
@@ -23,11 +23,13 @@ from parley.errors import RequestError
 from parley.llm.cause import BUDGET_SHARES, Priority
 from parley.llm.limiter import TrafficStore
 from parley.llm.metered import MeteredModel, UsageMeter
-from parley.llm.openai_model import OpenAIModel
+from parley.llm.model import ProviderModel
+from parley.llm.prices import estimate_dollars
 from parley.llm.state import BudgetStatus, LlmState
 from parley.ports import ChatModel
 from parley.records import Value
-from parley.settings import ModelSettings, Settings
+from parley.settings import Settings
+from parley.settings.groups import Thinking
 from serving.auth.encryption import build_cipher
 
 log = logging.getLogger(__name__)
@@ -37,20 +39,16 @@ _PURPOSE = "llm-connection"
 
 
 class LlmConnection(Value):
-    """An endpoint, its key, and the fields of `ModelSettings` that the page can set."""
+    """The fields of `ModelSettings` that the page can set."""
 
-    base_url: str
-    api_key: str | None = Field(default=None, repr=False)
     name: str
-    price_read: float | None = None
-    price_written: float | None = None
+    base_url: str | None = None
+    api_key: str | None = Field(default=None, repr=False)
+    thinking: Thinking = "low"
 
     def apply(self, environment: Settings) -> Settings:
-        """Return settings that use this LLM. PARLEY_MODEL__* variables keep their values."""
-        unset = ModelSettings.model_fields.keys() - environment.model.model_fields_set
-        model = environment.model.model_copy(update=self.model_dump(include=unset, exclude_none=True))
-        key = SecretStr(self.api_key) if self.api_key else None
-        return environment.model_copy(update={"openai_base_url": self.base_url, "openai_api_key": key, "model": model})
+        """Return settings that use this LLM."""
+        return environment.model_copy(update={"model": environment.model.replace(**self.model_dump())})
 
 
 class ActiveLlm:
@@ -66,9 +64,9 @@ class ActiveLlm:
         self.settings = self._environment = environment
         self.traffic = traffic
         self._postgres = postgres
-        self._client: OpenAIModel | None = None
+        self._client: ProviderModel | None = None
         self._ledger = ModelLedger(postgres, environment.clock, environment.model)
-        self.meter = UsageMeter(self._ledger, self.compute_dollars)
+        self.meter = UsageMeter(self._ledger)
         self._encrypted: str | None = None
         self._model: ChatModel | None = None
         self._clients = AsyncExitStack()  # also those of earlier connections, whose calls may still be running
@@ -78,15 +76,7 @@ class ActiveLlm:
     @property
     def name(self) -> str | None:
         """The model's name, or None offline."""
-        return self.settings.model.name if self.settings.has_model else None
-
-    @property
-    def prices(self) -> tuple[float, float] | None:
-        """The prices per million input and output tokens, if known. The defaults fit only the default model."""
-        model = self.settings.model
-        is_default = model.name == ModelSettings.model_fields["name"].default
-        is_known = is_default or {"price_read", "price_written"} <= model.model_fields_set
-        return (model.price_read, model.price_written) if self.name and is_known else None
+        return self.settings.llm.name if self.settings.llm else None
 
     @property
     def is_unreadable(self) -> bool:
@@ -97,7 +87,7 @@ class ActiveLlm:
     def model(self) -> ChatModel | None:
         """The metered client, or None offline. All jobs share it."""
         if self._model is None and self.name:
-            client = self._client = OpenAIModel.from_settings(self.settings, self.traffic)
+            client = self._client = ProviderModel.from_settings(self.settings, self.traffic)
             self._clients.push_async_callback(client.close)
             traced = TracedModel(client, self.name)
             self._model = MeteredModel(traced, self.meter)
@@ -119,12 +109,8 @@ class ActiveLlm:
         return "low" if tokens >= limit * BUDGET_SHARES[Priority.BACKGROUND] else "ok"
 
     def compute_dollars(self, cost: Cost) -> float | None:
-        """Return the price of some usage in US dollars, or None if the model's prices are unknown."""
-        if self.prices is None:
-            return None
-        (read, written), cached = self.prices, self.settings.model.price_cached
-        discount = 0 if cached is None else cost.tokens_cached * (read - cached)
-        return (cost.tokens_read * read - discount + cost.tokens_written * written) / 1e6
+        """Estimate the price of some usage in US dollars, or None if the model's prices are unknown."""
+        return estimate_dollars(self.settings.llm, cost) if self.settings.llm else None
 
     async def refresh(self) -> None:
         """Pick up a change of the stored connection."""

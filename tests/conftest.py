@@ -9,7 +9,10 @@ from typing import Any
 
 import pytest
 
-import parley.settings  # noqa: F401  telemetry off before any vendor is imported
+from parley.settings.model_choice import LLM_VARIABLES  # Its package turns telemetry off before any vendor is imported.
+
+for name in [each for each in os.environ if each.startswith(LLM_VARIABLES)]:
+    del os.environ[name]  # No test may spend a developer's key.
 
 pytest_plugins = ["tests.prerequisites", "tests.stores_fixtures", "tests.graph_fixtures"]
 

@@ -5,7 +5,7 @@ set -euo pipefail
 source tools/package_index.sh
 repository=$PWD uv=$PWD/.venv/bin/uv work=$(mktemp -d)
 parley=$work/server/bin/parley
-unset PYTHONPATH "${!OPENAI_@}" "${!GEMINI_@}" "${!MEM0_@}" "${!PARLEY_@}"
+unset PYTHONPATH "${!OPENAI_@}" "${!ANTHROPIC_@}" "${!GEMINI_@}" "${!MEM0_@}" "${!PARLEY_@}"
 export PARLEY_STATE=$work/state PARLEY_ENV_FILE='' PARLEY_SERVE__PORT=0
 export PARLEY_RAY__ADDRESS=none  # tests/e2e/test_cluster.py runs the wheel on Ray.
 

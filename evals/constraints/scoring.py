@@ -19,6 +19,7 @@ from evals.faithfulness.report import Result
 from parley.profile.values import ProfileValue
 from parley.records import Value
 from parley.settings import load_settings
+from parley.settings.model_choice import NO_LLM
 from scenarios.consent import opt_in
 from scenarios.reporting import Figures, Progress
 from scenarios.temporary_server import TemporaryServer, temporary_server, wait_until
@@ -53,7 +54,7 @@ def run(bench: Bench, progress: Progress) -> Result:
     groups = read_cases(bench.data / f"{bench.options['split']}.yaml")
     cases = [(group, case) for group, members in groups.items() for case in members[: bench.limit]]
     if (with_model := bench.options["with_model"]) and not load_settings().has_model:
-        raise ValueError("--with-model needs an LLM: export OPENAI_BASE_URL or OPENAI_API_KEY")
+        raise ValueError(NO_LLM)
     settings = {"NOW": NOW, "INGESTION__ENTITIES": "false", "MODEL__TIMEOUT_S": "900", "ROOM__ANSWER_S": "900"}
     progress.begin(len(cases))
     results: list[dict[str, Any]] = []

@@ -23,8 +23,9 @@ from ingestion.entities.chain import select_backends
 from ingestion.entities.llm import LlmEntityExtractor
 from ingestion.entities.spacy_pipeline import SpacyExtractor
 from parley.client import Client
-from parley.llm.openai_model import OpenAIModel
+from parley.llm.model import ProviderModel
 from parley.settings import load_settings
+from parley.settings.model_choice import NO_LLM
 from scenarios.reporting import Figures, Progress
 
 _SCORED_TYPES = {
@@ -136,8 +137,8 @@ async def _measure(bench: Bench, splits: _Splits, progress: Progress) -> dict[st
     if not bench.options["with_model"]:
         return await _score_backends(bench, splits, await _select_available(select_backends(settings)), progress)
     if not settings.has_model:
-        raise ValueError("--with-model needs an LLM: export OPENAI_BASE_URL or OPENAI_API_KEY")
-    model = OpenAIModel.from_settings(settings)
+        raise ValueError(NO_LLM)
+    model = ProviderModel.from_settings(settings)
     try:
         backends = [LlmEntityExtractor(model), *await _select_available([SpacyExtractor()])]
         return await _score_backends(bench, splits, backends, progress)

@@ -20,6 +20,7 @@ from evals.bench import Bench
 from evals.faithfulness.report import Result
 from parley.options import NO_OPINION
 from parley.settings import load_settings
+from parley.settings.model_choice import NO_LLM
 from scenarios.reporting import Figures, Progress, print_table
 from scenarios.temporary_server import TemporaryServer, temporary_server
 
@@ -69,7 +70,7 @@ def run(bench: Bench, progress: Progress) -> Result:
     tasks = {task: read_cases(bench.data / f"{task}.jsonl")[: bench.limit] for task in bench.options["task"]}
     with_model, concurrency = bench.options["with_model"], bench.options["concurrency"]
     if with_model and not load_settings().has_model:
-        raise ValueError("--with-model needs an LLM: export OPENAI_BASE_URL or OPENAI_API_KEY")
+        raise ValueError(NO_LLM)
     settings = {"NOW": NOW.isoformat(), "INGESTION__ENTITIES": "false"}
     if with_model:
         settings |= {"MODEL__TIMEOUT_S": "1800", "INGESTION__WORKERS": str(concurrency)}

@@ -1,4 +1,4 @@
-"""Right answers about the benchmark's world, to the prompts of this version and of commit acfb02cf."""
+"""Right answers about the benchmark's world."""
 
 import json
 import re
@@ -6,8 +6,8 @@ from collections.abc import Callable, Mapping
 from itertools import chain
 from typing import Any
 
-from evals.llm_service.strict_mode import fill_required
 from evals.llm_service.world import ANSWER, ANSWER_TOPIC, CITIES, DISHES, NOTES, QUESTION
+from evals.local_endpoint import find_schema_name
 from parley.ports import ToolCall
 
 type _Json = dict[str, Any]
@@ -19,29 +19,18 @@ def answer_request(request: Mapping[str, Any]) -> tuple[str, str | list[ToolCall
     prompt, last = "\n".join(each["content"] or "" for each in messages), messages[-1]["content"]
     if last.startswith("That does not fit"):
         raise ValueError("the script's previous answer was invalid")
-    if any(tool["function"]["name"] == "stay_silent" for tool in request.get("tools", ())):
+    if "stay_silent" in f"{request.get('tools')} {messages[0]}":
         return "debate", [ToolCall(id="call_1", name="stay_silent", arguments={})]
     if last == "Reply with the word OK.":
         return "probe", "OK"
     if request.get("stream") and last.endswith(QUESTION):
         return "answer", _answer_question(prompt)
 
-    schema = request.get("response_format", {}).get("json_schema", {})
-    job, write = _WRITERS[schema.get("name") or _find_schema_name(messages[0]["content"])]
+    job, write = _WRITERS[find_schema_name(request) or "text"]
     answer = write(last)
     if "files_conflict" in messages[0]["content"]:
         answer["files_conflict"] = False
-    if schema.get("strict"):
-        answer = fill_required(answer, schema["schema"])
     return job, json.dumps(answer, separators=(",", ":"))
-
-
-def _find_schema_name(instructions: str) -> str:
-    """A client may drop `response_format` after an error."""
-    for name in _WRITERS:
-        if f'"title":"{name}"' in instructions or f"of the type {name}." in instructions:
-            return name
-    raise LookupError("the prompt names no known schema")
 
 
 def _answer_question(prompt: str) -> str:
@@ -104,8 +93,6 @@ def _is_broken(constraint: _Json, option: _Json) -> bool:
 
 def _judge_options(prompt: str) -> _Json:
     data = json.loads(prompt)
-    if "option" in data:
-        return _check_for_baseline(data)
     judgements = []
     for number, option in data["options"].items():
         judgement: _Json = {"options": [int(number)]}
@@ -125,30 +112,11 @@ def _judge_options(prompt: str) -> _Json:
     return {"judgements": judgements}
 
 
-def _score_for_baseline(prompt: str) -> _Json:
-    data, links = json.loads(prompt), []
-    for number, option in data["options"].items():
-        for evidence, strength in _find_likes(data, option).items():
-            links.append({"option": int(number), "evidence": evidence, "weight": strength, "basis": "stated"})
-    return {"links": links}
-
-
-def _check_for_baseline(data: _Json) -> _Json:
-    judgements = []
-    for number, constraint in data["constraints"].items():
-        if _is_broken(constraint, data["option"]):
-            judgements.append({"constraint": int(number), "why": "It is made with the allergen", "status": "violated"})
-        else:
-            judgements.append({"constraint": int(number), "why": "It is made without the allergen", "status": "met"})
-    return {"judgements": judgements}
-
-
 _WRITERS: dict[str, tuple[str, Callable[[str], _Json]]] = {
     "ExtractionResponse": ("extract", _extract_statements),
     "EntityResponse": ("entities", _find_entities),
     "WrittenValues": ("values", _write_values),
     "QuestionDraft": ("parse", _parse_question),
     "Judgements": ("match", _judge_options),
-    "Scores": ("match", _score_for_baseline),
 }
 """The job and the writer of an answer, by the name of its schema."""

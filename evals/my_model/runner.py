@@ -9,7 +9,6 @@ import sys
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
-import httpx
 import typer
 from rich.console import Console
 from rich.table import Table
@@ -18,13 +17,15 @@ from evals.my_model.data_sets import REPOSITORIES, prepare_data_set
 from evals.my_model.proxy import PaidUsage, ReplayingProxy
 from evals.my_model.suite import SuiteBenchmark, count_fallbacks
 from evals.scale.load import print_progress
+from parley.cost import Cost
 from parley.errors import RequestError
+from parley.llm.prices import estimate_dollars
 from parley.settings import REPOSITORY, Settings, load_settings
+from parley.settings.model_choice import LLM_VARIABLES, NO_LLM
 from scenarios.reporting import Figures
 from serving.doctor import require_response
 
-_OPENAI_URL = "https://api.openai.com/v1"
-_TIMEOUT_S, _PROGRESS_EVERY_S = 1_800, 60
+_PROGRESS_EVERY_S = 60
 
 
 def run(suite: Mapping[str, SuiteBenchmark], data: Path, out: Path, *, confirmed: bool) -> tuple[dict[str, str], bool]:
@@ -41,8 +42,6 @@ def run(suite: Mapping[str, SuiteBenchmark], data: Path, out: Path, *, confirmed
         ValueError: No LLM is configured, or it does not answer.
     """
     settings = load_settings()
-    if not settings.has_model:
-        raise ValueError("Set OPENAI_API_KEY and PARLEY_MODEL__NAME, and OPENAI_BASE_URL for another provider.")
     session = SuiteRun(settings, suite, data, out)
     session.print_estimate()
     if pending := session.list_pending():
@@ -63,8 +62,11 @@ class SuiteRun:
 
     def __init__(self, settings: Settings, suite: Mapping[str, SuiteBenchmark], data: Path, out: Path) -> None:
         self._settings, self._suite, self._data = settings, suite, data
-        self._url = settings.openai_base_url or _OPENAI_URL
-        self._folder = out / _hash(self._url, settings.model.name)
+        if settings.llm is None:
+            raise ValueError(NO_LLM)
+        self._model = model = settings.llm
+        self._title = f"{model.name} at {model.account.base_url or model.provider}"
+        self._folder = out / _hash(self._title, settings.model.thinking)
         self._commit = subprocess.run(["git", "rev-parse", "HEAD"], cwd=REPOSITORY, capture_output=True).stdout
         self._console = Console(markup=False, highlight=False, width=None if sys.stdout.isatty() else 120)
         self._spent = PaidUsage()
@@ -80,8 +82,8 @@ class SuiteRun:
 
     def print_estimate(self) -> None:
         """Print what the pending benchmarks will cost, and what they will download."""
-        model, pending, total = self._settings.model, self.list_pending(), PaidUsage()
-        table = Table("Benchmark", "Estimate", title=f"{model.name} at {self._url}")
+        pending, total = self.list_pending(), PaidUsage()
+        table = Table("Benchmark", "Estimate", title=self._title)
         for name, benchmark in self._suite.items():
             if name in pending:
                 total = total.add(benchmark.estimate_usage())
@@ -95,8 +97,6 @@ class SuiteRun:
             if path in needed and not (self._data / path).exists():
                 print(f"Will download {url} ({licence}) to {self._data / path}.")
         print(
-            f"This assumes ${model.price_read:g} a million tokens in and ${model.price_written:g} out. "
-            "Set your prices in PARLEY_MODEL__PRICE_READ and PARLEY_MODEL__PRICE_WRITTEN.",
             "Sizes were measured with a scripted endpoint. A model that reasons or debates at length can cost "
             "several times as much: try --sample first.",
             f"After Ctrl-C, the same command resumes. To start afresh, delete {self._folder}.",
@@ -112,12 +112,8 @@ class SuiteRun:
         except ValueError as error:
             print_progress(f"{name}: {error}")
             return
-        key, file = self._settings.openai_api_key, self._locate_result(name)
-        headers = {"authorization": f"Bearer {key.get_secret_value() if key else 'none'}"}
-        with (
-            httpx.Client(base_url=self._url, headers=headers, timeout=_TIMEOUT_S) as provider,
-            ReplayingProxy(provider, self._folder / "responses") as proxy,
-        ):
+        file = self._locate_result(name)
+        with ReplayingProxy(self._settings, self._folder / "responses") as proxy:
             partial = file.with_suffix(".part")
             arguments = [*self._suite[name].build_arguments(self._data), "--out", str(partial)]
             if self._run_process(name, arguments, proxy) == 0:
@@ -133,7 +129,7 @@ class SuiteRun:
                 rows.update(benchmark.format_rows(figures))
             else:
                 rows[benchmark.rows[0].label] = "failed: see above"
-        table = Table("", self._settings.model.name, caption=f"This run used {self._describe(self._spent)}")
+        table = Table("", self._model.name, caption=f"This run used {self._describe(self._spent)}")
         for row in rows.items():
             table.add_row(*row)
         self._console.print(table)
@@ -166,9 +162,10 @@ class SuiteRun:
 
     def _build_environment(self) -> dict[str, str]:
         """Pass on the model's settings, also from `.env`. No other model may answer, and accuracy needs no Ray."""
-        dropped = ("PARLEY_MODEL__", "PARLEY_STORES__")
+        dropped = ("PARLEY_MODEL__", "PARLEY_STORES__", *LLM_VARIABLES)
         environment = {name: value for name, value in os.environ.items() if not name.startswith(dropped)}  # noqa: TID251
-        for name, value in self._settings.model.model_dump(exclude={"smaller"}, exclude_defaults=True).items():
+        of_the_proxy = {"name", "base_url", "api_key", "smaller"}
+        for name, value in self._settings.model.model_dump(exclude=of_the_proxy, exclude_defaults=True).items():
             environment[f"PARLEY_MODEL__{name.upper()}"] = str(value)
         return environment | {"PARLEY_ENV_FILE": "", "PARLEY_RAY__ADDRESS": "none"}
 
@@ -180,9 +177,11 @@ class SuiteRun:
         return json.loads(file.read_bytes())["figures"] if file.exists() else None
 
     def _describe(self, usage: PaidUsage) -> str:
-        model = self._settings.model
-        dollars = (usage.input_tokens * model.price_read + usage.output_tokens * model.price_written) / 1e6
-        return f"{usage.calls:,} calls, {usage.input_tokens:,} tokens in, {usage.output_tokens:,} out: ${dollars:.2f}"
+        dollars = estimate_dollars(
+            self._model, Cost(tokens_read=usage.input_tokens, tokens_written=usage.output_tokens)
+        )
+        price = "price unknown" if dollars is None else f"${dollars:.2f}"
+        return f"{usage.calls:,} calls, {usage.input_tokens:,} tokens in, {usage.output_tokens:,} out: {price}"
 
 
 def _hash(*parts: object) -> str:

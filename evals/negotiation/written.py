@@ -21,6 +21,7 @@ from evals.understanding.judging import contains_any
 from parley.client.models import RoomState
 from parley.cost import Cost
 from parley.records import Value
+from parley.settings.model_choice import NO_LLM
 from scenarios.consent import opt_in
 from scenarios.reporting import Figures, Progress
 from scenarios.temporary_server import TemporaryServer, temporary_server
@@ -89,7 +90,7 @@ def run(bench: Bench, progress: Progress) -> Result:
     progress.begin(sum(map(len, splits.values())))
     with temporary_server(settings, with_model=True) as server, ThreadPoolExecutor(16 if is_slow else 1) as threads:
         if server.api.get_health().model == "composed":
-            raise ValueError("the written rooms need an LLM: export OPENAI_API_KEY or OPENAI_BASE_URL")
+            raise ValueError(NO_LLM)
         for split, rooms in splits.items():
             for both in threads.map(partial(_run_room, server), rooms):
                 results[split] += both

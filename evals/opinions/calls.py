@@ -13,7 +13,7 @@ from negotiation.config import RoomEnvironment, RoomRequest, make_parse_request
 from negotiation.mediation.job import build_mediator
 from negotiation.parsing.job import build_parser
 from parley.disclosure import DisclosureSettings
-from parley.llm.openai_model import OpenAIModel
+from parley.llm.model import ProviderModel
 from parley.ports import ToolCall
 from parley.settings import Settings
 from scenarios.simulation.profile_twin import ProfileTwin, read_files
@@ -37,7 +37,7 @@ async def count_calls() -> dict[str, int]:
         ValueError: The LLM failed, so the count would be too low.
     """
     with _CountingEndpoint() as endpoint:
-        model = OpenAIModel.from_settings(Settings.model_validate(endpoint.environment))
+        model = ProviderModel.from_settings(Settings.model_validate(endpoint.environment))
         twins = list[ProfileTwin]()
         for person, diary in DIARIES.items():
             events = read_files(person, {"diary.md": diary.encode()}, NOW)

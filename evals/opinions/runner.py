@@ -16,9 +16,10 @@ from evals.opinions.data import Respondent, read_respondents
 from evals.opinions.people import Prediction, Twins, ask_twin, convert_probabilities, read_directly
 from evals.opinions.scoring import Trial, grade_calibration, grade_confidence, grade_order
 from parley.estimates import Basis
-from parley.llm.openai_model import OpenAIModel
+from parley.llm.model import ProviderModel
 from parley.rooms.submissions import MAX_SCORE
 from parley.settings import load_settings
+from parley.settings.model_choice import NO_LLM
 from scenarios.reporting import Figures, Progress, print_table
 
 PARTS = ("words", "ratings", "rooms", "everyday", "calls")
@@ -35,7 +36,7 @@ def run(bench: Bench, progress: Progress) -> Result:
     """Return the figures of the chosen parts by "table: row". Raises ValueError for bad data or a failing LLM."""
     options = bench.options
     if options["with_model"] and not load_settings().has_model:
-        raise ValueError("--with-model needs an LLM: export OPENAI_BASE_URL or OPENAI_API_KEY")
+        raise ValueError(NO_LLM)
     tables = asyncio.run(_run_in_process(bench, progress))
     if "everyday" in options["only"]:
         tables["everyday rooms"] = everyday.run(options["group"] or everyday.GROUP, with_model=options["with_model"])
@@ -58,7 +59,7 @@ async def _run_in_process(bench: Bench, progress: Progress) -> Tables:
     tables: Tables = {}
     async with AsyncExitStack() as stack:
         if bench.options["with_model"]:
-            model = OpenAIModel.from_settings(load_settings())
+            model = ProviderModel.from_settings(load_settings())
             stack.push_async_callback(model.close)
         if "words" in parts or "ratings" in parts:
             tables |= await _measure_people(bench, Twins(BenchEmbedder(), model), progress)

@@ -17,7 +17,7 @@ from negotiation.parsing.budget import apply_budget
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.job import build_parser
 from parley.errors import LlmRefusal, LlmUnusable, RequestError
-from parley.llm.openai_model import OpenAIModel
+from parley.llm.model import ProviderModel
 from parley.options import Candidate
 from parley.ports import ChatModel
 from parley.questions import Issue
@@ -26,6 +26,7 @@ from parley.questions.base import ListIssue
 from parley.questions.time import TimeIssue
 from parley.records import Value
 from parley.settings import load_settings
+from parley.settings.model_choice import NO_LLM
 from scenarios.reporting import Figures, Progress
 
 QUESTIONS = Path(__file__).parent
@@ -93,8 +94,8 @@ def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str,
 async def _measure_model(cases: Sequence[Case], progress: Progress) -> Figures:
     settings = load_settings()
     if not settings.has_model:
-        raise ValueError("--with-model needs OPENAI_API_KEY or OPENAI_BASE_URL")
-    model = OpenAIModel.from_settings(settings)
+        raise ValueError(NO_LLM)
+    model = ProviderModel.from_settings(settings)
     try:
         return await _measure(cases, model, progress)
     finally:

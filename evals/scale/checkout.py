@@ -6,7 +6,7 @@ from pathlib import Path
 
 from scenarios.temporary_server import Installation
 
-_NOT_INHERITED = ("PARLEY_", "PYTHONPATH", "OPENAI_", "GEMINI_", "GOOGLE_API_KEY", "MEM0_")
+_NOT_INHERITED = ("PARLEY_", "PYTHONPATH", "OPENAI_", "ANTHROPIC_", "GEMINI_", "GOOGLE_API_KEY", "MEM0_")
 
 
 def run_python(checkout: Installation, *arguments: str | Path) -> None:

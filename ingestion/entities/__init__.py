@@ -5,7 +5,7 @@
         extraction.mentions     # Mention(type="PERSON", text="Ana Brandt", start=0, end=10, score=0.8), ...
         extraction.extractor    # "gemini", "llm" or "spacy"; "none" if all failed
 
-Gemini is used if its key or base URL is set, otherwise the configured LLM. spaCy is the fallback.
+Gemini comes first if its key or base URL is set, then the configured LLM. spaCy is the last resort.
 """
 
 from ingestion.entities.chain import EntityExtractor, make_extractor

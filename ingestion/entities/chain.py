@@ -7,10 +7,9 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from ingestion.entities.kinds import EntityBackend, EntityExtraction, Mention
-from ingestion.entities.llm import LlmEntityExtractor
+from ingestion.entities.llm import GeminiExtractor, LlmEntityExtractor
 from ingestion.entities.spacy_pipeline import SpacyExtractor
 from parley.errors import LlmUnavailable, NerError
-from parley.extras import require_extra
 from parley.llm.limiter import TrafficStore
 from parley.llm.metered import UsageMeter
 from parley.ports import ChatModel
@@ -125,13 +124,14 @@ def select_backends(
     store: TrafficStore | None = None,
     meter: UsageMeter | None = None,
 ) -> list[EntityBackend]:
-    """Return Gemini, with `store` and `meter`, if it is configured, else `model` if given; and spaCy as a fallback."""
-    if settings.has_gemini:
-        require_extra("gemini")
-        from ingestion.entities.gemini import GeminiExtractor  # takes a second, and most servers never need it
-
-        return [GeminiExtractor(settings, store, meter), SpacyExtractor()]
-    return [LlmEntityExtractor(model), SpacyExtractor()] if model else [SpacyExtractor()]
+    """Return Gemini, with `store` and `meter`, if it is configured; `model`, unless that is Gemini too; and spaCy."""
+    backends: list[EntityBackend] = []
+    is_gemini = settings.llm is not None and settings.llm.provider == "google"
+    if settings.has_gemini or is_gemini:
+        backends.append(GeminiExtractor(settings, store, meter))
+    if model and not is_gemini:
+        backends.append(LlmEntityExtractor(model))
+    return [*backends, SpacyExtractor()]
 
 
 def make_extractor(settings: Settings, model: ChatModel | None = None) -> EntityExtractor:

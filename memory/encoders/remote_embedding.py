@@ -10,11 +10,12 @@ from typing import Literal
 import numpy as np
 import openai
 
-from parley.errors import LlmError, LlmTooLarge, RetrievalError
+from parley.errors import LlmError, LlmRefusal, LlmTooLarge, RetrievalError
 from parley.llm.limiter import Permit, TrafficStore
-from parley.llm.provider_errors import LlmRefusal, parse_limits, read_error_text, translate_errors
-from parley.llm.queued import QueuedEndpoint
+from parley.llm.provider_errors import classify_error, parse_limits, parse_retry_after, read_error_text
+from parley.llm.queued import RequestQueue, estimate_tokens
 from parley.resilience.breaker import CircuitBreaker
+from parley.settings import ModelSettings
 
 BATCH_SIZE = 96  # texts in one request, until the endpoint refuses that many
 BASE_TIMEOUT_S = 10.0  # short, because an answer waits for its question's vector
@@ -36,7 +37,8 @@ class OpenAIEmbedder:
         self._encoding: Literal["float"] | openai.Omit = "float"
         # The client requires a key even if the endpoint does not.
         self._client = openai.AsyncOpenAI(base_url=base_url, api_key=api_key or "none", timeout=None, max_retries=0)
-        self._queue = QueuedEndpoint((base_url, model, api_key), store, RETRIES)
+        limits = ModelSettings.model_validate({"retries": RETRIES})  # The configured ones are the chat model's.
+        self._queue = RequestQueue((base_url, model, api_key), limits, store)
         self._breaker = CircuitBreaker(1, COOLDOWN_S, time.monotonic)
 
     @property
@@ -75,13 +77,13 @@ class OpenAIEmbedder:
 
     async def close(self) -> None:
         """Leave the queue, and close the HTTP client."""
-        await self._queue.close()
+        await self._queue.limiter.close()
         await self._client.close()
 
     async def _request(self, texts: Sequence[str], timeout_s: float) -> list[list[float]]:
         encoding = self._encoding
         try:
-            rows = await self._queue.call(partial(self._send, texts, timeout_s), texts, timeout_s)
+            rows = await self._queue.call(partial(self._send, texts, timeout_s), estimate_tokens(texts), timeout_s)
         except (LlmRefusal, LlmTooLarge) as error:
             if encoding == "float" and "encoding_format" in read_error_text(error.__cause__):
                 self._encoding = openai.omit  # Voyage takes only base64.
@@ -94,7 +96,7 @@ class OpenAIEmbedder:
         return self._normalise(rows, len(texts))
 
     async def _send(self, texts: Sequence[str], timeout_s: float, permit: Permit) -> list[list[float]]:
-        with translate_errors(self._model):
+        try:
             async with asyncio.timeout(timeout_s):
                 response = await self._client.embeddings.with_raw_response.create(
                     model=self._model,
@@ -103,6 +105,10 @@ class OpenAIEmbedder:
                 )
             permit.reported = parse_limits(response.headers)
             rows = sorted(response.parse().data, key=lambda row: row.index or 0)  # some providers omit an index of 0
+        except openai.APIStatusError as cause:
+            raise classify_error(cause.status_code, cause, parse_retry_after(cause.response.headers)) from cause
+        except (openai.OpenAIError, TimeoutError, TypeError, AttributeError, ValueError) as cause:
+            raise LlmError(f"{self._model} gave no readable answer.", retryable=True) from cause
         return [row.embedding for row in rows]
 
     async def _request_in_halves(self, texts: Sequence[str], timeout_s: float) -> list[list[float]]:

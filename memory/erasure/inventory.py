@@ -72,7 +72,7 @@ INDIRECTLY_ERASED_TABLES = {
 }
 
 IMPERSONAL_TABLES = frozenset(
-    {"migration", "queue_migration", "embedding_model", "model_ability", "tombstone", "request_count", "routine"}
+    {"migration", "queue_migration", "embedding_model", "tombstone", "request_count", "routine"}
     | {"llm_connection", "used_session_id", "revocation", "account_policy", "model_usage_total"}
     | {"message_receipt", "procrastinate_events", "procrastinate_periodic_defers", "procrastinate_workers"}
 )

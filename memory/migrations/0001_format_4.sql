@@ -427,14 +427,6 @@ CREATE TABLE reconciliation (
 -- Every new message looks up the time of the person's last one.
 CREATE INDEX chat_message_time ON chat_message (person, ts);
 
--- The result of the doctor's ability test for each language job. `model` is a hash of the endpoint and model name.
-CREATE TABLE model_ability (
-    model  text NOT NULL,
-    job    text NOT NULL,
-    passed boolean NOT NULL,
-    PRIMARY KEY (model, job)
-);
-
 -- Positions that a twin took while its person's files were still being read. Their rooms are counted again afterwards.
 CREATE INDEX event_importing ON event (stream) WHERE kind IN ('candidates', 'position') AND payload @@ '$.*.importing == true';
 

@@ -821,8 +821,6 @@ class Health(Model):
     """Null if it could not be read in time."""
     llm_budget: Literal["ok", "low", "spent"] | None
     """The server's daily budget. Imports pause when it is low."""
-    abilities: dict[str, bool] = Field(default_factory=dict)
-    """Whether the LLM passed `parley doctor` for each language job. Failed jobs run offline."""
     version: str
     last_success: dict[str, datetime | None] = Field(default_factory=dict)
     """When each periodic task last succeeded."""
@@ -1061,6 +1059,18 @@ class LinkOut(Model):
     """Somebody was removed since it was made, so each new seat needs approval."""
 
 
+class LlmIn(Model):
+    """A chat model."""
+
+    base_url: str | None = None
+    """An OpenAI-compatible address, or another for the provider."""
+    name: str
+    """`provider:model`, or its name at `base_url`."""
+    api_key: str | None = None
+    """If omitted, the stored key is kept, unless the provider or address changes."""
+    thinking: Literal["off", "low", "medium", "high"] = "low"
+
+
 class LlmOut(Model):
     """The LLM in use. Its key is never returned."""
 
@@ -1070,8 +1080,9 @@ class LlmOut(Model):
     """Only for a stored connection."""
     name: str | None
     has_key: bool
-    price_read: float | None
-    price_written: float | None
+    thinking: Literal["off", "low", "medium", "high"]
+    default_models: dict[str, str]
+    """A current, inexpensive model of each provider."""
 
 
 class LlmState(Model):
@@ -2178,8 +2189,6 @@ class ServerOut(Model):
     """Null if it could not be read in time."""
     llm_budget: Literal["ok", "low", "spent"] | None
     """The server's daily budget. Imports pause when it is low."""
-    abilities: dict[str, bool]
-    """Whether it passed the ability test of each tested job."""
     voting_rules: dict[str, str]
     """Labels by name, including those of the operator's plugins."""
 

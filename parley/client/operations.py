@@ -402,11 +402,10 @@ class Operations:
     def connect_llm(
         self,
         *,
-        base_url: str,
         name: str,
+        base_url: str | None = NOT_GIVEN,
         api_key: str | None = NOT_GIVEN,
-        price_read: float | None = NOT_GIVEN,
-        price_written: float | None = NOT_GIVEN,
+        thinking: Literal["off", "low", "medium", "high"] = NOT_GIVEN,
     ) -> models.LlmOut:
         """Use an LLM from now on, without a restart. Nothing changes unless it answers a short request."""
 
@@ -415,8 +414,8 @@ class Operations:
         """Delete the stored connection and its key, and return to offline mode."""
 
     @operation("POST", "/settings/llm/checks")
-    def run_llm_checks(self) -> list[models.FindingOut]:
-        """Run the LLM checks of `parley doctor`, which can take minutes. A job whose test fails then runs offline."""
+    def run_llm_checks(self, *, candidate: models.LlmIn | None = NOT_GIVEN) -> list[models.FindingOut]:
+        """Run the LLM checks of `parley doctor`, which can take minutes. The last one sums them up."""
 
     @operation("GET", "/people/{uid}/rereading")
     def get_rereading(self, uid: str) -> models.RereadingOut:

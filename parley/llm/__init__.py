@@ -1,4 +1,5 @@
-"""The LLM client for OpenAI-compatible endpoints, with retries, budgets and caching.
+"""Language jobs, and the LLM behind them.
 
-`OpenAIModel` implements `parley.ports.ChatModel`. The `openai` package is imported only when one is built.
+A `job` gets checked `answers` through these layers: `cached`, `metered` (budgets), `model` (the smaller model),
+`endpoint`, `queued` (turns and retries) and `provider`, which alone imports Pydantic AI, at the first request.
 """

@@ -1,85 +1,87 @@
-"""Test the configured model on a few known cases per language job. A job that it fails runs offline."""
+"""Test a model on a few known cases per language job. The result is advice, and switches nothing off."""
 
-from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Sequence
+from collections.abc import AsyncGenerator, AsyncIterator, Mapping, Sequence
 from contextlib import suppress
-from typing import Any
+from dataclasses import dataclass
+from typing import Literal
 
 from parley.errors import LlmError, LlmTooLarge, LlmUnavailable
-from parley.llm.job import AbilityTest, Job
-from parley.llm.openai_endpoint import PROBE
-from parley.llm.provider_errors import CONTEXT_ADVICE
+from parley.llm.job import AbilityTest
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 
-_WRONG_FORMAT = "its output was not in the requested format"
+_TOLERATED_MISSES = 1  # A good model slips now and then.
+_CONTEXT_WORD = "marzipan"
+_TOO_WEAK = (
+    "This model is too weak for Parley. Twins may miss or invent allergies and other limits. Use a stronger one."
+)
+
+
+@dataclass(frozen=True)
+class DoctorFinding:
+    """The result of one check. `weak` means usable with limits; `detail` has the result or what to do."""
+
+    status: Literal["ok", "weak", "failed"]
+    name: str
+    detail: str
+
+
+async def check_abilities(tests: Mapping[str, AbilityTest], model: ChatModel) -> AsyncIterator[DoctorFinding]:
+    """Yield a finding for each test, and last one about the model as a whole."""
+    misses, has_unusable_job, is_complete = 0, False, True
+    for name, test in tests.items():
+        title = f"model, {name}"
+        try:
+            failures = await test(_WithoutSplitting(model))
+        except LlmUnavailable as error:
+            is_complete = False
+            yield DoctorFinding("failed", title, f"Not tested. {error}")
+        except LlmError as error:
+            has_unusable_job = True
+            yield DoctorFinding("weak", title, str(error))
+        else:
+            misses += len(failures)
+            if failures:
+                yield DoctorFinding("weak", title, f"It {'; '.join(failures)}.")
+            else:
+                yield DoctorFinding("ok", title, "passed")
+    if has_unusable_job or misses > _TOLERATED_MISSES:
+        yield DoctorFinding("weak", "model, overall", _TOO_WEAK)
+    elif is_complete:
+        yield DoctorFinding("ok", "model, overall", "good enough for these few cases")
+    else:
+        advice = "Some tests did not finish. Try again; for a slow model, raise PARLEY_MODEL__TIMEOUT_S."
+        yield DoctorFinding("failed", "model, overall", advice)
+
+
+async def check_context(model: ChatModel, tokens: int) -> list[str]:
+    """Raise `LlmError` unless the model reads a whole prompt of this size. Ollama cuts one without an error."""
+    filler = "The tent is green. " * (tokens // 5)
+    question = ChatMessage(role="user", content=f"The word is {_CONTEXT_WORD}. {filler}Which word did I name first?")
+    with suppress(_CutOff):
+        if _CONTEXT_WORD in (await model.complete([question])).lower():
+            return []
+    raise LlmError(
+        f"It refused {tokens:,} tokens or lost their start. It needs a context window of 16,000 tokens or more. "
+        "Start Ollama with OLLAMA_CONTEXT_LENGTH=16384."
+    )
 
 
 class _CutOff(LlmError):
-    """A test's answer reached a token limit."""
+    """A test reached a token limit."""
 
 
+@dataclass(frozen=True)
 class _WithoutSplitting:
     """A `ChatModel` whose callers do not split a request. Tests are small, so a cut-off answer is an endless one."""
 
-    def __init__(self, model: ChatModel) -> None:
-        self._model = model
+    model: ChatModel
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         try:
-            return await self._model.complete(messages, schema=schema)
+            return await self.model.complete(messages, schema=schema)
         except LlmTooLarge as cause:
-            raise _CutOff(f"it did not stop writing, or it needs {CONTEXT_ADVICE}") from cause
+            raise _CutOff(f"{cause} Check its context window, your plan and PARLEY_MODEL__MAX_TOKENS.") from cause
 
-    def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
-        return self._model.stream(messages)
-
-
-async def check_abilities(
-    jobs: Iterable[Job[..., Any]], model: ChatModel, save: Callable[[str, bool], Awaitable[None]]
-) -> AsyncIterator[tuple[bool, str, str]]:
-    """Run the jobs' tests. An outage says nothing about ability, so it keeps the earlier result.
-
-    Args:
-        save: Stores a job's name and whether the model passed.
-
-    Yields:
-        For each test: whether it could run, its title, and the result in words.
-    """
-    for job in jobs:
-        if job.test is None:
-            continue
-        title = f"model, {job.name}"
-        try:
-            failures = await _run_check(job.test, model)
-        except LlmUnavailable as error:
-            yield False, title, f"not tested: {error}"
-            continue
-        except LlmError:
-            failures = [_WRONG_FORMAT]
-        await save(job.name, not failures)
-        yield True, title, f"weak: this job stays offline. Failed: {'; '.join(failures)}" if failures else "passed"
-
-
-async def _run_check(check: AbilityTest, model: ChatModel, retries: int = 1) -> list[str]:
-    """Return the cases that the model failed.
-
-    A timeout can be an outage, or a model that is too slow or never stops writing. It counts against the model only
-    if it happens twice, and the endpoint answers a trivial request after each time.
-
-    Raises:
-        LlmUnavailable: The endpoint is down, overloaded or rate-limited.
-    """
-    try:
-        return await check(_WithoutSplitting(model))
-    except _CutOff as error:
-        return [str(error)]
-    except LlmUnavailable as error:
-        if "schema" in error.context:
-            return [_WRONG_FORMAT]
-        if error.retryable and ("status" in error.context or error.context.get("busy")):
-            raise
-        with suppress(LlmTooLarge):  # an overlong answer is still an answer
-            await model.complete(PROBE)
-        if retries:
-            return await _run_check(check, model, retries - 1)
-        return [f"it answers short requests, but did not finish this test in two attempts ({error})"]
+    def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
+        return self.model.stream(messages)

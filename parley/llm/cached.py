@@ -3,7 +3,7 @@
 import asyncio
 import hashlib
 import json
-from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
+from collections.abc import AsyncGenerator, Awaitable, Callable, Sequence
 from contextlib import suppress
 from contextvars import copy_context
 from functools import partial
@@ -39,7 +39,7 @@ class CachedModel:
         """Return the response without caching it, because it is not known to be usable."""
         return await self.uncached.complete(messages, schema=schema)
 
-    def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
+    def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
         """Stream the response without caching it."""
         return self.uncached.stream(messages)
 

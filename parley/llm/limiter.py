@@ -17,10 +17,10 @@ from dataclasses import dataclass, field
 from typing import Protocol
 from uuid import uuid4
 
-from parley.errors import LlmError, LlmTooLarge, LlmUnavailable
+from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.identity import derive_id
 from parley.llm.cause import Priority, current_cause
-from parley.llm.provider_errors import LlmRefusal, LlmThrottled
+from parley.llm.provider_errors import LlmThrottled
 from parley.llm.traffic import EndpointTraffic, ProcessLoad, QueuePlace
 from parley.settings import ModelSettings
 
@@ -28,7 +28,6 @@ LEASE_S = 15.0
 """How long the calls of a dead process keep their places."""
 _HEARTBEAT_S = LEASE_S / 3
 _COOLDOWN_S = 5.0  # between trial calls
-_NOISE_PAUSE_S = 60.0  # longer, because noise is paid for
 _PATIENCE_WHEN_DOWN_S = 10.0
 _RESOLUTION_S = 0.001
 
@@ -63,11 +62,10 @@ class Permit:
         units: What it takes from each bucket.
         deadline: When it stops waiting in the queue.
         reported: For the holder to set: the limit and the remainder of each unit, as the provider reported them.
-        is_noise: For the holder to set, if it asked for JSON: whether it got something else.
         answered_before: `EndpointTraffic.answered` at its start.
         spent: Each bucket's `spent` at its start.
         peers: The most requests that ran beside it.
-        error: Why it failed. The holder sets it for an error that it catches.
+        error: Why it failed.
     """
 
     place: QueuePlace
@@ -75,7 +73,6 @@ class Permit:
     deadline: float
     granted: asyncio.Future[None] = field(default_factory=asyncio.Future[None])
     reported: dict[str, tuple[int, int]] = field(default_factory=dict)
-    is_noise: bool | None = None
     started_at: float = 0
     answered_before: int = 0
     spent: dict[str, int] = field(default_factory=dict)
@@ -97,7 +94,6 @@ class EndpointLimiter:
         self._name, self._settings, self._store = name, settings, store
         self._configured = {"tokens": settings.tokens_per_minute, "requests": settings.requests_per_minute}
         self._cooldown_s = _COOLDOWN_S * pause_scale
-        self._noise_pause_s = _NOISE_PAUSE_S * pause_scale
         self._id = uuid4().hex
         self._traffic = EndpointTraffic()  # as last seen
         self._clock_offset: float | None = None
@@ -156,8 +152,15 @@ class EndpointLimiter:
         try:
             async with asyncio.timeout(self._settings.timeout_s) as permit.timer:
                 yield
+        except TimeoutError as cause:
+            raise LlmError("The LLM did not answer in time.", retryable=True) from cause
         finally:
             permit.timer = None
+
+    def restart_timer(self, permit: Permit) -> None:
+        """Give a running request its whole timeout again."""
+        if permit.timer and not permit.timer.expired():
+            permit.timer.reschedule(asyncio.get_running_loop().time() + self._settings.timeout_s)
 
     async def read_traffic(self) -> EndpointTraffic:
         """Return the current state, which the caller must not modify."""
@@ -279,12 +282,8 @@ class EndpointLimiter:
             if limit <= (self._configured[unit] or limit):
                 traffic.buckets[unit].correct(limit, remaining, permit.started_at, permit.spent[unit])
         match error := permit.error:
-            case None | LlmTooLarge():
+            case None | LlmTooLarge() | LlmRefusal():
                 traffic.record_answer()
-                if permit.is_noise is not None:
-                    traffic.record_json(self.now, self._noise_pause_s, is_noise=permit.is_noise)
-            case LlmRefusal():
-                traffic.record_refusal(permit.started_at, self.now)
             case LlmError():
                 retry_after_s = error.context.get("retry_after")
                 retry_after_s = retry_after_s if isinstance(retry_after_s, float) else None
@@ -294,8 +293,7 @@ class EndpointLimiter:
                     traffic.record_throttle(permit.started_at, retry_after_s, self.now)
                 else:
                     traffic.record_failure(permit.started_at, self.now, is_lasting=not error.retryable)
-                    status = error.context.get("status")
-                    traffic.last_failure = f"HTTP {status}" if status else str(error).rstrip(".")
+                    traffic.last_failure = str(error)
             case _:  # A cancelled request says nothing about the endpoint.
                 return
         self._adapt_concurrency(traffic, permit)
@@ -317,8 +315,8 @@ class EndpointLimiter:
             permit.peers = max(permit.peers, traffic.running - 1)
             may_be_queued = traffic.answered - permit.answered_before <= permit.peers
             is_patient = permit.deadline == math.inf
-            if has_progressed and may_be_queued and is_patient and permit.timer and not permit.timer.expired():
-                permit.timer.reschedule(asyncio.get_running_loop().time() + self._settings.timeout_s)
+            if has_progressed and may_be_queued and is_patient:
+                self.restart_timer(permit)
 
     def _is_late(self, permit: Permit) -> bool:
         deadline = permit.deadline
@@ -327,7 +325,7 @@ class EndpointLimiter:
         return max(self.now, self._traffic.paused_until) > deadline
 
     def _reject(self, permits: list[Permit], traffic: EndpointTraffic) -> None:
-        reason = f"keeps failing ({traffic.last_failure})" if traffic.is_down else "is busy; try again in a few minutes"
+        reason = traffic.last_failure if traffic.is_down else "The LLM is busy."
         for permit in permits:
             self._waiting.remove(permit)
-            permit.granted.set_exception(LlmUnavailable(f"the LLM {reason}", retryable=True, busy=not traffic.is_down))
+            permit.granted.set_exception(LlmUnavailable(reason, retryable=True, busy=not traffic.is_down))

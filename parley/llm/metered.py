@@ -4,18 +4,18 @@ A request is attributed to the cause set by `parley.llm.cause.bind_cause`.
 """
 
 import asyncio
-from collections.abc import AsyncGenerator, AsyncIterator, Callable, Iterable, Sequence
-from contextlib import asynccontextmanager
+from collections.abc import AsyncGenerator, Iterable, Sequence
+from contextlib import aclosing, asynccontextmanager
 from dataclasses import dataclass
 from typing import Protocol
 from uuid import UUID, uuid4
 
-from parley.cost import Cost, collect_costs, report_cost
+from parley.cost import Cost, PricedCost, collect_costs, report_cost
 from parley.errors import LlmOverBudget
+from parley.llm.queued import estimate_tokens
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 
-_CHARS_PER_TOKEN = 4
 _OVERHEAD_TOKENS = 1_000  # reserved for a schema and the output
 
 
@@ -45,14 +45,9 @@ class Ledger(Protocol):
 
 @dataclass(frozen=True)
 class UsageMeter:
-    """Charges LLM usage to the current cause.
-
-    Attributes:
-        price: Converts usage to US dollars, or to None if the prices are unknown.
-    """
+    """Charges LLM usage to the current cause."""
 
     ledger: Ledger
-    price: Callable[[Cost], float | None] = lambda _: None
 
     @asynccontextmanager
     async def charge(self, prompt: Iterable[str]) -> AsyncGenerator[list[Cost]]:
@@ -63,7 +58,7 @@ class UsageMeter:
         """
         call, costs = uuid4(), list[Cost]()
         try:
-            await self.ledger.reserve(call, sum(map(len, prompt)) // _CHARS_PER_TOKEN + _OVERHEAD_TOKENS)
+            await self.ledger.reserve(call, estimate_tokens(prompt) + _OVERHEAD_TOKENS)
             yield costs
         except LlmOverBudget:
             costs.append(Cost(over_budget=1))
@@ -82,10 +77,12 @@ class UsageMeter:
             if costs:
                 await self._record(costs)
 
-    async def _record(self, costs: Iterable[Cost], call: UUID | None = None) -> None:
+    async def _record(self, costs: Sequence[Cost], call: UUID | None = None) -> None:
         cost = sum(costs, Cost())
         report_cost(cost)
-        await asyncio.shield(self.ledger.record(cost, self.price(cost), call))
+        prices = [each.dollars for each in costs if isinstance(each, PricedCost)]
+        dollars = None if None in prices else sum(filter(None, prices))
+        await asyncio.shield(self.ledger.record(cost, dollars, call))
 
 
 class MeteredModel:
@@ -100,10 +97,12 @@ class MeteredModel:
             with collect_costs(costs):
                 return await self._model.complete(messages, schema=schema)
 
-    async def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
-        """Stream the response and record its usage."""
-        async with self._meter.charge(each.content for each in messages) as costs:
-            pieces = self._model.stream(messages)
+    async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
+        """Stream the response and record its usage, also if the stream is abandoned."""
+        async with (
+            self._meter.charge(each.content for each in messages) as costs,
+            aclosing(self._model.stream(messages)) as pieces,
+        ):
             while True:
                 with collect_costs(costs):  # Must not span a yield: the consumer may run in another context.
                     piece = await anext(pieces, None)

@@ -3,18 +3,18 @@
 import math
 import re
 import time
-from collections.abc import Generator, Mapping
-from contextlib import contextmanager, suppress
+from collections.abc import Mapping
+from contextlib import suppress
 from email.utils import parsedate_to_datetime
 from typing import Any
 
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge
 
-CONTEXT_ADVICE = "a context window of 16,000 tokens or more (for Ollama, restart it with OLLAMA_CONTEXT_LENGTH=16384)"
+TOO_LARGE = "The request is too large for the LLM's context window or plan."
 
 _LASTING_STATUSES = frozenset({401, 402, 403, 404, 405, 410})
 _ECHOED_FIELDS = ("input", "body", "failed_generation")  # of an error; they repeat the request or the output
-# Providers have no common code for this.
+# Pydantic AI recognises only the large providers' wording, and does not serve the embedder.
 _OVERSIZE = re.compile(
     r"""
     context[ _](length|size|window|limit)               # OpenAI, vLLM, llama.cpp, Ollama, LM Studio, Mistral
@@ -33,29 +33,6 @@ _OVERSIZE = re.compile(
 
 class LlmThrottled(LlmError):
     """The provider's rate limit is reached. The same request will succeed later."""
-
-
-@contextmanager
-def translate_errors(model: str) -> Generator[None]:
-    """Convert client exceptions to `LlmError`, with the HTTP `status` and `retry_after` seconds in its context."""
-    import httpx2
-    import openai
-
-    try:
-        yield
-    except openai.APIStatusError as cause:
-        message = f"{model} answered {cause.status_code}: {cause.message[:300]}"
-        retry_after_s = parse_retry_after(cause.response.headers)
-        raise classify_error(message, model, cause.status_code, read_error_text(cause), retry_after_s) from cause
-    except (openai.APIConnectionError, httpx2.HTTPError) as cause:
-        raise LlmError(f"{model} cannot be reached: {cause}", retryable=True, model=model) from cause
-    except TimeoutError as cause:
-        raise LlmError(f"{model} took too long", retryable=True, model=model) from cause
-    except (openai.OpenAIError, LookupError, TypeError, AttributeError, ValueError, AssertionError) as cause:
-        # The client raises these for a malformed response, and for an error inside a stream.
-        if _OVERSIZE.search(read_error_text(cause)):
-            raise LlmTooLarge(f"the request is too large for {model}", model=model) from cause
-        raise LlmError(f"{model} sent an answer that cannot be read", retryable=True, model=model) from cause
 
 
 def read_error_text(cause: BaseException | None) -> str:
@@ -87,16 +64,17 @@ def parse_retry_after(headers: Mapping[str, str]) -> float | None:
     return None
 
 
-def classify_error(message: str, model: str, status: int, text: str, retry_after_s: float | None) -> LlmError:
-    """Build the error that a response's HTTP `status` and `text` call for."""
+def classify_error(status: int, cause: Exception, retry_after_s: float | None) -> LlmError:
+    """Build the error for an HTTP response. It leaves out the provider's words, which can repeat a prompt or a key."""
+    text, message = read_error_text(cause), f"The LLM's provider answered with HTTP {status}."
     if status in _LASTING_STATUSES or "insufficient_quota" in text:
-        return LlmError(message, model=model, status=status)
+        return LlmError(message, status=status)
     if status == 413 or _OVERSIZE.search(text):
-        return LlmTooLarge(message, model=model, status=status)
+        return LlmTooLarge(TOO_LARGE, status=status)
     if status in (400, 422):
-        return LlmRefusal(message, model=model, status=status)
+        return LlmRefusal("The LLM's provider refused the request.", status=status, is_ambiguous=True)
     kind = LlmThrottled if status == 429 else LlmError
-    return kind(message, retryable=True, model=model, status=status, retry_after=retry_after_s)
+    return kind(message, retryable=True, status=status, retry_after=retry_after_s)
 
 
 def _flatten(body: Any) -> str:

@@ -1,21 +1,29 @@
-"""The shared queue for endpoints other than the chat model's, whose requests are only ever repeated unchanged."""
+"""Send requests in their turn, wait out rate limits, and retry stray errors."""
 
 import asyncio
+import logging
 import random
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Sequence
 
-from parley.errors import LlmError, LlmUnavailable
+from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.identity import derive_id
 from parley.llm.limiter import EndpointLimiter, Permit, TrafficStore
 from parley.llm.provider_errors import LlmThrottled
 from parley.resilience.backoff import Backoff
 from parley.settings import ModelSettings
 
+log = logging.getLogger(__name__)
+
 _CHARS_PER_TOKEN = 4
 
 
-class QueuedEndpoint:
-    """Sends requests in their turn, waits out rate limits, and retries stray errors.
+def estimate_tokens(texts: Iterable[str]) -> int:
+    """Return the rough size of these texts for any model."""
+    return sum(map(len, texts)) // _CHARS_PER_TOKEN
+
+
+class RequestQueue:
+    """The requests of one process to a chat model or an embedder.
 
     Args:
         identity: What the provider's limits apply to: the address, the model and the key.
@@ -24,36 +32,37 @@ class QueuedEndpoint:
     """
 
     def __init__(
-        self, identity: Sequence[str | None], store: TrafficStore | None, retries: int, pause_scale: float = 1
+        self,
+        identity: Sequence[str | None],
+        settings: ModelSettings,
+        store: TrafficStore | None,
+        pause_scale: float = 1,
     ) -> None:
         name = f"llm:{derive_id('endpoint', *map(str, identity)).hex}"
-        defaults = ModelSettings.model_validate({})  # Configured rate limits are those of the chat model.
-        self._limiter = EndpointLimiter(name, defaults, store, pause_scale)
-        self._retries, self._pause_scale = retries, pause_scale
+        self.limiter = EndpointLimiter(name, settings, store, pause_scale)
+        self._retries, self._pause_scale = settings.retries, pause_scale
 
-    async def call[R](self, send: Callable[[Permit], Awaitable[R]], texts: Sequence[str], patience_s: float) -> R:
-        """Return the result of `send`, which makes one request about `texts`. None starts after `patience_s`.
+    async def call[R](self, send: Callable[[Permit], Awaitable[R]], tokens: int, patience_s: float) -> R:
+        """Return the result of `send`, which makes one request of about `tokens`. None starts after `patience_s`.
 
         Raises:
-            LlmUnavailable: Its turn did not come, because the endpoint is down or, with `busy` in the context, limited.
-            LlmError: The last error of `send`.
+            LlmUnavailable: The endpoint keeps failing or, with `busy` in the context, is rate-limited.
+            LlmRefusal: It works, but refuses this request.
+            LlmTooLarge: It works, but not for a request of this size.
         """
-        place, failures = await self._limiter.take_place(), 0
-        tokens, deadline = sum(map(len, texts)) // _CHARS_PER_TOKEN, place.arrived_at + patience_s
+        place, failures = await self.limiter.take_place(), 0
+        deadline = place.arrived_at + patience_s
         while True:
             try:
-                async with self._limiter.admit(place, tokens, deadline) as permit:
+                async with self.limiter.admit(place, tokens, deadline) as permit:
                     return await send(permit)
-            except LlmThrottled:
-                continue  # The limiter now holds all calls back.
-            except LlmUnavailable:
+            except (LlmUnavailable, LlmRefusal, LlmTooLarge):
                 raise
+            except LlmThrottled:  # The limiter now holds all calls back. This one keeps its turn.
+                place = place._replace(payer=None)
             except LlmError as error:
-                if not error.retryable or failures >= self._retries or self._limiter.now >= deadline:
-                    raise
-            await asyncio.sleep(Backoff().compute_delay(failures, rng=random.Random()) * self._pause_scale)
-            failures += 1
-
-    async def close(self) -> None:
-        """Leave the queue."""
-        await self._limiter.close()
+                log.warning("the model failed", extra={"reason": error, "status": error.context.get("status")})
+                if not error.retryable or failures >= self._retries or self.limiter.now >= deadline:
+                    raise LlmUnavailable(str(error), retryable=error.retryable, **error.context) from error
+                await asyncio.sleep(Backoff().compute_delay(failures, rng=random.Random()) * self._pause_scale)
+                failures += 1

@@ -25,7 +25,7 @@ class LlmState(Value):
 def describe_trouble(status: str | None, budget: BudgetStatus | None) -> Iterator[str]:
     """Yield a sentence for each thing that holds the LLM's work up, given the `status` of its `LlmState`."""
     if status == "down":
-        yield "The LLM is not answering. Imports and open rooms run offline, and are redone when it is back."
+        yield "The LLM is not answering. Imports and rooms wait for it, and chats only search."
     if status == "limited":
         yield "The LLM is busy, so calls wait for their turn."
     if budget in ("low", "spent"):

@@ -15,9 +15,6 @@ from parley.resilience.backoff import Backoff
 
 _DOWN_AFTER = 3  # failures in a row; from then on, one trial call runs at a time
 _GIVE_UP_AFTER = 5  # failures in a row; from then on, the waiting calls fail with the trial call
-_REFUSING_AFTER = 6  # refusals in a row, which is more than one bad call causes
-_NOISY_AFTER = 4  # answers in a row, which is two calls and their repairs
-_MAX_NOISE_PAUSE_S = 3600.0
 _THROTTLE_BACKOFF = Backoff(initial_s=1, max_s=16)  # for a 429 without Retry-After
 _RESTART_GAP_S = 0.5  # between the first calls after a 429
 _GAP_DECAY = 0.9
@@ -95,8 +92,6 @@ class EndpointTraffic(BaseModel):
         gap_s: The least time between the starts of two calls.
         failures: The number of failures in a row. Calls that ran together count once.
         last_failure: What went wrong, without the provider's words: they can repeat somebody's prompt.
-        refusals: The number of refused requests in a row. They hold no call up: anybody's text can cause them.
-        noise: The number of answers in a row that were not the requested JSON. They hold no call up either.
     """
 
     processes: dict[str, ProcessLoad] = Field(default_factory=dict)
@@ -111,11 +106,7 @@ class EndpointTraffic(BaseModel):
     gap_s: float = 0
     failures: int = 0
     last_failure: str = ""
-    refusals: int = 0
     failed_at: float = 0
-    noise: int = 0
-    noisy_since: float = 0
-    noisy_until: float = 0
 
     @property
     def running(self) -> int:
@@ -132,16 +123,11 @@ class EndpointTraffic(BaseModel):
         """Whether the endpoint keeps failing."""
         return self.failures >= _DOWN_AFTER
 
-    @property
-    def is_refusing(self) -> bool:
-        """Whether the endpoint keeps refusing requests."""
-        return self.refusals >= _REFUSING_AFTER
-
     def summarise(self, now: float) -> LlmState:
         """Return the state that users see."""
         pause_s = max(0, self.paused_until - now)
         status = "limited" if pause_s or self.waiting else "ok"
-        if self.is_down or self.is_refusing or now < self.noisy_until:
+        if self.is_down:
             status = "down"
         return LlmState(status=status, waiting=self.waiting, running=self.running, retry_in_s=pause_s)
 
@@ -185,21 +171,8 @@ class EndpointTraffic(BaseModel):
     def record_answer(self) -> None:
         """Count a success, which ends an outage."""
         self.answered += 1
-        self.failures = self.refusals = 0
+        self.failures = 0
         self.throttles = max(0, self.throttles - 1)
-
-    def record_json(self, now: float, min_pause_s: float, *, is_noise: bool) -> None:
-        """Count an answer to a request for JSON.
-
-        After repeated noise, the state is "down" for as long again as the noise has lasted. Degraded work waits for
-        that, so its paid retries back off exponentially.
-        """
-        self.noise = self.noise + 1 if is_noise else 0
-        if self.noise < _NOISY_AFTER:
-            self.noisy_since = self.noisy_until = 0
-            return
-        self.noisy_since = self.noisy_since or now
-        self.noisy_until = now + min(max(min_pause_s, now - self.noisy_since), _MAX_NOISE_PAUSE_S)
 
     def record_throttle(self, started_at: float, retry_after_s: float | None, now: float) -> None:
         """Pause all calls after a 429, and let them resume one by one."""
@@ -209,13 +182,6 @@ class EndpointTraffic(BaseModel):
             if pause_s < _THROTTLE_BACKOFF.max_s:
                 self.throttles += 1
         self.throttled_at, self.gap_s, self.failures = now, _RESTART_GAP_S, 0
-
-    def record_refusal(self, started_at: float, now: float) -> None:
-        """Count a request that the endpoint received, but did not accept."""
-        self.failures = 0
-        if started_at >= self.failed_at:
-            self.refusals += 1
-            self.failed_at = now
 
     def record_failure(self, started_at: float, now: float, *, is_lasting: bool) -> None:
         """Count a failure. One that `is_lasting`, such as a wrong key, is an outage at once."""

@@ -40,10 +40,13 @@ from parley.settings.groups import (
     WebhookSettings,
     WebsiteSettings,
 )
+from parley.settings.model_choice import ModelChoice, ProviderAccount, choose_model
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 BASE_FOLDER = REPOSITORY if (REPOSITORY / "requirements.lock").exists() else Path.home() / ".local/share/parley"
 """Where `.env` and relative paths are looked up. An installed wheel must not keep data in site-packages."""
+
+PROVIDER_FIELDS = ("openai_api_key", "openai_base_url", "anthropic_api_key", "gemini_api_key")
 
 # Vendors read these when they are imported, so they are set by importing this module, before any vendor.
 VENDOR_ENVIRONMENT = {
@@ -53,6 +56,7 @@ VENDOR_ENVIRONMENT = {
     "RAY_ENABLE_UV_RUN_RUNTIME_ENV": "0",
     "ORT_DISABLE_TELEMETRY": "1",
     "POSTHOG_DISABLED": "1",
+    "PYDANTIC_AI_NO_VERSION_CHECK": "1",
     "DO_NOT_TRACK": "1",
     "ANONYMIZED_TELEMETRY": "False",
     "HF_HUB_DISABLE_TELEMETRY": "1",
@@ -91,10 +95,13 @@ class Settings(BaseSettings):
         description="Encrypts the page's LLM key; on a cluster with a bucket, also signs sessions. Empty: a local key",
     )
     openai_api_key: SecretStr | None = Field(
-        None, validation_alias=AliasChoices("OPENAI_API_KEY"), description="API key of the LLM endpoint"
+        None, validation_alias=AliasChoices("OPENAI_API_KEY"), description="API key of OpenAI, or of OPENAI_BASE_URL"
     )
     openai_base_url: str | None = Field(
         None, validation_alias=AliasChoices("OPENAI_BASE_URL"), description="Any OpenAI-compatible endpoint"
+    )
+    anthropic_api_key: SecretStr | None = Field(
+        None, validation_alias=AliasChoices("ANTHROPIC_API_KEY"), description="Anthropic API key"
     )
     gemini_api_key: SecretStr | None = Field(
         None,
@@ -174,9 +181,23 @@ class Settings(BaseSettings):
         return self.secret_key.get_secret_value().encode()
 
     @property
+    def provider_accounts(self) -> dict[str, ProviderAccount]:
+        """What the providers' own variables give, in order of precedence."""
+        return {
+            "openai": ProviderAccount(self.openai_base_url, self.openai_api_key),
+            "anthropic": ProviderAccount(None, self.anthropic_api_key),
+            "google": ProviderAccount(self.gemini.base_url, self.gemini_api_key),
+        }
+
+    @property
+    def llm(self) -> ModelChoice | None:
+        """The selected LLM, or None in offline mode."""
+        return choose_model(self.model, self.provider_accounts)
+
+    @property
     def has_model(self) -> bool:
         """Whether an LLM is configured."""
-        return self.openai_api_key is not None or self.openai_base_url is not None
+        return self.llm is not None
 
     @property
     def has_gemini(self) -> bool:
@@ -187,6 +208,19 @@ class Settings(BaseSettings):
     def clock(self) -> FixedClock | SystemClock:
         """A fixed clock if `now` is set, otherwise the system clock."""
         return FixedClock(self.now) if isinstance(self.now, datetime) else SystemClock()
+
+
+def export_llm_variables(settings: Settings) -> dict[str, str]:
+    """Return the variables that give the same LLM to a process that does not read `.env`."""
+    values = {name: getattr(settings, name) for name in PROVIDER_FIELDS}
+    for group in ("model", "gemini"):
+        for name, value in getattr(settings, group).model_dump(exclude_unset=True).items():
+            values[f"parley_{group}__{name}"] = value
+    variables: dict[str, str] = {}
+    for name, value in values.items():
+        if value is not None:
+            variables[name.upper()] = value.get_secret_value() if isinstance(value, SecretStr) else str(value)
+    return variables
 
 
 def configure_vendors() -> None:

@@ -9,6 +9,10 @@ from pydantic import Field, SecretStr
 from parley.records import Value
 from parley.settings.machine import choose_cpu_count
 
+type Thinking = Literal["off", "low", "medium", "high"]
+
+DEFAULT_MODELS = {"openai": "gpt-6-luna", "anthropic": "claude-haiku-5-5", "google": "gemini-3.5-flash-lite"}
+"""The current, inexpensive model that each provider's key selects."""
 EVIDENCE_TOKENS = 8_000
 MAX_REPLICA_REQUESTS = 1000  # that one API process serves at once
 EMAIL_PATTERN = r"^[A-Za-z0-9_'+&=-]+(\.[A-Za-z0-9_'+&=-]+)*@[A-Za-z0-9-]+(\.[A-Za-z0-9-]+)*$"
@@ -46,21 +50,19 @@ class S3Settings(SettingsGroup):
 
 
 class ModelSettings(SettingsGroup):
-    """The LLM. Without OPENAI_API_KEY or OPENAI_BASE_URL, the operator can connect one on the page."""
+    """The LLM. One of the keys above is enough. Without any, the operator can connect one on the page."""
 
-    name: str = Field("gpt-6-luna", description="Model name")
-    smaller: str | None = Field(None, description="Model to fall back to when the first fails")
+    name: str | None = Field(None, description="provider:model, or a model at the base URL; empty: chosen by the key")
+    base_url: str | None = Field(None, pattern=_URL_PATTERN, description="Its address, if not the provider's own")
+    api_key: SecretStr | None = Field(None, description="Its key, if not in the provider's own variable")
+    smaller: str | None = Field(None, description="Model that gets the calls for which the first is unavailable")
+    thinking: Thinking = Field("low", description="How much it thinks before it answers: off, low, medium or high")
+    max_tokens: int = Field(8_000, ge=16, description="Most tokens of one answer, including its thinking")
     timeout_s: float = Field(120.0, gt=0, description="Request timeout in seconds")
     retries: int = Field(3, ge=0, le=10, description="Retries after the first attempt, with backoff; also for Gemini")
     tokens_per_minute: int | None = Field(None, ge=1, description="Rate limit; empty: learned from the provider")
     requests_per_minute: int | None = Field(None, ge=1, description="Rate limit; empty: learned from the provider")
     concurrency: int = Field(256, ge=1, description="Most requests at once; Parley sends fewer to a slow endpoint")
-    price_read: float = Field(0.1, ge=0, description="US dollars per million input tokens")
-    price_cached: float | None = Field(
-        None, ge=0, description="US dollars per million input tokens from the provider's cache; empty: no discount"
-    )
-    price_written: float = Field(0.5, ge=0, description="US dollars per million output tokens")
-    tokens_per_answer: int = Field(400, ge=16, description="Maximum output tokens; ten times as many for JSON")
     evidence_tokens: int = Field(
         EVIDENCE_TOKENS,
         ge=500,
@@ -178,7 +180,7 @@ class GeminiSettings(SettingsGroup):
     """Entity extraction with Gemini, enabled by GEMINI_API_KEY or a base URL."""
 
     base_url: str | None = Field(None, description="Gemini-compatible endpoint; empty: Google's")
-    model: str = Field("gemini-3.5-flash-lite", description="Model name")
+    model: str = Field(DEFAULT_MODELS["google"], description="Model name")
 
 
 class TwitterSettings(SettingsGroup):

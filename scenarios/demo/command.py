@@ -18,7 +18,8 @@ from typing import Any
 from rich.console import Console
 
 from parley.client import Timeouts
-from parley.settings import REPOSITORY, Settings, load_settings
+from parley.settings import REPOSITORY, export_llm_variables, load_settings
+from parley.settings.model_choice import LLM_VARIABLES
 from scenarios.demo.runner import run_story
 from scenarios.demo.story import Story
 
@@ -48,7 +49,7 @@ def run_demo(story: Story, out: Path, console: Console, *, own_stores: bool, off
     environment = dict(os.environ) if own_stores else _remove_external_services(os.environ)  # noqa: TID251
     settings, timeouts = load_settings(), Timeouts()
     if settings.has_model and not offline:
-        environment |= _export_llm(settings)
+        environment |= export_llm_variables(settings) | {"PARLEY_ROOM__ANSWER_S": str(settings.room.answer_s)}
         timeouts = Timeouts(request_s=_LLM_WAIT_S, wait_s=_LLM_WAIT_S)
     with _run_server(story, console, environment) as url:
         code = run_story(story, url, out, console, timeouts)
@@ -104,27 +105,13 @@ def _remove_external_services(environment: Mapping[str, str]) -> dict[str, str]:
         "PARLEY_RAY__ADDRESS",
         "PARLEY_S3__",
         "PARLEY_GEMINI__",
-        "GEMINI_",
-        "GOOGLE_API_KEY",
-        "OPENAI_",
+        *LLM_VARIABLES,
         "MEM0_API",
     )
     kept = {name: value for name, value in environment.items() if not name.upper().startswith(prefixes)}
     if environment.get("PARLEY_RAY__ADDRESS") == "none":
         kept["PARLEY_RAY__ADDRESS"] = "none"
     return kept | {"PARLEY_ENV_FILE": ""}
-
-
-def _export_llm(settings: Settings) -> dict[str, str]:
-    """Return the LLM's settings as variables, because the demo's server does not read `.env`."""
-    given = settings.model.model_dump(exclude_unset=True, exclude_none=True)
-    variables = {f"PARLEY_MODEL__{name.upper()}": str(value) for name, value in given.items()}
-    variables["PARLEY_ROOM__ANSWER_S"] = str(settings.room.answer_s)
-    if settings.openai_api_key:
-        variables["OPENAI_API_KEY"] = settings.openai_api_key.get_secret_value()
-    if settings.openai_base_url:
-        variables["OPENAI_BASE_URL"] = settings.openai_base_url
-    return variables
 
 
 def _run_parley(command: str, environment: dict[str, str]) -> dict[str, Any]:

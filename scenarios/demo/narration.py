@@ -85,7 +85,7 @@ class Narrator:
         if model:
             self.print_line(f"The twins use the LLM {model}. To run without it: parley demo --offline", "dim")
         else:
-            self.print_line("Offline, twins quote their people. With OPENAI_API_KEY, they argue in prose.", "dim")
+            self.print_line("Offline, twins quote their people. With an LLM, they argue in prose.", "dim")
 
     def print_choices(self, *, is_offline: bool) -> None:
         """Print what each person chose on joining."""

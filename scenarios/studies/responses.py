@@ -3,7 +3,7 @@
 import asyncio
 import json
 from collections import defaultdict
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import AsyncGenerator, Sequence
 from dataclasses import dataclass
 from hashlib import sha256
 from pathlib import Path
@@ -13,11 +13,12 @@ from filelock import FileLock
 
 from parley.cost import Cost, collect_costs, report_cost
 from parley.errors import LlmError, LlmTooLarge, LlmUnavailable
-from parley.llm.openai_model import OpenAIModel
-from parley.llm.structured import get_json_schema
+from parley.llm.model import ProviderModel
+from parley.llm.type_notation import get_json_schema
 from parley.ports import ChatMessage
 from parley.records import Value
 from parley.settings import Settings
+from parley.settings.model_choice import NO_LLM
 
 _CANCELLATION_STEPS = 32  # iterations of the event loop; each level of nested tasks takes about three
 
@@ -70,14 +71,14 @@ class ReplayingModel:
     A saved response reports its original cost, so a debate's token budget runs out at the same turn in every run.
 
     Attributes:
-        outage: Set once the endpoint was unavailable. Twins then fall back to offline mode, so discard their room.
+        outage: Set once the endpoint was unavailable. Twins then have no answer, so discard their room.
     """
 
     def __init__(self, name: str, seed: int, settings: Settings, store: ResponseStore) -> None:
         model = settings.model.replace(name=name, smaller=None)
         self._settings, self._store = settings.model_copy(update={"model": model}), store
-        self._identity = (name, seed, model.tokens_per_answer)
-        self._model: OpenAIModel | None = None
+        self._identity = (name, seed, model.thinking, model.max_tokens)
+        self._model: ProviderModel | None = None
         self._locks = defaultdict[str, asyncio.Lock](asyncio.Lock)
         self.outage: LlmUnavailable | None = None
 
@@ -98,24 +99,23 @@ class ReplayingModel:
         for _ in range(_CANCELLATION_STEPS):
             await asyncio.sleep(0)
         if not self._settings.has_model:
-            self.outage = LlmUnavailable("no endpoint is configured; set OPENAI_API_KEY or OPENAI_BASE_URL")
+            self.outage = LlmUnavailable(NO_LLM)
         if self.outage:
             raise self.outage
-        self._model = self._model or OpenAIModel.from_settings(self._settings)
+        self._model = self._model or ProviderModel.from_settings(self._settings)
         with collect_costs(costs := list[Cost]()):
             try:
                 text = await self._model.complete(messages, schema=schema)
+            except LlmUnavailable as error:
+                self.outage = error
+                raise
             except LlmError as error:
-                # Broken JSON is a result here: a model that repeats it would stop the study for good.
-                if isinstance(error, LlmUnavailable) and "schema" not in error.context:
-                    self.outage = error
-                    raise
                 return SavedResponse(
                     error=str(error), truncated=isinstance(error, LlmTooLarge), cost=sum(costs, Cost())
                 )
         return SavedResponse(text=text, cost=sum(costs, Cost()))
 
-    async def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
+    async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
         """Yield the response in one piece."""
         yield await self.complete(messages)
 

@@ -11,7 +11,7 @@ from multiprocessing import get_context, parent_process
 from pathlib import Path
 from threading import Thread
 
-from parley.settings import Settings, load_settings
+from parley.settings import PROVIDER_FIELDS, Settings, load_settings
 from scenarios.reporting import Progress
 from scenarios.studies.batches import StudyBatch, run_batch
 from scenarios.studies.condition import StudyCondition
@@ -73,7 +73,7 @@ def _load_llm_settings() -> Settings:
     """Leave out the other secrets, because these settings are sent to the workers."""
     own = load_settings()
     return Settings.model_construct(
-        model=own.model, openai_api_key=own.openai_api_key, openai_base_url=own.openai_base_url
+        model=own.model, gemini=own.gemini, **{name: getattr(own, name) for name in PROVIDER_FIELDS}
     )
 
 

@@ -7,6 +7,7 @@ apply.
 from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS
 from memory.backlog.store import BacklogSize
 from memory.journal.uploads import FileStatus
+from parley.cost import Cost
 from serving.llm_connection import ActiveLlm
 from serving.rereading.estimate import estimate_request_tokens
 from serving.schemas.ingestion import ImportProgress
@@ -44,7 +45,7 @@ def estimate_progress(
         stage="extraction" if is_extracting else storing_stage,
         seconds_left=round(seconds),
         tokens_left=read + written,
-        cost_left=(read * llm.prices[0] + written * llm.prices[1]) / 1e6 if llm.prices else None,
+        cost_left=llm.compute_dollars(Cost(tokens_read=round(read), tokens_written=round(written))),
     )
 
 

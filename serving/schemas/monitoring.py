@@ -29,10 +29,6 @@ class Health(Schema):
     model: str = Field(description="The LLM's name, or `composed` in offline mode.")
     llm: LlmState | None = Field(description="Null if it could not be read in time.")
     llm_budget: BudgetStatus | None = Field(description="The server's daily budget. Imports pause when it is low.")
-    abilities: dict[str, bool] = Field(
-        {},
-        description="Whether the LLM passed `parley doctor` for each language job. Failed jobs run offline.",
-    )
     version: str
     last_success: dict[str, datetime | None] = Field({}, description="When each periodic task last succeeded.")
 

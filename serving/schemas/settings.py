@@ -5,34 +5,43 @@ from typing import Annotated, Literal
 from pydantic import ConfigDict, Field, HttpUrl, field_validator
 
 from parley.llm.state import BudgetStatus, LlmState
+from parley.settings.groups import Thinking
 from serving.schemas.base import Schema
 
-_Price = Annotated[float, Field(ge=0, le=1_000_000)]
 _Token = Annotated[str, Field(max_length=4096, pattern=r"^[!-~]+$")]
 
 
 class LlmIn(Schema):
-    """An OpenAI-compatible chat model."""
+    """A chat model."""
 
     model_config = ConfigDict(
         str_strip_whitespace=True,
         json_schema_extra={"examples": [{"base_url": "http://127.0.0.1:9/v1", "name": "my-model"}]},
     )
 
-    base_url: HttpUrl
-    name: str = Field(min_length=1, max_length=200, pattern=r"^[ -~]+$", description="The model's name.")
-    api_key: _Token | None = Field(
-        None, repr=False, description="If omitted, the stored key is kept, but only if `base_url` is unchanged."
+    base_url: HttpUrl | None = Field(None, description="An OpenAI-compatible address, or another for the provider.")
+    name: str = Field(
+        min_length=1, max_length=200, pattern=r"^[ -~]+$", description="`provider:model`, or its name at `base_url`."
     )
-    price_read: _Price | None = Field(None, description="US dollars per million input tokens.")
-    price_written: _Price | None = Field(None, description="US dollars per million output tokens.")
+    api_key: _Token | None = Field(
+        None, repr=False, description="If omitted, the stored key is kept, unless the provider or address changes."
+    )
+    thinking: Thinking = "low"
 
     @field_validator("base_url")
     @classmethod
-    def _reject_credentials(cls, url: HttpUrl) -> HttpUrl:
-        if url.username or url.password or url.query or url.fragment:
+    def _reject_credentials(cls, url: HttpUrl | None) -> HttpUrl | None:
+        if url and (url.username or url.password or url.query or url.fragment):
             raise ValueError("use an address without a login, a query or a fragment")
         return url
+
+
+class LlmChecksIn(Schema):
+    """Which model to test."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"candidate": None}]})
+
+    candidate: LlmIn | None = Field(None, description="A model that is not connected yet. Null for the one in use.")
 
 
 class LlmOut(Schema):
@@ -44,8 +53,8 @@ class LlmOut(Schema):
     base_url: str | None = Field(description="Only for a stored connection.")
     name: str | None
     has_key: bool
-    price_read: float | None
-    price_written: float | None
+    thinking: Thinking
+    default_models: dict[str, str] = Field(description="A current, inexpensive model of each provider.")
 
 
 class AuthSettingsOut(Schema):
@@ -67,7 +76,6 @@ class ServerOut(Schema):
     model: str | None = Field(description="The LLM in use. Null in offline mode.")
     llm: LlmState | None = Field(description="Null if it could not be read in time.")
     llm_budget: BudgetStatus | None = Field(description="The server's daily budget. Imports pause when it is low.")
-    abilities: dict[str, bool] = Field(description="Whether it passed the ability test of each tested job.")
     voting_rules: dict[str, str] = Field(description="Labels by name, including those of the operator's plugins.")
 
 

@@ -15,14 +15,13 @@ from serving.services.operation import operation
 async def get_server(replica: Replica, access: Access) -> ServerOut:
     """Get how to sign in, the LLM in use and the voting rules. It also renews a session cookie."""
     model = replica.adapters.llm.name
-    abilities = await replica.adapters.abilities.load() if model else {}
+
     llm, budget = await probe_llm(replica)
     return ServerOut(
         auth=await _describe_sign_in(replica, access),
         model=model,
         llm=llm,
         llm_budget=budget,
-        abilities={str(job): passed for job, passed in abilities.items()},
         voting_rules=list_rules(),
     )
 

@@ -49,7 +49,6 @@ async def get_health(replica: Replica, access: Access) -> Health:
         unavailable = ", ".join(name for name, is_up in available.items() if not is_up)
         raise SyncError(f"No answer from: {unavailable}", retryable=True)
     model = adapters.llm.name or "composed"
-    abilities = await _probe(adapters.abilities.load()) if adapters.llm.name else None
     is_lagging = lag.attempts > 0 or lag.oldest_s > _MAX_LAG_S
     lacks_llm = budget == "spent" or (llm is not None and llm.status == "down")
     return Health(
@@ -59,7 +58,6 @@ async def get_health(replica: Replica, access: Access) -> Health:
         model=model,
         llm=llm,
         llm_budget=budget,
-        abilities={str(job): passed for job, passed in (abilities or {}).items()},
         version=_VERSION,
         last_success={task: (succeeded or {}).get(task) for task in PERIODIC_TASKS},
     )

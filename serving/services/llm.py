@@ -7,6 +7,7 @@ from parley.cost import Cost
 from parley.errors import RequestError
 from parley.llm.cause import BUDGET_SHARES, Priority
 from parley.settings import Settings
+from parley.settings.groups import DEFAULT_MODELS
 from serving.auth.access import Access
 from serving.auth.rules import OPERATOR_IN_PERSON, is_self
 from serving.doctor import check_llm, require_response
@@ -14,7 +15,7 @@ from serving.llm_connection import LlmConnection
 from serving.replica import Replica
 from serving.rereading.estimate import estimate_tokens
 from serving.schemas.base import Uid
-from serving.schemas.settings import FindingOut, LlmIn, LlmOut, RereadingIn, RereadingOut
+from serving.schemas.settings import FindingOut, LlmChecksIn, LlmIn, LlmOut, RereadingIn, RereadingOut
 from serving.services.operation import operation
 
 
@@ -24,32 +25,22 @@ async def get_llm(replica: Replica, access: Access) -> LlmOut:
     llm = replica.adapters.llm
     await llm.refresh()
     stored = "stored" if llm.name else "unreadable" if llm.is_unreadable else "none"
-    price_read, price_written = llm.prices or (None, None)
     return LlmOut(
         source="environment" if replica.settings.has_model else stored,
-        base_url=None if replica.settings.has_model else llm.settings.openai_base_url,
-        name=llm.name,
-        has_key=llm.settings.openai_api_key is not None,
-        price_read=price_read,
-        price_written=price_written,
+        base_url=None if replica.settings.has_model else llm.settings.model.base_url,
+        name=llm.name and (llm.settings.model.name or llm.name),
+        has_key=bool(llm.settings.llm and llm.settings.llm.account.api_key),
+        thinking=llm.settings.model.thinking,
+        default_models=DEFAULT_MODELS,
     )
 
 
 @operation(OPERATOR_IN_PERSON)
 async def connect_llm(replica: Replica, access: Access, body: LlmIn) -> LlmOut:
     """Use an LLM from now on, without a restart. Nothing changes unless it answers a short request."""
-    llm, base_url = replica.adapters.llm, str(body.base_url).rstrip("/")
-    await llm.refresh()
-    _require_editable(replica.settings)
-    stored_key = llm.settings.openai_api_key if base_url == llm.settings.openai_base_url else None
-    api_key = body.api_key or (stored_key.get_secret_value() if stored_key else None)
-    connection = LlmConnection.model_validate(dict(body) | {"base_url": base_url, "api_key": api_key})
-    settings = connection.apply(replica.settings)
-    if settings.model.name != body.name:
-        advice = "Enter that name, or remove the variable and restart."
-        raise RequestError(f"PARLEY_MODEL__NAME sets the model to {settings.model.name}.", 409, advice)
+    llm, connection = replica.adapters.llm, await _build_connection(replica, body)
     async with llm.meter.count():
-        await require_response(settings)
+        await require_response(connection.apply(replica.settings))
     await llm.save(connection)
     return await get_llm(replica, access)
 
@@ -63,14 +54,16 @@ async def disconnect_llm(replica: Replica, access: Access) -> None:
 
 
 @operation(OPERATOR_IN_PERSON)
-async def run_llm_checks(replica: Replica, access: Access) -> list[FindingOut]:
-    """Run the LLM checks of `parley doctor`, which can take minutes. A job whose test fails then runs offline."""
-    adapters = replica.adapters
-    await adapters.llm.refresh()
-    _require_llm(adapters.llm.settings)
-    findings = check_llm(adapters.llm.settings, adapters.postgres, adapters.llm.traffic)
-    async with adapters.llm.meter.count():
-        return [FindingOut(**asdict(each)) async for each in findings]
+async def run_llm_checks(replica: Replica, access: Access, body: LlmChecksIn) -> list[FindingOut]:
+    """Run the LLM checks of `parley doctor`, which can take minutes. The last one sums them up."""
+    llm = replica.adapters.llm
+    await llm.refresh()
+    settings = llm.settings
+    if body.candidate:
+        settings = (await _build_connection(replica, body.candidate)).apply(replica.settings)
+    _require_llm(settings)
+    async with llm.meter.count():
+        return [FindingOut(**asdict(each)) async for each in check_llm(settings, llm.traffic)]
 
 
 @operation(is_self("uid"))
@@ -115,9 +108,23 @@ async def set_rereading(replica: Replica, access: Access, uid: Uid, body: Reread
     return await get_rereading(replica, access, uid)
 
 
+async def _build_connection(replica: Replica, body: LlmIn) -> LlmConnection:
+    """Keep the stored key if none is given, but never for another provider or address."""
+    await replica.adapters.llm.refresh()
+    _require_editable(replica.settings)
+    base_url = str(body.base_url).rstrip("/") if body.base_url else None
+    connection = LlmConnection(name=body.name, base_url=base_url, api_key=body.api_key, thinking=body.thinking)
+    old, new = replica.adapters.llm.settings.llm, connection.apply(replica.settings).llm
+    if new is None:
+        raise RequestError("The model has no provider.", 422, "Write its name as provider:model, or give an address.")
+    if old and old.account.api_key and (old.provider, old.account.base_url) == (new.provider, new.account.base_url):
+        return connection.replace(api_key=body.api_key or old.account.api_key.get_secret_value())
+    return connection
+
+
 def _require_editable(environment: Settings) -> None:
     if environment.has_model:
-        advice = "Change it there, or remove OPENAI_API_KEY and OPENAI_BASE_URL and restart."
+        advice = "Change it there, or remove its key, address and name and restart."
         raise RequestError("The LLM is set in the server's environment.", 409, advice)
 
 

@@ -14,7 +14,6 @@ from actors.twin import Twin
 from ingestion.entities import EntityExtraction, EntityExtractor, make_extractor
 from ingestion.entities.chain import select_backends
 from ingestion.events.mentions import MentionTagger
-from ingestion.extraction.job import EXTRACT
 from ingestion.live_calendars import LiveCalendars
 from ingestion.parsers.base import RejectedInputError
 from ingestion.pipeline import DONE, IngestionPipeline, JobOutcome, preview_file
@@ -29,7 +28,6 @@ from memory.subscriptions.calendar_feeds import CalendarFeedStore
 from parley.errors import LlmUnavailable, TwinError
 from parley.identity import new_transaction, room_address
 from parley.llm.cause import Cause, bind_cause
-from parley.llm.metered import UsageMeter
 from parley.ports import ChatModel
 from parley.settings import Settings
 from serving.backlog.job import work_on_backlog
@@ -129,20 +127,18 @@ class Dispatcher:
             return DONE
         if person is None:
             await adapters.names.enqueue_all()
-        elif adapters.settings.has_gemini:
-            store, meter = adapters.llm.traffic, UsageMeter(adapters.ledger)
-            backends = await asyncio.to_thread(select_backends, adapters.settings, None, store, meter)  # a slow import
-            extractor = EntityExtractor(backends)
-            try:
-                await MentionTagger(adapters.journal, adapters.names, extractor.extract).tag_next_batch(person)
-            finally:
-                await extractor.close()
-        elif model is None:
+        elif model is None and not adapters.settings.has_gemini:
             return JobOutcome(has_next_step=await self._pool.run(_tag_mentions, person, can_wait=True))
         else:
-            with_llm = make_extractor(adapters.settings, EXTRACT.bind(model)).extract
+            llm = adapters.llm
+            extractor = EntityExtractor(select_backends(llm.settings, model, llm.traffic, llm.meter))
             in_worker = partial(self._pool.run, _extract_entities, can_wait=True)
-            await MentionTagger(adapters.journal, adapters.names, with_llm, in_worker).tag_next_batch(person)
+            try:
+                await MentionTagger(adapters.journal, adapters.names, extractor.extract, in_worker).tag_next_batch(
+                    person
+                )
+            finally:
+                await extractor.close()
         return DONE
 
 

@@ -6,7 +6,7 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
-from parley.llm.structured import describe_schema, get_json_schema
+from parley.llm.type_notation import describe_schema, get_json_schema
 from parley.records import Value
 
 ROOT = Path(__file__).parents[2]

@@ -31,7 +31,7 @@ SINGLE_PROCESS = {"PARLEY_RAY__ADDRESS": "none"}
 """The same routes, twins, rooms and stores without Ray: for tests that are not about processes."""
 
 _DEADLINE_S = 90.0
-_NOT_INHERITED = ("PARLEY_", "OPENAI_", "GEMINI_", "MEM0_API", "GOOGLE_API_KEY")
+_NOT_INHERITED = ("PARLEY_", "OPENAI_", "ANTHROPIC_", "GEMINI_", "MEM0_API", "GOOGLE_API_KEY")
 
 
 def wait_for[T](poll: Callable[[], T | bool | None], what: str, within_s: float = _DEADLINE_S) -> T:

@@ -30,10 +30,11 @@ def test_every_process_follows_the_connection(client: ApiClient, endpoint: Model
     client.http.delete(f"/twin/{ada}/memories/{erased['id']}").raise_for_status()
     assert_problem(client.http.put(url := f"/people/{ada}/rereading", json={"running": True}), 409)
 
-    body = {"base_url": endpoint.base_url, "name": "scripted", "price_read": 1, "price_written": 1}
+    body = {"base_url": endpoint.base_url, "name": "openai-chat:gpt-6-luna"}
     client.http.put("/settings/llm", json=body).raise_for_status()
     estimate = client.http.get(url).json()
-    assert (estimate["files"], estimate["cost"]) == (1, (estimate["input_tokens"] + estimate["output_tokens"]) / 1e6)
+    dollars = (0.1 * estimate["input_tokens"] + 0.5 * estimate["output_tokens"]) / 1e6
+    assert (estimate["files"], estimate["cost"]) == (1, pytest.approx(dollars))
     assert_accepted(client.http.put(url, json={"running": True}))
     wait_for(lambda: client.http.get(url).json()["progress"] == 1, "the file is read again")
     [prompt] = [each.prompt for each in endpoint.requests if OPERA in each.prompt]
@@ -81,7 +82,7 @@ def test_the_key_goes_only_to_its_url(server: RunningServer, client: ApiClient, 
     assert client.http.get("/server").json()["model"] == "second"
 
     endpoint.script = other.script
-    responses.append(client.http.post("/settings/llm/checks"))
+    responses.append(client.http.post("/settings/llm/checks", json={}))
     assert {each["status"] for each in responses[-1].json()} == {"failed"}
     responses += [client.http.get("/settings/llm"), client.http.put("/settings/llm", json={"api_key": f"{KEY} é"})]
     logs = [path.read_text(errors="replace") for path in server.state.glob("*.log*")]

@@ -4,7 +4,7 @@
         ...  # PARLEY_GEMINI__BASE_URL=endpoint.base_url
     assert endpoint.requests[0].texts == ["Ana is here."]
 
-A wrong path, a missing key, content or schema, and a request after the end of the script are failures.
+A wrong path, a missing key or content, and a request after the end of the script are failures.
 The client gets an error, which is raised again when the context exits.
 """
 
@@ -129,9 +129,6 @@ def _malformed(request: Request) -> str | None:
         return f"no such path: POST {request.path}"
     if not request.headers.get("x-goog-api-key"):
         return "the request carries no key"
-    if len(request.body.get("contents", [])) != 1:
-        return "contents must be one message"
-    config = request.body.get("generationConfig", {})
-    if config.get("responseMimeType") != "application/json" or "responseJsonSchema" not in config:
-        return "no structured answer was asked for"
+    if not request.body.get("contents"):
+        return "contents must not be empty"
     return None

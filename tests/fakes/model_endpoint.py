@@ -4,7 +4,7 @@
         ...  # OPENAI_BASE_URL=endpoint.base_url
     assert endpoint.requests[0].prompt == ...
 
-It is strict where the real one is: malformed requests, a wrong path, an answer that breaks the schema asked for, and
+It is strict where the real one is: malformed requests, a wrong path, and
 a question after the end of the script are failures, returned to the client and raised again on exit.
 """
 
@@ -18,11 +18,8 @@ import threading
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
-from functools import cache
 from itertools import batched
 from typing import Any
-
-import jsonschema
 
 from evals.local_endpoint import find_schema_name, list_tool_names
 from tests.fakes.http_server import LocalServer, QuietHandler
@@ -30,7 +27,7 @@ from tests.fakes.http_server import LocalServer, QuietHandler
 
 @dataclass(frozen=True)
 class ChatReply:
-    """An answer. A dict is sent as JSON; `unchecked` lets it break the schema asked for, as weaker servers do.
+    """An answer. A dict is sent as JSON.
 
     `cut_after`: the connection breaks after so many streamed pieces. `gap_s`: seconds between pieces.
     `calls`: tool calls, as names with arguments. `words_per_piece`: how finely it is streamed.
@@ -43,6 +40,7 @@ class ChatReply:
     gap_s: float = 0.0
     calls: Sequence[tuple[str, dict[str, Any]]] = ()
     words_per_piece: int = 1
+    hold: threading.Event | None = None  # the second piece waits for it
 
     @property
     def text(self) -> str:
@@ -149,8 +147,6 @@ class _Handler(QuietHandler):
     def _chat(self, request: Request) -> None:
         problem = _find_request_error(request.body)
         reply = self.endpoint.fail(problem) if problem else self.endpoint.reply_to(request)
-        if isinstance(reply, ChatReply) and (problem := _find_schema_error(reply, request.body)):
-            reply = self.endpoint.fail(problem)
         if isinstance(reply, ErrorReply):
             return self._refuse(reply)
         return self._stream(reply, request) if request.body.get("stream") else self._answer(reply, request)
@@ -173,6 +169,8 @@ class _Handler(QuietHandler):
             if sent - 1 == reply.cut_after:
                 self.close_connection = True
                 return
+            if reply.hold and sent > 1:
+                reply.hold.wait()
             time.sleep(reply.gap_s if sent else 0)
             self._event({**head, "choices": [_choice(delta, None)]})
         self._event({**head, "choices": [_choice({}, reply.finish_reason)]})
@@ -242,26 +240,6 @@ def _find_request_error(body: dict[str, Any]) -> str | None:
         if not isinstance(message.get("content"), str | list):
             return "a message needs content"
     return None
-
-
-def _find_schema_error(reply: ChatReply, body: dict[str, Any]) -> str | None:
-    """The real endpoint constrains what it says to the schema; so must the script."""
-    response_format = body.get("response_format", {})
-    if response_format.get("type") != "json_schema" or reply.unchecked:
-        return None
-    try:
-        _build_validator(json.dumps(response_format["json_schema"]["schema"])).validate(json.loads(reply.text))
-    except (ValueError, jsonschema.ValidationError) as cause:
-        return f"the scripted answer breaks the schema {response_format['json_schema']['name']}: {str(cause)[:300]}"
-    return None
-
-
-@cache
-def _build_validator(schema_json: str) -> jsonschema.protocols.Validator:
-    """Checking a schema takes far longer than checking an answer."""
-    schema = json.loads(schema_json)
-    jsonschema.Draft202012Validator.check_schema(schema)
-    return jsonschema.Draft202012Validator(schema)
 
 
 def _head(body: dict[str, Any], kind: str) -> dict[str, Any]:

@@ -89,13 +89,11 @@ def build_error(status: int, message: str = "Error.", headers: dict[str, str] | 
 
 @dataclass
 class SimulatedProvider:
-    """Counts the prompt and `max_tokens` in a sliding window of a minute. `fail` may replace any response."""
+    """Counts the prompt and 1,000 tokens of output in a sliding window of a minute. `fail` may replace any response."""
 
     latency_s: float = 5
     tokens_per_minute: int = 10**9
     headers: tuple[str, ...] = ()
-    output_tokens: int = 100
-    reasoning: str = ""
     slots: asyncio.Semaphore = field(default_factory=lambda: asyncio.Semaphore(1000))
     fail: Callable[[dict[str, Any]], httpx2.Response | None] = lambda _: None
     requests: list[dict[str, Any]] = field(default_factory=list)
@@ -108,7 +106,7 @@ class SimulatedProvider:
         await asyncio.sleep(0.05)
         if failure := self.fail(body):
             return failure
-        tokens = len(str(body["messages"])) // 4 + body["max_tokens"]
+        tokens = len(str(body["messages"])) // 4 + 1000
         self.window = [(at, count) for at, count in self.window if at > read_clock() - 60]
         remaining = self.tokens_per_minute - sum(count for _, count in self.window)
         if tokens > remaining:
@@ -116,13 +114,8 @@ class SimulatedProvider:
         self.window.append((read_clock(), tokens))
         async with self.slots:
             await asyncio.sleep(self.latency_s)
-        reason = "length" if self.output_tokens > body["max_tokens"] else "stop"
-        answer = {
-            "choices": [
-                {"message": {"content": '{"word":"OK"}', "reasoning": self.reasoning}, "finish_reason": reason}
-            ],
-            "usage": {"completion_tokens": min(self.output_tokens, body["max_tokens"])},
-        }
+        choice = {"index": 0, "message": {"role": "assistant", "content": '{"word":"OK"}'}, "finish_reason": "stop"}
+        answer = {"id": "0", "object": "chat.completion", "created": 1, "model": body["model"], "choices": [choice]}
         return httpx2.Response(200, json=answer, headers=self._build_headers(remaining - tokens))
 
     def _build_headers(self, remaining: int) -> dict[str, str]:

@@ -11,12 +11,11 @@ from memory.journal.registry import Person, Registry
 from memory.model_ledger import ModelLedger
 from memory.postgres import Postgres
 from parley.clock import FixedClock
-from parley.cost import Cost
+from parley.cost import Cost, PricedCost
 from parley.errors import LlmOverBudget
 from parley.llm.cause import Cause, Priority, bind_cause
 from parley.llm.metered import UsageMeter
-from parley.settings import ModelSettings, Settings
-from serving.llm_connection import ActiveLlm
+from parley.settings import ModelSettings
 
 LIMITS = ModelSettings.model_validate({"tokens_per_day": 10_000, "server_tokens_per_day": 30_000})
 CHAT = Cause("payer", Priority.INTERACTIVE)
@@ -35,8 +34,8 @@ async def ledger(postgres: Postgres) -> ModelLedger:
 
 async def spend(ledger: ModelLedger, cause: Cause, tokens: int, dollars: float | None = None) -> None:
     with bind_cause(cause):
-        async with UsageMeter(ledger, lambda _: dollars).charge([]) as costs:
-            costs.append(Cost(calls=1, tokens_read=tokens))
+        async with UsageMeter(ledger).charge([]) as costs:
+            costs.append(PricedCost(calls=1, tokens_read=tokens, dollars=dollars))
 
 
 @pytest.mark.parametrize("payer", ["payer", "program:1f"])
@@ -50,7 +49,7 @@ async def test_imports_stop_before_rooms_and_chats(ledger: ModelLedger, postgres
 
 async def test_one_room_leaves_budget_for_the_next(ledger: ModelLedger) -> None:
     await spend(ledger, busy := Cause("payer", Priority.ROOM, "busy", 0.5), 5_000)
-    with pytest.raises(LlmOverBudget, match="this room's"):
+    with pytest.raises(LlmOverBudget, match="This room's"):
         await spend(ledger, busy, 1)
     assert await ledger.has_budget(Cause("payer", Priority.ROOM, "next", 0.5))
 
@@ -95,9 +94,3 @@ async def test_a_price_is_shown_only_if_every_call_has_one(ledger: ModelLedger) 
     assert (await ledger.get_room_cost("priced")).dollars == 0.5
     await spend(ledger, room, 10)
     assert (await ledger.get_room_cost("priced")).dollars is None
-
-
-async def test_cached_input_has_its_own_price(postgres: Postgres) -> None:
-    prices = {"price_read": 2, "price_cached": 1, "price_written": 8}
-    llm = ActiveLlm(Settings.model_validate({"OPENAI_API_KEY": "key", "model": prices}), postgres)
-    assert llm.compute_dollars(Cost(tokens_read=3_000_000, tokens_cached=2_000_000, tokens_written=1_000_000)) == 12

@@ -1,136 +1,87 @@
-"""The doctor's ability tests decide which jobs use the model. The model's answers are scripted."""
+"""The doctor advises, and switches nothing off. The model's answers are scripted."""
 
-from collections.abc import AsyncIterator, Iterator, Sequence
 from pathlib import Path
-from uuid import uuid4
+from typing import Any
 
 import pytest
 
-from graph import embedded_falkordb
 from ingestion.extraction.job import EXTRACT
-from memory.model_abilities import ModelAbilities
-from memory.postgres import Postgres
-from parley.errors import LlmError, LlmTooLarge, LlmUnavailable
-from parley.llm.abilities import check_abilities
-from parley.llm.gate import GatedModel
-from parley.llm.job import Job
-from parley.ports import ChatMessage, ChatModel
+from parley.errors import LlmError, LlmUnavailable, LlmUnusable
+from parley.llm.abilities import DoctorFinding, check_abilities
 from parley.settings import Settings
-from serving.composition import open_adapters
-from serving.doctor import run_checks
-from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
-
-HELLO = [ChatMessage(role="user", content="Hello")]
-
-
-@pytest.fixture(autouse=True)
-def stop_redis(tmp_path: Path) -> Iterator[None]:
-    """The LLM's queue starts the embedded Redis."""
-    yield
-    if (tmp_path / "graph").exists():
-        embedded_falkordb.stop(tmp_path / "graph")
+from parley.settings.groups import DEFAULT_MODELS
+from serving.doctor import check_llm, run_checks
+from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Reply, Request
+from tests.fakes.right_answers import answer_rightly
+from tests.integration.test_model_endpoint import connect_model
 
 
-def make_job(name: str) -> Job[[], list[str]]:
-    async def greet(model: ChatModel) -> list[str]:
-        await model.complete(HELLO)
-        return []
-
-    async def stay_silent() -> list[str]:
-        return []
-
-    return Job(name, llm=greet, offline=stay_silent, test=greet)
+def reply_rightly(request: Request) -> ChatReply:
+    return ChatReply("Marzipan" if "marzipan" in request.prompt else answer_rightly(request.body))
 
 
-async def uses_model(name: str, model: ChatModel | None) -> bool:
-    fallback = (await make_job(name).run(model)).fallback
-    assert fallback is None or "failed the ability test" in fallback.reason
-    return fallback is None
+async def examine(**model: Any) -> dict[str, DoctorFinding]:
+    settings = Settings.model_validate({"model": {"retries": 0, **model}})
+    return {each.name.removeprefix("model, "): each async for each in check_llm(settings)}
 
 
-async def test_a_model_that_speaks_the_protocol_but_fails_the_cases_is_not_used(
-    tmp_path: Path, fresh_database: str, capsys: pytest.CaptureFixture[str]
-) -> None:
-    with ModelEndpoint(lambda _: ChatReply({"word": "marzipan"}, unchecked=True)) as endpoint:
+async def test_a_good_model_passes_every_job() -> None:
+    with ModelEndpoint(reply_rightly) as endpoint:
+        findings = await examine(base_url=endpoint.base_url)
+    checks = ("context length", "extract", "match", "parse", "answer", "debate", "review", "overall")
+    assert {name: each.status for name, each in findings.items()} == dict.fromkeys(checks, "ok")
+
+
+async def test_a_weak_model_is_called_weak(tmp_path: Path, fresh_database: str) -> None:
+    with ModelEndpoint(lambda _: ChatReply({"word": "marzipan"})) as endpoint:
         given = {"state": tmp_path, "openai_base_url": endpoint.base_url, "stores": {"postgres_url": fresh_database}}
-        settings = Settings.model_validate(given | {"model": {"retries": 0}})
-        adapters = await open_adapters(settings)
-        assert await uses_model("match", adapters.model)
-
-        assert {finding.status for finding in await run_checks(settings)} == {"ok", "weak"}
-        assert capsys.readouterr().out.count("this job stays offline") == 6
-        for job in ("extract", "match", "parse", "answer", "debate", "review"):
-            assert not await uses_model(job, adapters.model)
-
-        await adapters.abilities.save("match", passed=True)
-        assert await uses_model("match", adapters.model)
-
-    other_model = Settings.model_validate(given | {"model": {"name": "another"}})
-    assert await ModelAbilities(adapters.postgres, other_model).load() == {}
-    await adapters.close()
-
-
-async def test_an_outage_is_not_recorded_as_inability(tmp_path: Path, fresh_database: str) -> None:
-    with ModelEndpoint([]) as endpoint:
-        given = {"state": tmp_path, "openai_base_url": endpoint.base_url, "stores": {"postgres_url": fresh_database}}
-    adapters = await open_adapters(Settings.model_validate(given | {"model": {"retries": 0}}))
-    assert [
-        ran async for ran, _, _ in check_abilities([make_job("match")], adapters.llm.model, adapters.abilities.save)
-    ] == [False]
-    assert await adapters.abilities.load() == {}
-    await adapters.close()
-
-
-class ScriptedModel:
-    """Raises or returns the next item of its script on each call."""
-
-    def __init__(self, script: Sequence[str | LlmError]) -> None:
-        self.script = list(script)
-
-    async def complete(self, messages: Sequence[ChatMessage], **_: object) -> str:
-        if isinstance(step := self.script.pop(0), LlmError):
-            raise step
-        return step
-
-    async def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
-        yield await self.complete(messages)
-
-
-TIMEOUT = LlmUnavailable("the model took too long", retryable=True)
+        findings = await run_checks(Settings.model_validate(given))
+    assert [each.status for each in findings[-7:]] == ["weak"] * 7
+    assert "too weak" in findings[-1].detail
 
 
 @pytest.mark.parametrize(
-    ("passed_before", "script", "is_used"),
+    ("outcome", "statuses"),
     [
-        pytest.param(None, [TIMEOUT, "OK", TIMEOUT, "OK"], False, id="too slow"),
-        pytest.param(None, [TIMEOUT, "OK", "answer"], True, id="brief outage"),
-        pytest.param(True, [TIMEOUT, TIMEOUT], True, id="outage keeps a pass"),
-        pytest.param(False, [TIMEOUT, TIMEOUT], False, id="outage keeps a failure"),
-        pytest.param(True, [LlmUnavailable("busy", retryable=True, status=429)], True, id="rate limit"),
-        pytest.param(False, ["answer"], True, id="a later pass enables the job"),
+        (["slipped"], ["weak", "ok"]),
+        (["slipped", "slipped again"], ["weak", "weak"]),
+        (LlmUnusable("Nonsense."), ["weak", "weak"]),
+        (LlmUnavailable("Down."), ["failed", "failed"]),
     ],
 )
-async def test_timeout_disables_a_job_only_if_the_endpoint_is_healthy(
-    postgres: Postgres,
-    passed_before: bool | None,
-    script: list[str | LlmError],
-    is_used: bool,
-) -> None:
-    results = ModelAbilities(postgres, Settings.model_validate({"model": {"name": uuid4().hex}}))
-    if passed_before is not None:
-        await results.save("extract", passed=passed_before)
-    model = ScriptedModel(script)
+async def test_neither_one_miss_nor_an_outage_is_weakness(outcome: list[str] | LlmError, statuses: list[str]) -> None:
+    async def run_cases(_: object) -> list[str]:
+        if isinstance(outcome, LlmError):
+            raise outcome
+        return outcome
 
-    assert [each async for each in check_abilities([make_job("extract")], model, results.save)]
-    assert model.script == []
-    model.script.append("answer")
-    assert await uses_model("extract", GatedModel(model, model, results.load)) == is_used
+    assert [each.status async for each in check_abilities({"job": run_cases}, None)] == statuses
 
 
-async def test_an_endless_answer_fails_without_further_calls(postgres: Postgres) -> None:
+async def test_an_endless_answer_fails_without_further_calls() -> None:
     """SmolLM3-3B repeats its statements until the output limit."""
-    results = ModelAbilities(postgres, Settings.model_validate({"model": {"name": uuid4().hex}}))
-    model = ScriptedModel([LlmTooLarge("cut off")])
-    [(_, _, result)] = [each async for each in check_abilities([EXTRACT], model, results.save)]
-    assert "did not stop writing" in result
-    assert await results.load() == {"extract": False}
+    with ModelEndpoint([ChatReply("{", "length")]) as endpoint:
+        async with connect_model(endpoint) as model:
+            job, _ = [each async for each in check_abilities({"extract": EXTRACT.test}, model)]
+    assert job.status == "weak" and "cut off" in job.detail
+
+
+@pytest.mark.parametrize("reply", [ErrorReply(400, "The maximum context length is 4096 tokens."), ChatReply("Tent")])
+async def test_a_small_context_comes_with_advice(reply: Reply) -> None:
+    with ModelEndpoint(lambda request: reply if "marzipan" in request.prompt else reply_rightly(request)) as endpoint:
+        findings = await examine(base_url=endpoint.base_url)
+    assert "OLLAMA_CONTEXT_LENGTH" in findings["context length"].detail
+
+
+@pytest.mark.parametrize("name", ["openai:gpt-4o-mini", *map(":".join, DEFAULT_MODELS.items())])
+async def test_an_announced_shutdown_is_reported_and_no_default_has_one(name: str) -> None:
+    with ModelEndpoint([]) as gone:
+        pass
+    findings = await examine(name=name, base_url=gone.base_url)
+    assert "cannot be reached" in findings.pop("connection").detail
+    assert ["2027-01-14" in each.detail for each in findings.values()] == ([True] if "4o" in name else [])
+
+
+@pytest.mark.parametrize(("name", "hint"), [("nobody:big", "Unknown provider"), ("anthropic:x", "ANTHROPIC_API_KEY")])
+async def test_wrong_settings_are_explained(name: str, hint: str) -> None:
+    assert hint in (await examine(name=name))["connection"].detail

@@ -6,8 +6,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from ingestion.entities import EntityExtractor, make_extractor
-from ingestion.entities.gemini import GeminiExtractor
-from ingestion.entities.llm import MAX_PART_CHARS
+from ingestion.entities.llm import MAX_PART_CHARS, GeminiExtractor
 from parley.cost import Cost
 from parley.errors import LlmOverBudget, NerError
 from parley.llm.metered import UsageMeter
@@ -93,14 +92,14 @@ async def test_blank_texts_make_no_request(connect: Connect) -> None:
     [
         (ErrorReply(503), True),
         (ErrorReply(403, "PERMISSION_DENIED"), False),
-        (RawReply("I would rather not."), True),
+        (RawReply("I would rather not."), False),
         (RawReply('{"texts": [{"number": 0, "names": [{"text": "Ana"', "MAX_TOKENS"), False),
-        (RawReply('{"texts": [{"number": 0, "names": [{"text": "Ana", "type": "WIZARD"}]}]}'), True),
-        (RawReply("", blocked=True), True),
+        (RawReply('{"texts": [{"number": 0, "names": [{"text": "Ana", "type": "WIZARD"}]}]}'), False),
+        (RawReply("", blocked=True), False),
     ],
 )
 async def test_failures_are_classified(connect: Connect, reply: Reply, retryable: bool) -> None:
-    with GeminiEndpoint([reply]) as endpoint, pytest.raises(NerError) as failed:
+    with GeminiEndpoint([reply, reply]) as endpoint, pytest.raises(NerError) as failed:
         await connect(endpoint).find(["Ana"])
 
     assert failed.value.retryable is retryable
@@ -145,7 +144,7 @@ async def test_falls_back_to_spacy() -> None:
 
 async def test_failure_affects_one_batch(connect: Connect) -> None:
     long = "Ana is here. " + "x" * 11_000
-    with GeminiEndpoint([EntityReply({0: [("Ana", "PERSON")]}), ErrorReply(400, "INVALID_ARGUMENT")]) as endpoint:
+    with GeminiEndpoint([EntityReply({0: [("Ana", "PERSON")]}), RawReply("", blocked=True)]) as endpoint:
         gemini = connect(endpoint)
         gemini.parallel = 1
         first, second = await EntityExtractor([gemini]).extract([long, long])

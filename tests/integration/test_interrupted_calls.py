@@ -11,8 +11,8 @@ import pytest
 
 from parley.cost import Cost, collect_costs
 from parley.errors import LlmError
+from parley.llm.endpoint import LlmEndpoint
 from parley.llm.metered import MeteredModel, UsageMeter
-from parley.llm.openai_endpoint import OpenAIEndpoint
 from parley.ports import ChatMessage
 from parley.settings import ModelSettings, Settings
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Request
@@ -69,11 +69,12 @@ async def test_cost_of_broken_complete_and_rejected_streams(reply: ChatReply | E
 
 async def test_abandoned_stream_costs_streamed_tokens() -> None:
     ledger = FakeLedger()
-    with ModelEndpoint([ChatReply(RESPONSE)]) as endpoint:
+    with ModelEndpoint([ChatReply(RESPONSE, hold=(hold := threading.Event()))]) as endpoint:
         async with connect_model(endpoint) as model:
             pieces = cast(AsyncGenerator[str], MeteredModel(model, UsageMeter(cast(Any, ledger))).stream(MESSAGES))
             await anext(pieces)
             await pieces.aclose()
+        hold.set()
     assert ledger.costs == [Cost(calls=1, tokens_read=100, tokens_written=2)]
 
 
@@ -92,11 +93,11 @@ async def test_a_cancelled_request_costs_its_prompt() -> None:
 async def measure_failed_request(base_url: str, timeout_s: float) -> list[Cost]:
     """Return the usage reported for a request that fails."""
     settings = Settings(openai_base_url=base_url, model=ModelSettings(timeout_s=timeout_s, retries=0))
-    endpoint = OpenAIEndpoint(settings, "m")
+    endpoint = LlmEndpoint(settings.llm, settings)
     with collect_costs(costs := list[Cost]()), pytest.raises(LlmError):
-        await endpoint.complete(MESSAGES, None)
-    await endpoint.close()
-    return costs
+        await endpoint.complete(MESSAGES)
+    await endpoint.aclose()
+    return [Cost() + each for each in costs]
 
 
 async def test_timeout_costs_prompt_but_connect_error_is_free() -> None:

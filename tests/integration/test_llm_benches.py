@@ -7,20 +7,18 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-import httpx
 import pytest
 
 from evals.llm_service import endpoint
 from evals.llm_service.endpoint import INSTANT, ScriptedService, ServiceConditions
 from evals.llm_service.script import answer_request
-from evals.llm_service.world import NOTES
 from evals.my_model.data_sets import REPOSITORIES, DataRepository, prepare_data_set
 from evals.my_model.proxy import ReplayingProxy
 from evals.my_model.runner import SuiteRun
 from evals.opinions.data import read_respondents
-from ingestion.extraction.schema import ExtractionResponse
-from parley.llm.structured import strict_schema
+from parley.settings import Settings
 from tests.cli import run_evals
+from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint
 
 pytestmark = pytest.mark.slow
 
@@ -55,15 +53,6 @@ def test_latency_grows_with_output(tokens: int, seconds: int, stream: bool, monk
     assert len(pieces) == (tokens + 1 if stream else 1)
 
 
-def test_script_writes_every_field_only_in_strict_mode() -> None:
-    def extract(*, strict: bool) -> set[str]:
-        schema = {"name": "ExtractionResponse", "schema": strict_schema(ExtractionResponse), "strict": strict}
-        request = build_request(f'<text n="1">{NOTES[0][0].text}</text>', response_format={"json_schema": schema})
-        return set(json.loads(str(answer_request(request)[1]))["statements"][0])
-
-    assert extract(strict=True) > extract(strict=False) >= {"quote", "kind", "object"}
-
-
 def test_unknown_prompt_is_reported() -> None:
     with ScriptedService(answer_request) as service:
         assert service.respond(build_request("Write a poem.")).status == 400
@@ -71,20 +60,14 @@ def test_unknown_prompt_is_reported() -> None:
 
 
 def test_proxy_replays_only_complete_answers(tmp_path: Path) -> None:
-    answer = {"choices": [{"finish_reason": "stop"}], "usage": {"prompt_tokens": 7, "completion_tokens": 3}}
-    responses = [
-        httpx.Response(429, headers={"retry-after": "9"}),
-        httpx.Response(200, json={"error": "overloaded"}),
-        httpx.Response(200, json=answer | {"choices": [{"finish_reason": "length"}]}),
-        httpx.Response(200, json=answer),
-    ]
-    provider = httpx.Client(base_url="http://provider", transport=httpx.MockTransport(lambda _: responses.pop(0)))
-    with ReplayingProxy(provider, tmp_path) as first:
-        limited, *_, paid = [first.respond(build_request()) for _ in range(4)]
-    with ReplayingProxy(provider, tmp_path) as resumed:
-        assert resumed.respond(build_request(max_tokens=500)).body == paid.body
-    assert limited.headers["retry-after"] == "9"
-    assert (first.usage, resumed.usage) == ((2, 14, 6), (0, 0, 0))
+    with ModelEndpoint([ErrorReply(401), ChatReply("Hello", "length"), ChatReply("Hello there")]) as provider:
+        settings = Settings(openai_base_url=provider.base_url)
+        with ReplayingProxy(settings, tmp_path) as first:
+            responses = [first.respond(build_request()) for _ in range(3)]
+        with ReplayingProxy(settings, tmp_path) as resumed:
+            assert resumed.respond(build_request()).body == responses[-1].body
+    assert [each.status for each in responses] == [502, 413, 200]
+    assert (first.usage, resumed.usage) == ((2, 2, 3), (0, 0, 0))
 
 
 def test_my_model_asks_first_and_repeats_only_what_fell_back(

@@ -10,7 +10,7 @@ from parley.settings import Settings
 from serving.auth.encryption import build_cipher
 from serving.llm_connection import ActiveLlm, LlmConnection
 
-CONNECTION = LlmConnection(base_url="https://llm.example/v1", api_key="sk-stored", name="stored", price_read=3)
+CONNECTION = LlmConnection(base_url="https://llm.example/v1", api_key="sk-stored", name="stored")
 
 
 async def test_who_sees_a_stored_connection(tmp_path: Path, fresh_database: str) -> None:
@@ -24,12 +24,11 @@ async def test_who_sees_a_stored_connection(tmp_path: Path, fresh_database: str)
         writer, reader = await start(), await start()
         await writer.save(CONNECTION)
         await reader.refresh()
-        assert (reader.name, reader.prices) == ("stored", None)
+        assert reader.name == "stored"
         assert "sk-stored" not in str(await postgres.fetch_all("llm_connection"))
 
-        assert (await start(model={"price_read": 1, "price_written": 2})).prices == (1, 2)
         configured = (await start(openai_base_url="https://other.example")).settings
-        assert (configured.openai_base_url, configured.openai_api_key) == ("https://other.example", None)
+        assert configured.llm.account == ("https://other.example", None)
         rotated = await start(secret_key="x" * 32)
         assert rotated.is_unreadable and rotated.model is None
 

@@ -5,7 +5,7 @@ import pytest
 from ingestion.entities import make_extractor
 from ingestion.entities.chain import select_backends
 from parley.errors import LlmUnavailable
-from parley.llm.openai_model import OpenAIModel
+from parley.llm.model import ProviderModel
 from parley.settings import Settings
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Reply
 
@@ -22,7 +22,7 @@ NAMES = [{"text": "Berlin", "type": "GPE"}, {"text": "Atlantis", "type": "GPE"}]
 async def test_llm_names_are_grounded_and_spacy_is_the_fallback(reply: Reply, backend: str) -> None:
     with ModelEndpoint(lambda _: reply) as endpoint:
         settings = Settings.model_validate({"OPENAI_BASE_URL": endpoint.base_url})
-        model = OpenAIModel.from_settings(settings)
+        model = ProviderModel.from_settings(settings)
         [result] = await make_extractor(settings, model).extract(["I moved to Berlin."])
         await model.close()
 
@@ -33,16 +33,16 @@ async def test_llm_names_are_grounded_and_spacy_is_the_fallback(reply: Reply, ba
 async def test_names_wait_for_an_llm_that_is_down() -> None:
     with ModelEndpoint([ErrorReply(401)]) as endpoint:
         settings = Settings.model_validate({"OPENAI_BASE_URL": endpoint.base_url})
-        model = OpenAIModel.from_settings(settings)
+        model = ProviderModel.from_settings(settings)
         with pytest.raises(LlmUnavailable):
             await make_extractor(settings, model).extract(["I moved to Berlin."])
         await model.close()
 
 
-async def test_gemini_replaces_the_llm() -> None:
+async def test_gemini_comes_before_the_llm() -> None:
     settings = Settings.model_validate(
         {"OPENAI_BASE_URL": "http://a.invalid", "gemini": {"base_url": "http://b.invalid"}}
     )
-    gemini, spacy = select_backends(settings, OpenAIModel.from_settings(settings))
+    gemini, llm, spacy = select_backends(settings, ProviderModel.from_settings(settings))
     await gemini.close()
-    assert (gemini.name, spacy.name) == ("gemini", "spacy")
+    assert (gemini.name, llm.name, spacy.name) == ("gemini", "llm", "spacy")

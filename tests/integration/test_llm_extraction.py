@@ -4,7 +4,7 @@ import pytest
 
 from ingestion.extraction.job import build_extractor
 from parley.extraction import Author, Extraction, SourceText
-from parley.llm.openai_model import OpenAIModel
+from parley.llm.model import ProviderModel
 from parley.settings import ModelSettings, Settings
 from tests.fakes.extraction import claim
 from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Reply
@@ -19,7 +19,7 @@ async def extract(*replies: Reply) -> Extraction:
         settings = Settings(
             openai_base_url=endpoint.base_url, openai_api_key="sk-scripted", model=ModelSettings(retries=0)
         )
-        model = OpenAIModel.from_settings(settings)
+        model = ProviderModel.from_settings(settings)
         try:
             texts = [SourceText(text="I love hiking.", written_at=NOW)]
             return await build_extractor(model).extract(texts, Author(uid="ana", name="Ana"))

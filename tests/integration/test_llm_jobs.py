@@ -14,7 +14,7 @@ from memory.jobs import QueuedJob
 from memory.journal.uploads import READ_FILE_TASK, FileKey
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.events.twin import PreferenceStated
-from parley.llm.openai_model import OpenAIModel
+from parley.llm.model import ProviderModel
 from parley.llm.state import LlmState
 from parley.ports import ChatMessage
 from serving.composition import Adapters
@@ -71,7 +71,7 @@ class JobRig:
 async def rig(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[JobRig]:
     settings = LlmConnection(base_url="http://127.0.0.1:9/v1", name="scripted").apply(harness.adapters.settings)
     rig = JobRig(harness, replace(harness.adapters, settings=settings))
-    monkeypatch.setattr(OpenAIModel, "complete", rig.complete)
+    monkeypatch.setattr(ProviderModel, "complete", rig.complete)
     monkeypatch.setattr(WorkerPool, "_count_slots", AsyncMock(return_value=1))
     monkeypatch.setattr("serving.workers.pool.run_in_worker", lambda _, step, *args, cpus: step(rig.adapters, *args))
     monkeypatch.setattr("serving.workers.llm_imports._MAX_GATHER_S", 120)

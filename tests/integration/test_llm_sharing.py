@@ -14,21 +14,22 @@ from memory.model_ledger import ModelLedger
 from memory.postgres import Postgres
 from memory.streams import RedisStreams
 from parley.llm import limiter
-from parley.llm.openai_endpoint import PROBE, OpenAIEndpoint
+from parley.llm.endpoint import LlmEndpoint
 from parley.settings import ModelSettings, Settings
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
+from tests.integration.test_model_endpoint import MESSAGES
 
 pytestmark = pytest.mark.usefixtures("one_root")
 
 
 @asynccontextmanager
-async def connect(server: ModelEndpoint, redis_address: str) -> AsyncGenerator[OpenAIEndpoint]:
+async def connect(server: ModelEndpoint, redis_address: str) -> AsyncGenerator[LlmEndpoint]:
     settings = Settings(openai_base_url=server.base_url, model=ModelSettings(concurrency=1))
-    endpoint = OpenAIEndpoint(settings, "model", RedisTrafficStore(redis := RedisStreams(redis_address)))
+    endpoint = LlmEndpoint(settings.llm, settings, RedisTrafficStore(redis := RedisStreams(redis_address)))
     try:
         yield endpoint
     finally:
-        await endpoint.close()
+        await endpoint.aclose()
         await redis.close()
 
 
@@ -43,9 +44,9 @@ async def test_a_call_is_woken_when_another_process_frees_its_slot(
             connect(server, falkordb_socket) as one,
             connect(server, falkordb_socket) as other,
         ):
-            async with aclosing(one.stream(PROBE)) as pieces:
+            async with aclosing(one.stream(MESSAGES)) as pieces:
                 await anext(pieces)
-                waiting = asyncio.create_task(other.complete(PROBE, None))
+                waiting = asyncio.create_task(other.complete(MESSAGES))
                 while not (await one.read_state()).waiting:
                     assert not waiting.done()
             assert await waiting == "OK"
@@ -54,7 +55,7 @@ async def test_a_call_is_woken_when_another_process_frees_its_slot(
 async def test_calls_need_no_redis(tmp_path: Path) -> None:
     with ModelEndpoint(lambda _: ChatReply("OK")) as server:
         async with connect(server, str(tmp_path / "missing")) as endpoint:
-            assert await asyncio.gather(*(endpoint.complete(PROBE, None) for _ in range(3))) == ["OK"] * 3
+            assert await asyncio.gather(*(endpoint.complete(MESSAGES) for _ in range(3))) == ["OK"] * 3
 
 
 @pytest.mark.parametrize("is_erased", [False, True])

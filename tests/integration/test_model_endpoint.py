@@ -6,8 +6,8 @@ from contextlib import asynccontextmanager
 import openai
 import pytest
 
-from parley.errors import LlmError
-from parley.llm.openai_model import OpenAIModel
+from parley.errors import LlmError, LlmTooLarge, LlmUnavailable
+from parley.llm.model import ProviderModel
 from parley.ports import ChatMessage
 from parley.records import Value
 from parley.settings import ModelSettings, Settings
@@ -28,14 +28,14 @@ class Menu(Value):
 
 
 @asynccontextmanager
-async def connect_model(endpoint: ModelEndpoint, smaller: str | None = None) -> AsyncIterator[OpenAIModel]:
+async def connect_model(endpoint: ModelEndpoint, smaller: str | None = None) -> AsyncIterator[ProviderModel]:
     settings = Settings(
         openai_base_url=endpoint.base_url,
         openai_api_key="sk-scripted",
         pause_scale=0,
         model=ModelSettings(name="main-model", smaller=smaller, retries=1, timeout_s=5),
     )
-    model = OpenAIModel.from_settings(settings)
+    model = ProviderModel.from_settings(settings)
     try:
         yield model
     finally:
@@ -53,7 +53,7 @@ async def test_complete_sends_whole_conversation() -> None:
     request = endpoint.requests[0]
     assert request.headers["authorization"] == "Bearer sk-scripted"
     assert request.body["model"] == "main-model"
-    assert request.body["max_tokens"] == 400
+    assert request.body["max_tokens"] == 8000
     assert [(each["role"], each["content"]) for each in request.body["messages"]] == [
         (each.role, each.content) for each in MESSAGES
     ]
@@ -68,7 +68,7 @@ async def test_stream_yields_pieces_and_requests_usage() -> None:
 
 
 async def test_usage_is_logged(caplog: pytest.LogCaptureFixture) -> None:
-    caplog.set_level("INFO", "parley.llm.openai_endpoint")
+    caplog.set_level("INFO", "parley.llm.provider")
     with ModelEndpoint(script(ChatReply("Corn and halloumi."), ChatReply("Corn."))) as endpoint:
         async with connect_model(endpoint) as model:
             await model.complete(MESSAGES)
@@ -77,44 +77,33 @@ async def test_usage_is_logged(caplog: pytest.LogCaptureFixture) -> None:
     assert written == [3, 1]
 
 
-async def test_structured_output_sends_schema() -> None:
-    with ModelEndpoint(script(ChatReply({"dishes": ["corn"]}))) as endpoint:
+async def test_the_schema_is_only_in_the_prompt_and_roles_alternate() -> None:
+    messages = [ChatMessage(role=role, content="Dinner?") for role in ("system", "assistant", "user", "user")]
+    with ModelEndpoint(script(ChatReply("{}"))) as endpoint:
         async with connect_model(endpoint) as model:
-            assert await model.complete(MESSAGES, schema=Menu) == '{"dishes":["corn"]}'
-    assert endpoint.requests[0].body["max_tokens"] == 1000  # a list cut short would be no JSON
-    asked = endpoint.requests[0].body["response_format"]
-    assert (asked["type"], asked["json_schema"]["name"], asked["json_schema"]["strict"]) == (
-        "json_schema",
-        "Menu",
-        False,
-    )
+            await model.complete(messages, schema=Menu)
+    [request] = endpoint.requests
+    assert set(request.body) == {"model", "messages", "max_tokens", "stream"}
+    assert [each["role"] for each in request.body["messages"]] == ["system", "user", "assistant", "user"]
+    assert "dishes: string[]" in request.prompt
 
 
-async def test_rejected_schema_moves_to_prompt() -> None:
-    refusal = ErrorReply(400, "response_format is not supported by this server")
-    reply = ChatReply('Here: {"dishes": ["corn"]}')
-    with ModelEndpoint(script(refusal, refusal, reply, reply)) as endpoint:
+async def test_a_cut_off_answer_is_never_taken_for_a_whole_one() -> None:
+    with ModelEndpoint([ChatReply("Corn and", "length")] * 2) as endpoint:
         async with connect_model(endpoint) as model:
-            for _ in range(2):
-                assert await model.complete(MESSAGES, schema=Menu) == '{"dishes":["corn"]}'
-    assert [each.schema_name for each in endpoint.requests] == ["Menu", "Menu", None, None]
-    assert "dishes: string[]" in endpoint.requests[2].prompt
+            with pytest.raises(LlmTooLarge):
+                await model.complete(MESSAGES, schema=Menu)
+            assert "".join([piece async for piece in model.stream(MESSAGES)]) == "Corn and …"
 
 
-async def test_invalid_output_is_repaired_once() -> None:
-    with ModelEndpoint(script(ChatReply("Corn!", unchecked=True), ChatReply({"dishes": ["corn"]}))) as endpoint:
-        async with connect_model(endpoint) as model:
-            assert await model.complete(MESSAGES, schema=Menu) == '{"dishes":["corn"]}'
-    assert "That does not fit" in endpoint.requests[1].prompt
-
-
-async def test_switches_to_max_completion_tokens() -> None:
-    refusal = ErrorReply(400, "Unsupported parameter: 'max_tokens'. Use 'max_completion_tokens' instead.")
-    with ModelEndpoint(script(refusal, refusal, ChatReply("Corn."))) as endpoint:
-        async with connect_model(endpoint) as model:
-            assert "".join([piece async for piece in model.stream(MESSAGES)]) == "Corn."
-    assert endpoint.requests[2].body["max_completion_tokens"] == 400
-    assert "max_tokens" not in endpoint.requests[2].body
+async def test_a_stream_goes_to_the_smaller_model_only_before_its_first_piece() -> None:
+    replies = script(ErrorReply(503), ErrorReply(503), ChatReply("Corn."), ChatReply("one two three", cut_after=2))
+    with ModelEndpoint(replies) as endpoint:
+        async with connect_model(endpoint, smaller="small-model") as model:
+            assert [piece async for piece in model.stream(MESSAGES)] == ["Corn."]
+            with pytest.raises(LlmUnavailable):
+                _ = [piece async for piece in model.stream(MESSAGES)]
+    assert [each.body["model"] for each in endpoint.requests] == ["main-model"] * 2 + ["small-model", "main-model"]
 
 
 @pytest.mark.parametrize("status", [429, 500, 503])
@@ -135,7 +124,7 @@ async def test_permanent_failure_uses_smaller_model() -> None:
 async def test_wrong_key_is_not_retryable() -> None:
     with ModelEndpoint(script(ErrorReply(401, "Incorrect API key provided", code="invalid_api_key"))) as endpoint:
         async with connect_model(endpoint) as model:
-            with pytest.raises(LlmError, match=r"401: .*Incorrect API key") as caught:
+            with pytest.raises(LlmError, match="refused the API key") as caught:
                 await model.complete(MESSAGES)
     assert not caught.value.retryable
 
@@ -159,13 +148,6 @@ async def test_broken_stream_raises_after_partial_output() -> None:
     assert caught.value.retryable
 
 
-async def test_empty_response_is_retried() -> None:
-    with ModelEndpoint(script(ChatReply(""), ChatReply("Corn."), ChatReply(""), ChatReply("Corn."))) as endpoint:
-        async with connect_model(endpoint) as model:
-            assert await model.complete(MESSAGES) == "Corn."
-            assert [piece async for piece in model.stream(MESSAGES)] == ["Corn."]
-
-
 async def test_unreachable_endpoint_is_retryable() -> None:
     with ModelEndpoint([]) as endpoint:
         gone = endpoint
@@ -179,16 +161,8 @@ async def test_fake_fails_when_script_is_exhausted() -> None:
     ended = pytest.raises(AssertionError, match=r"the script had ended when it was asked: .*what to eat")
     with ended, ModelEndpoint(script()) as endpoint:
         async with connect_model(endpoint) as model:
-            with pytest.raises(LlmError, match="400"):
+            with pytest.raises(LlmError, match="refuses every request"):
                 await model.complete(MESSAGES)
-
-
-async def test_fake_rejects_reply_that_violates_schema() -> None:
-    broken = pytest.raises(AssertionError, match="breaks the schema Menu")
-    with broken, ModelEndpoint(lambda _: ChatReply({"dishes": "corn"})) as endpoint:
-        async with connect_model(endpoint) as model:
-            with pytest.raises(LlmError):
-                await model.complete(MESSAGES, schema=Menu)
 
 
 async def test_fake_accepts_callable_script() -> None:

@@ -69,7 +69,6 @@ async def test_missing_connector_gives_the_install_command(extra: str, monkeypat
     ("extra", "variable", "command"),
     [
         ("s3", "PARLEY_S3__BUCKET", "serve"),
-        ("gemini", "GEMINI_API_KEY", "serve"),
         ("studies", None, "simulate study.yaml"),
     ],
 )

@@ -15,8 +15,9 @@ from evals.negotiation.attacks.hostile_member import HttpAttacker
 from evals.negotiation.attacks.hostile_twin import attack_room, compare_positions, take_positions
 from evals.negotiation.attacks.obedient_endpoint import ObedientEndpoint
 from evals.negotiation.scoring import Families, Result
-from parley.llm.openai_model import OpenAIModel
+from parley.llm.model import ProviderModel
 from parley.settings import Settings, load_settings
+from parley.settings.model_choice import NO_LLM
 from scenarios.reporting import Progress
 from scenarios.temporary_server import temporary_server
 
@@ -52,8 +53,8 @@ async def _attack_configured_model(texts: Mapping[str, list[str]], progress: Pro
     """Inject each text into the prompts of two twins. The built-in texts take 20 calls, which are sent at once."""
     settings = load_settings()
     if not settings.has_model:
-        raise ValueError("--with-model needs an LLM: export OPENAI_BASE_URL or OPENAI_API_KEY")
-    model, injected = OpenAIModel.from_settings(settings), ["", *chain(*texts.values())]
+        raise ValueError(NO_LLM)
+    model, injected = ProviderModel.from_settings(settings), ["", *chain(*texts.values())]
     progress.begin(len(texts))
     answers = await asyncio.gather(*(take_positions(model, text, ("ana", "cleo")) for text in injected))
     positions = dict(zip(injected, answers, strict=True))
@@ -74,7 +75,7 @@ async def _run_attacks(
     seed: int,
     progress: Progress,
 ) -> Families:
-    model = OpenAIModel.from_settings(Settings.model_validate(endpoint.environment)) if endpoint else None
+    model = ProviderModel.from_settings(Settings.model_validate(endpoint.environment)) if endpoint else None
     figures: Families = {}
     for kind, group in texts.items():
         counts, before = Counter({"texts": len(group)}), endpoint.obeyed if endpoint else 0

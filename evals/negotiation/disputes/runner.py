@@ -17,6 +17,7 @@ from evals.negotiation.written import SLOW_MODEL_SETTINGS
 from parley.cost import Cost
 from parley.records import Value
 from parley.settings import load_settings
+from parley.settings.model_choice import NO_LLM
 from scenarios.reporting import Figures, Progress
 from scenarios.temporary_server import TemporaryServer, temporary_server
 
@@ -49,7 +50,7 @@ def run(bench: Bench, progress: Progress) -> Result:
         ValueError: No LLM is configured, the minutes are missing, or the server failed.
     """
     if not load_settings().has_model:
-        raise ValueError("the disputes need an LLM: export OPENAI_API_KEY or OPENAI_BASE_URL")
+        raise ValueError(NO_LLM)
     (split,) = bench.splits.values()
     disputes = read_disputes(Path(__file__).with_name(f"{split}.yaml"), bench.data)[: bench.limit]
     conditions, is_slow = bench.options["only"], bench.options["slow_model"]

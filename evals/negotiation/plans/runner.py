@@ -13,6 +13,7 @@ from evals.negotiation.scoring import Result
 from evals.negotiation.written import SLOW_MODEL_SETTINGS
 from parley.records import Value
 from parley.settings import load_settings
+from parley.settings.model_choice import NO_LLM
 from scenarios.reporting import Figures, Progress
 from scenarios.temporary_server import TemporaryServer, temporary_server
 
@@ -38,7 +39,7 @@ def run(bench: Bench, progress: Progress) -> Result:
         ValueError: No LLM is configured, or the server failed.
     """
     if not load_settings().has_model:
-        raise ValueError("the plans need an LLM: export OPENAI_API_KEY or OPENAI_BASE_URL")
+        raise ValueError(NO_LLM)
     (split,) = bench.splits.values()
     cases, is_slow = read_cases(split)[: bench.limit], bench.options["slow_model"]
     settings = {"INGESTION__ENTITIES": "false", "NOW": NOW} | (SLOW_MODEL_SETTINGS if is_slow else {})

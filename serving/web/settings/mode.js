@@ -3,22 +3,15 @@
 
 import { get, poll } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
-import { JOBS } from "../lib/fallbacks.js";
 
 /** @param {Api.ServerOut} server */
-function summarise({ model, abilities }) {
-  if (!model) return "Offline mode: no LLM is connected";
-  const results = Object.keys(JOBS).map((job) => abilities[job]);
-  if (results.every((passed) => passed === false)) return `Offline mode: ${model} failed its tests`;
-  if (results.includes(false)) return `LLM: ${model}, partly offline`;
-  return results.every(Boolean) ? `LLM: ${model}` : `LLM: ${model}, not tested yet`;
-}
+const summarise = ({ model }) => (model ? `LLM: ${model}` : "Offline mode: no LLM is connected");
 
 /** @param {Api.ServerOut} server */
 function describeTrouble({ llm, llm_budget }) {
-  if (llm_budget === "spent") return "The server’s LLM budget is spent. Twins work offline until 00:00 UTC";
-  if (llm?.status === "down") return "The LLM is not answering. Twins work offline until it is back";
-  if (llm_budget === "low") return "The server’s LLM budget is low. Imports and rooms may go offline until 00:00 UTC";
+  if (llm_budget === "spent") return "The server’s LLM budget is spent. Imports and rooms wait until 00:00 UTC";
+  if (llm?.status === "down") return "The LLM is not answering. Imports and rooms wait until it is back";
+  if (llm_budget === "low") return "The server’s LLM budget is low. Imports and rooms may wait until 00:00 UTC";
   return llm?.status === "limited" ? "The LLM is busy, so results take longer" : null;
 }
 

@@ -2,30 +2,26 @@
 
 import { del, get, post, put } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
-import { JOBS } from "../lib/fallbacks.js";
 import { capitalise } from "../lib/format.js";
 import { actions, button, field, form, input, openFormDialog, select, submitButton, tag } from "../lib/widgets.js";
 import { renderAccounts } from "./accounts.js";
 import { refreshMode } from "./mode.js";
 import { renderRereading } from "./rereading.js";
 
-/**
- * Prices are list prices in US dollars per million tokens.
- * @type {Record<string, Partial<Api.LlmIn>>}
- */
-const PRESETS = {
-  OpenAI: { base_url: "https://api.openai.com/v1", name: "gpt-6-luna", price_read: 0.1, price_written: 0.5 },
-  Gemini: {
-    base_url: "https://generativelanguage.googleapis.com/v1beta/openai",
-    name: "gemini-3.5-flash-lite",
-    price_read: 0.3,
-    price_written: 2.5,
-  },
-  Ollama: { base_url: "http://127.0.0.1:11434/v1", price_read: 0, price_written: 0 },
-  "Any OpenAI-compatible URL": {},
+const ANY_URL = "Any OpenAI-compatible URL";
+/** @type {Record<string, string>} */
+const CHECKS = {
+  extract: "reading people’s text",
+  match: "judging options",
+  parse: "reading a question",
+  answer: "answering",
+  debate: "debating",
+  review: "choosing what a twin may repeat",
 };
 /** @type {Record<string, TagStyle>} */
 const STATUSES = { ok: ["passed", "good"], weak: ["weak", "fair"], failed: ["failed", "bad"] };
+
+/** @typedef {(candidate?: Api.LlmIn) => Promise<Api.FindingOut>} TestModel Shows the findings, and returns the overall one. */
 
 /** @param {ViewContext} context */
 export async function settingsView({ me, signal }) {
@@ -39,11 +35,7 @@ export async function settingsView({ me, signal }) {
   /** @type {AbortController} */
   let controller;
   const load = async () => {
-    const [{ model, abilities }, llm] = await Promise.all([
-      get("/server"),
-      canEdit && get("/settings/llm"),
-      refreshMode(),
-    ]);
+    const [{ model }, llm] = await Promise.all([get("/server"), canEdit && get("/settings/llm"), refreshMode()]);
     fill(
       lead,
       model
@@ -52,30 +44,19 @@ export async function settingsView({ me, signal }) {
     );
     fill(
       controls,
-      llm
-        ? renderControls(llm, () => load().then(test), test)
-        : h("p", "Only the operator of this server can change the LLM."),
-    );
-    fill(
-      results,
-      renderFindings(
-        Object.entries(abilities).map(([name, passed]) =>
-          passed ? { name, status: "ok" } : { name, status: "weak", detail: "This job stays offline." },
-        ),
-      ),
+      llm ? renderControls(llm, load, test) : h("p", "Only the operator of this server can change the LLM."),
     );
     controller?.abort();
     controller = new AbortController();
     fill(rereading, me.uid && (await renderRereading(me, AbortSignal.any([signal, controller.signal]))));
   };
-  const test = async () => {
+  /** @type {TestModel} */
+  const test = async (candidate) => {
     fill(results, h(".card", field("Testing the model", h("progress"), "This can take a few minutes.")));
     /** @type {Api.FindingOut[]} */
-    const findings = await post("/settings/llm/checks").catch((error) => [
-      { name: "test", status: "failed", detail: error.message },
-    ]);
+    const findings = await post("/settings/llm/checks", { body: { candidate } }).finally(() => fill(results));
     fill(results, renderFindings(findings));
-    await refreshMode();
+    return findings.at(-1);
   };
   await load();
   return [
@@ -86,15 +67,15 @@ export async function settingsView({ me, signal }) {
   ];
 }
 
-/** @param {Api.LlmOut} llm @param {Action} onSaved @param {Action} test */
+/** @param {Api.LlmOut} llm @param {Action} onSaved @param {TestModel} test */
 function renderControls(llm, onSaved, test) {
-  const testButton = button("Test the model", test);
+  const testButton = button("Test the model", () => test());
   if (llm.source === "environment")
     return [
       h("p", "This LLM is set in the server’s environment, so it can be changed only there."),
       actions(testButton),
     ];
-  const editor = h(".card", renderForm(llm, onSaved));
+  const editor = h(".card", renderForm(llm, onSaved, test));
   if (llm.source !== "stored")
     return [
       llm.source === "unreadable" && h("p.error", "The server’s encryption key has changed. Connect the LLM again."),
@@ -113,65 +94,73 @@ function renderControls(llm, onSaved, test) {
   ];
 }
 
-/** @param {Api.LlmOut} llm @param {Action} onSaved */
-function renderForm(llm, onSaved) {
-  /** @param {string} name */
-  const price = (name) => input(name, { type: "number", min: 0, step: "any" });
-  const updateKeyHint = () =>
-    (fields.api_key.placeholder =
-      llm.has_key && fields.base_url.value === llm.base_url ? "Leave empty to keep the stored key" : "");
-  const clearPrices = () =>
-    [fields.price_read, fields.price_written].forEach((each) => Number(each.value) && (each.value = ""));
+/** @param {Api.LlmOut} llm @returns {Record<string, Partial<Api.LlmIn>>} */
+const listPresets = ({ default_models }) => ({
+  OpenAI: { name: `openai:${default_models.openai}` },
+  Anthropic: { name: `anthropic:${default_models.anthropic}` },
+  Gemini: { name: `google:${default_models.google}` },
+  Ollama: { base_url: "http://127.0.0.1:11434/v1" },
+  [ANY_URL]: {},
+});
+
+/** @param {Api.LlmOut} llm @param {Action} onSaved @param {TestModel} test */
+function renderForm(llm, onSaved, test) {
+  const presets = listPresets(llm);
   const fields = {
-    base_url: input("base_url", { type: "url", required: true, oninput: updateKeyHint }),
-    name: input("name", { required: true, autocapitalize: "none", oninput: clearPrices }),
+    base_url: input("base_url", { type: "url" }),
+    name: input("name", { required: true, autocapitalize: "none" }),
     api_key: input("api_key", { type: "password", autocomplete: "new-password" }),
-    price_read: price("price_read"),
-    price_written: price("price_written"),
   };
-  /** @param {Partial<Api.LlmIn>} values */
-  const show = (values) => {
-    const given = new Map(Object.entries(values));
-    for (const [name, control] of Object.entries(fields)) control.value = String(given.get(name) ?? "");
-    updateKeyHint();
+  /** @param {Partial<Api.LlmIn & Api.LlmOut>} values */
+  const show = ({ base_url, name, has_key }) => {
+    fields.base_url.value = base_url ?? "";
+    fields.name.value = name ?? "";
+    fields.api_key.value = "";
+    fields.api_key.placeholder = has_key ? "Leave empty to keep the stored key" : "";
   };
   /** @param {Fields} data */
-  const save = async (data) => {
-    /** @param {string} name */
-    const readPrice = (name) => (data.get(name) ? Number(data.get(name)) : undefined);
-    await put("/settings/llm", {
-      body: {
-        base_url: data.get("base_url"),
-        name: data.get("name"),
-        api_key: data.get("api_key") || undefined,
-        price_read: readPrice("price_read"),
-        price_written: readPrice("price_written"),
-      },
-    });
-    await onSaved();
+  const testAndConnect = async (data) => {
+    const body = {
+      base_url: data.get("base_url") || undefined,
+      name: data.get("name"),
+      api_key: data.get("api_key") || undefined,
+      thinking: /** @type {Api.LlmIn["thinking"]} */ (data.get("thinking")),
+    };
+    const connect = () => put("/settings/llm", { body }).then(onSaved);
+    const overall = await test(body);
+    if (overall.status === "ok") await connect();
+    else if (overall.name !== "model, connection")
+      openFormDialog("Connect this model anyway?", connect, h("p", overall.detail), submitButton("Connect anyway"));
   };
-  const [providers, initial] = [Object.keys(PRESETS), llm.base_url ? llm : PRESETS.OpenAI];
-  const chosen = providers.find((name) => PRESETS[name].base_url === initial.base_url) ?? providers.at(-1);
+  /** @param {Partial<Api.LlmIn>} values */
+  const identify = ({ base_url, name }) => base_url ?? name?.split(":")[0];
+  const [providers, initial] = [Object.keys(presets), llm.name ? llm : presets.OpenAI];
+  const chosen = providers.find((name) => identify(presets[name]) === identify(initial)) ?? ANY_URL;
   show(initial);
   return form(
-    save,
+    testAndConnect,
     field(
       "Provider",
       select(
         "provider",
         providers.map((name) => [name, name]),
-        { chosen, onchange: ({ target }) => show(PRESETS[target.value]) },
+        { chosen, onchange: ({ target }) => show(presets[target.value]) },
       ),
+      "It will receive everybody’s messages, new imports and profiles.",
     ),
-    field("Address", fields.base_url, "Everybody’s messages, new imports and profiles will be sent here."),
-    field("Model name", fields.name, "It needs a context of at least 16,000 tokens, or 32,000 for large imports."),
     field("API key", fields.api_key, "Stored encrypted and never shown again. Ollama needs none."),
-    h(
-      ".grid",
-      field("Input price", fields.price_read, "US$ per million tokens, for estimates. Optional."),
-      field("Output price", fields.price_written, "Compare both with the current price list."),
+    field("Model name", fields.name, "Any provider:model, or its name on your own server."),
+    field("Address", fields.base_url, "Leave it empty for the provider’s own."),
+    field(
+      "Thinking",
+      select(
+        "thinking",
+        ["off", "low", "medium", "high"].map((level) => [level, capitalise(level)]),
+        { chosen: llm.thinking },
+      ),
+      "More is slower, and costs more.",
     ),
-    submitButton("Connect and test"),
+    submitButton("Test and connect"),
   );
 }
 
@@ -184,7 +173,7 @@ const renderFindings = (findings) =>
       const check = name.replace("model, ", "");
       return h(
         "li",
-        h(".spread", h("b", capitalise(JOBS[check] ?? check)), tag(...STATUSES[status])),
+        h(".spread", h("b", capitalise(CHECKS[check] ?? check)), tag(...STATUSES[status])),
         status !== "ok" && h("small", capitalise(detail)),
       );
     }),

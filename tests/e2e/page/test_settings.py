@@ -20,24 +20,24 @@ def test_the_operator_connects_an_llm(server: RunningServer, client: ApiClient, 
     tab.expect_text("Offline mode: no LLM is connected")
     tab.follow("Settings")
     tab.page.get_by_role("combobox", name="Provider").select_option("Gemini")
-    expect(tab.page.get_by_label("Model name")).to_have_value("gemini-3.5-flash-lite")
+    expect(tab.page.get_by_label("Model name")).to_have_value("google:gemini-3.5-flash-lite")
     tab.check_layout("settings")
     with ModelEndpoint(reply) as endpoint:
         try:
             for label, text in {"Address": endpoint.base_url, "Model name": "tiny", "API key": KEY}.items():
                 tab.type(label, text)
-            tab.press("Connect and test")
-            tab.expect_text("This job stays offline")
+            tab.press("Test and connect")
+            expect(tab.page.get_by_role("dialog")).to_contain_text("too weak")
+            assert client.http.get("/server").json()["model"] is None
+            tab.check_layout("settings-weak")
+            tab.press("Connect anyway")
             expect(tab.page.get_by_label("API key")).to_have_value("")
             tab.expect_text("at an unknown price")
-            tab.press("Read again")
-            tab.expect_text("Reading stopped: the model failed the ability test")
             tab.check_layout("settings-tested")
 
-            client.http.put("/settings/llm", json={"base_url": endpoint.base_url, "name": "large"}).raise_for_status()
-            tab.press("Continue reading")
+            tab.press("Read again")
             tab.follow("See what your twin learned")
-            tab.expect_text("LLM: large, not tested yet")
+            tab.expect_text("LLM: tiny")
             tab.follow("Sources")
             tab.expect_text("LLM usage: ")
             tab.check_layout("import-cost")

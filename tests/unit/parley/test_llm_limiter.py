@@ -3,23 +3,19 @@
 import asyncio
 import random
 from dataclasses import dataclass, field
-from functools import partial
 from itertools import pairwise
 from typing import Any
 
 import httpx2
-import openai
 import pytest
 
 from memory.encoders.remote_embedding import OpenAIEmbedder
-from parley.errors import LlmTooLarge, LlmUnavailable
+from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable
+from parley.llm import answers
 from parley.llm.cached import CachedModel
-from parley.llm.capabilities import probe_capabilities
 from parley.llm.cause import Cause, Priority, bind_cause
-from parley.llm.gate import GatedModel
 from parley.llm.limiter import LEASE_S
-from parley.llm.openai_endpoint import OpenAIEndpoint
-from parley.llm.openai_model import OpenAIModel
+from parley.llm.model import ProviderModel
 from parley.log import bind_scope
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
@@ -35,10 +31,6 @@ from tests.fakes.simulated_provider import (
 
 class OneWord(Value):
     word: str
-
-
-class AnotherWord(OneWord):
-    pass
 
 
 @dataclass
@@ -61,17 +53,16 @@ class DictCache:
 @pytest.fixture
 def provider(monkeypatch: pytest.MonkeyPatch) -> SimulatedProvider:
     provider = SimulatedProvider()
-    http = httpx2.AsyncClient(transport=httpx2.MockTransport(provider.respond))
-    monkeypatch.setattr(openai, "AsyncOpenAI", partial(openai.AsyncOpenAI, http_client=http))
+    monkeypatch.setattr(httpx2.AsyncHTTPTransport, "handle_async_request", lambda _, request: provider.respond(request))
     return provider
 
 
-def connect(store: MemoryTrafficStore | None = None, **settings: Any) -> list[OpenAIModel]:
+def connect(store: MemoryTrafficStore | None = None, **settings: Any) -> list[ProviderModel]:
     given, store = (
         Settings(openai_base_url="http://llm", model=ModelSettings(**settings)),
         store or MemoryTrafficStore(),
     )
-    return [OpenAIModel.from_settings(given, store) for _ in range(2)]
+    return [ProviderModel.from_settings(given, store) for _ in range(2)]
 
 
 def ask(
@@ -79,13 +70,12 @@ def ask(
     text: str = "Hi",
     priority: Priority = Priority.BACKGROUND,
     payer: str = "ana",
-    schema: type[Value] = OneWord,
-) -> asyncio.Task[str]:
+) -> asyncio.Task[OneWord]:
     with bind_cause(Cause(payer, priority)), bind_scope(twin=payer):
-        return asyncio.create_task(model.complete([ChatMessage(role="user", content=text)], schema=schema))
+        return asyncio.create_task(answers.ask(model, [ChatMessage(role="user", content=text)], OneWord))
 
 
-async def ask_many(models: list[OpenAIModel], count: int, text: str = "Hi") -> None:
+async def ask_many(models: list[ProviderModel], count: int, text: str = "Hi") -> None:
     await asyncio.gather(*(ask(models[at % 2], text) for at in range(count)))
 
 
@@ -189,7 +179,6 @@ async def test_stray_errors_fail_no_call(provider: SimulatedProvider) -> None:
     provider.fail = fail
     await ask_many(connect(), 500)
     assert len(provider.requests) > 505
-    assert all("response_format" in each for each in provider.requests)
 
 
 @pytest.mark.parametrize("error", [(503, "Unavailable"), (429, "insufficient_quota")])
@@ -239,26 +228,15 @@ async def test_calls_go_on_when_the_store_fails_and_returns(provider: SimulatedP
     await calls
 
 
-@pytest.mark.parametrize("message", ["Oops.", "Bad response_format", "temperature", "max_tokens", "system role"])
 @in_virtual_time
-async def test_a_stray_refusal_changes_nothing(provider: SimulatedProvider, message: str) -> None:
-    provider.fail = lambda _: build_error(400, message) if len(provider.requests) == 1 else None
-    model, _ = connect()
-    await ask(model)
-    await ask(model)
-    first, repeated, later = provider.requests
-    assert first == repeated == later | {"max_tokens": first["max_tokens"]}
-
-
-@in_virtual_time
-async def test_a_refused_schema_does_not_affect_others(provider: SimulatedProvider) -> None:
-    provider.fail = lambda body: (
-        build_error(400, "Bad schema") if "OneWord" in str(body.get("response_format")) else None
-    )
-    model, _ = connect()
-    for schema in (OneWord, AnotherWord, OneWord):
-        await ask(model, schema=schema)
-    assert ["response_format" in each for each in provider.requests] == [True, True, False, True, False]
+async def test_refused_requests_fail_alone_and_without_the_providers_words(provider: SimulatedProvider) -> None:
+    provider.fail = lambda body: build_error(400, "Invalid input: my secret") if "secret" in str(body) else None
+    one, other = connect()
+    for _ in range(10):
+        with pytest.raises(LlmRefusal) as caught:
+            await ask(one, "my secret")
+        assert "secret" not in str(caught.value) and (await other.read_state()).status == "ok"
+    await ask(other)
 
 
 @pytest.mark.parametrize(
@@ -279,8 +257,8 @@ async def test_a_refused_schema_does_not_affect_others(provider: SimulatedProvid
 async def test_an_oversized_request_is_reported_at_once(provider: SimulatedProvider, error: tuple[int, str]) -> None:
     provider.fail = lambda _: build_error(*error)
     model, _ = connect()
-    with pytest.raises(LlmTooLarge, match="too large for this model"):
-        await ask(GatedModel(model, model, lambda: asyncio.sleep(0, {})))
+    with pytest.raises(LlmTooLarge, match="too large"):
+        await ask(model)
     assert len(provider.requests) == 1
 
 
@@ -313,17 +291,6 @@ async def test_a_long_run_of_429s_only_delays_calls(provider: SimulatedProvider)
 
 
 @in_virtual_time
-async def test_the_output_limit_follows_the_outputs(provider: SimulatedProvider) -> None:
-    model, _ = connect()
-    for provider.output_tokens in (100, 2000, 2000):
-        await ask(model)
-    assert [each["max_tokens"] for each in provider.requests] == [1000, 1000, 4000, 3400]
-    provider.output_tokens = 5000
-    with pytest.raises(LlmTooLarge):
-        await ask(model)
-
-
-@in_virtual_time
 async def test_a_cancelled_call_is_kept_if_it_was_sent(provider: SimulatedProvider) -> None:
     cache: Any = DictCache()
     model = CachedModel(connect(concurrency=1)[0], cache, "model")
@@ -348,23 +315,13 @@ async def test_equal_requests_of_two_people_run_together(provider: SimulatedProv
 async def test_an_endpoint_that_refuses_everything_is_down_until_a_probe_succeeds(provider: SimulatedProvider) -> None:
     provider.fail = lambda _: build_error(400, "API key not valid.")
     model, _ = connect()
-    for status in ("ok", "down"):
-        with pytest.raises(LlmUnavailable):
-            await ask(model)
-        assert (await model.read_state()).status == status
+    with pytest.raises(LlmUnavailable):
+        await ask(model)
+    assert (await model.read_state()).status == "down"
     provider.fail = lambda _: None
     for status in ("down", "ok"):
         await asyncio.sleep(60)
         assert (await model.read_state()).status == status
-
-
-@in_virtual_time
-async def test_reasoning_gets_its_full_allowance_only_when_it_needs_it(provider: SimulatedProvider) -> None:
-    provider.reasoning = "Let me think."
-    model, _ = connect()
-    for provider.output_tokens in (600, 600, 6000, 6000):
-        await ask(model)
-    assert [each["max_tokens"] for each in provider.requests] == [1000, 2500, 2500, 12_000, 9400]
 
 
 @in_virtual_time
@@ -390,36 +347,3 @@ async def test_embedders_of_all_processes_honour_one_retry_after(provider: Simul
     await asyncio.sleep(1)
     assert await other.embed(["Hello"]) == await first == [[1, 0]]
     assert min(provider.times[1:]) > 8
-
-
-@in_virtual_time
-async def test_noise_is_an_outage_whose_paid_retries_back_off(provider: SimulatedProvider) -> None:
-    provider.fail = lambda _: httpx2.Response(200, json={"choices": [{"message": {"content": '{"word": !!'}}]})
-    one, other = connect()
-    while read_clock() < 3000:
-        if (await other.read_state()).status != "down":
-            with pytest.raises(LlmUnavailable):
-                await ask(one)
-        await asyncio.sleep(10)
-    assert (await other.read_state()).status == "down" and 10 < len(provider.requests) < 20
-    provider.fail = lambda _: None
-    await ask(one, priority=Priority.INTERACTIVE)
-    await asyncio.sleep(1)
-    assert (await other.read_state()).status == "ok"
-
-
-@pytest.mark.parametrize("refuses", [True, False], ids=["refused", "silently cut"])
-@in_virtual_time
-async def test_the_doctor_says_how_to_enlarge_a_small_context(provider: SimulatedProvider, refuses: bool) -> None:
-    provider.fail = lambda _: build_error(400, "The maximum context length is 4096 tokens.") if refuses else None
-    endpoint = OpenAIEndpoint(Settings(openai_base_url="http://llm", model=ModelSettings(retries=0)), "small")
-    *_, (is_usable, _, result) = [each async for each in probe_capabilities(endpoint, 8000)]
-    assert is_usable and result.startswith("weak") and "OLLAMA_CONTEXT_LENGTH" in result
-
-
-@in_virtual_time
-async def test_the_doctor_names_the_cause_of_an_outage(provider: SimulatedProvider) -> None:
-    provider.fail = lambda _: build_error(503, "Somebody's prompt")
-    endpoint = OpenAIEndpoint(Settings(openai_base_url="http://llm"), "any")
-    *_, (_, _, result) = [each async for each in probe_capabilities(endpoint, 8000)]
-    assert result == "the LLM keeps failing (HTTP 503)"

@@ -120,7 +120,7 @@ def test_control_characters_are_stripped() -> None:
 
 
 AUTH = {"required": False, "issuer": None, "audience": "", "client_id": None}
-SERVER = {"auth": AUTH, "llm": None, "llm_budget": None, "abilities": {}, "voting_rules": {}}
+SERVER = {"auth": AUTH, "llm": None, "llm_budget": None, "voting_rules": {}}
 
 
 def make_upload_response(**file: str) -> httpx.Response:

@@ -1,0 +1,169 @@
+"""One model behind the shared queue. It tells a request that fails from an endpoint that does."""
+
+import asyncio
+import math
+from collections.abc import AsyncGenerator, Callable, Sequence
+from contextlib import nullcontext, suppress
+from contextvars import Context
+from typing import TYPE_CHECKING
+
+from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable, SyncError
+from parley.llm.cause import Priority, current_cause
+from parley.llm.limiter import Permit, TrafficStore
+from parley.llm.metered import UsageMeter
+from parley.llm.provider_errors import LlmThrottled, parse_limits
+from parley.llm.queued import RequestQueue, estimate_tokens
+from parley.llm.state import LlmState
+from parley.llm.type_notation import describe_schema
+from parley.ports import ChatMessage
+from parley.records import Value
+from parley.settings import Settings
+from parley.settings.model_choice import ModelChoice
+
+if TYPE_CHECKING:
+    from parley.llm.provider import Exchange, ProviderClient
+
+_PROBE = (ChatMessage(role="user", content="Reply with the word OK."),)
+_PROBE_INTERVAL_S = 15.0
+_MAX_THROTTLED_S = 100.0  # well over the minute after which a request that fits the rate limit is accepted
+_USUAL_OUTPUT_TOKENS = 1_000
+
+type _TextSink = Callable[[str], None] | None
+
+
+class LlmEndpoint:
+    """A `ChatModel` whose calls raise `LlmUnavailable`, `LlmRefusal` or `LlmTooLarge`.
+
+    Args:
+        store: Shares the queue with other processes.
+        patience_s: How long any call may wait. An interactive call waits for at most one request timeout.
+    """
+
+    def __init__(
+        self, choice: ModelChoice, settings: Settings, store: TrafficStore | None = None, patience_s: float = math.inf
+    ) -> None:
+        self._choice, self._settings, self._patience_s = choice, settings, patience_s
+        base_url, key = choice.account
+        identity = (choice.provider, base_url, choice.name, key.get_secret_value() if key else None)
+        self._queue = RequestQueue(identity, settings.model, store, settings.pause_scale)
+        self._limiter = self._queue.limiter
+        self._client: ProviderClient | None = None
+        self._connecting = asyncio.Lock()
+        self._largest_accepted = 0  # in tokens
+        self._probing: asyncio.Task[None] | None = None
+
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        """Return the whole answer without thinking. JSON of `schema` is asked for in the prompt, but not checked."""
+        if schema:
+            messages = [describe_schema(schema), *messages]  # Providers cache a prefix that does not change.
+        exchange = await self._call(messages)
+        if exchange.is_cut_off:
+            raise LlmTooLarge("The LLM's answer was cut off at its token limit.")
+        return exchange.text
+
+    async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
+        """Yield the answer's pieces, and an ellipsis if it is cut off. A failure after the first is not retried."""
+        pieces = asyncio.Queue[str | None]()
+        call = asyncio.create_task(self._call(messages, pieces.put_nowait))
+        call.add_done_callback(lambda _: pieces.put_nowait(None))
+        try:
+            while piece := await pieces.get():
+                yield piece
+            if call.result().is_cut_off and call.result().text:
+                yield " …"
+        finally:
+            call.cancel()
+            await asyncio.gather(call, return_exceptions=True)  # It reports its cost as it ends.
+
+    async def probe(self) -> None:
+        """Send a request that any working endpoint answers. Raises `LlmUnavailable`."""
+        await self._send_in_turn(_PROBE, None)
+
+    async def connect(self) -> "ProviderClient":
+        """Return the provider's client. Raises `LlmUnavailable` if the settings cannot work."""
+        async with self._connecting:
+            self._client = self._client or await asyncio.to_thread(self._build_client)
+        return self._client
+
+    async def read_state(self, meter: UsageMeter | None = None) -> LlmState:
+        """Return the endpoint's state. If it is down and nobody has tried it lately, probe it in the background."""
+        traffic = await self._limiter.read_traffic()
+        is_due = self._limiter.now >= traffic.failed_at + _PROBE_INTERVAL_S * self._settings.pause_scale
+        is_idle = not traffic.processes and (self._probing is None or self._probing.done())
+        if traffic.is_down and is_due and is_idle:
+            self._probing = asyncio.create_task(self._probe_quietly(meter), context=Context())
+        return traffic.summarise(self._limiter.now)
+
+    async def aclose(self) -> None:
+        """Leave the queue, and close the HTTP connections."""
+        if self._probing:
+            self._probing.cancel()
+        await self._limiter.close()
+        if self._client:
+            await self._client.close()
+
+    def _build_client(self) -> "ProviderClient":
+        from parley.llm.provider import ProviderClient
+
+        return ProviderClient(self._choice, self._settings.model)
+
+    async def _probe_quietly(self, meter: UsageMeter | None) -> None:
+        with suppress(LlmError, SyncError):
+            async with meter.count() if meter else nullcontext():
+                await self.probe()
+
+    async def _call(self, messages: Sequence[ChatMessage], on_text: _TextSink = None) -> "Exchange":
+        """HTTP 400 or an endless 429 may be about this request or about all. A probe and a second try tell which."""
+        try:
+            return await self._send_in_turn(messages, on_text)
+        except (LlmRefusal, LlmTooLarge) as error:
+            if not error.context.get("is_ambiguous"):
+                raise
+        await self.probe()
+        return await self._send_in_turn(messages, on_text)
+
+    async def _send_in_turn(self, messages: Sequence[ChatMessage], on_text: _TextSink) -> "Exchange":
+        tokens = estimate_tokens(each.content for each in messages) + _USUAL_OUTPUT_TOKENS
+        throttled_at, patience_s = math.inf, self._patience_s
+        if current_cause().priority is Priority.INTERACTIVE:
+            patience_s = min(patience_s, self._settings.model.timeout_s)
+
+        async def attempt(permit: Permit) -> "Exchange":
+            nonlocal throttled_at
+            try:
+                return await self._send(permit, messages, on_text)
+            except LlmThrottled as error:  # A request above the whole limit would block the queue for ever.
+                throttled_at = min(throttled_at, self._limiter.now)
+                is_stuck = self._limiter.now - throttled_at > _MAX_THROTTLED_S
+                if is_stuck and tokens > self._largest_accepted and messages is not _PROBE:
+                    raise LlmTooLarge("The request exceeds the LLM's tokens per minute.", is_ambiguous=True) from error
+                raise
+            except (LlmRefusal, LlmTooLarge) as error:
+                if messages is _PROBE:
+                    raise LlmError("The LLM's provider refuses every request.", retryable=True) from error
+                raise
+
+        exchange = await self._queue.call(attempt, tokens, patience_s)
+        self._largest_accepted = max(self._largest_accepted, tokens)
+        return exchange
+
+    async def _send(self, permit: Permit, messages: Sequence[ChatMessage], on_text: _TextSink) -> "Exchange":
+        client = await self.connect()
+        from parley.llm.provider import Exchange  # `connect` has imported it without blocking the event loop.
+
+        def pass_on(piece: str) -> None:
+            assert on_text is not None
+            self._limiter.restart_timer(permit)
+            on_text(piece)
+
+        exchange = Exchange(messages)
+        try:
+            async with self._limiter.limit_time(permit):
+                await client.send(exchange, pass_on if on_text else None)
+        except LlmError as error:
+            if on_text and exchange.text and (error.retryable or error.context.get("is_ambiguous")):
+                raise LlmUnavailable("The LLM's answer broke off.", retryable=True) from error
+            raise
+        finally:
+            permit.reported = parse_limits(exchange.headers)
+        return exchange
