@@ -93,9 +93,9 @@ class ProviderClient:
 
     def describe_shutdown(self) -> str | None:
         """Return what the provider has announced about the model's end, as far as Pydantic AI knows."""
-        # The model's own profile lacks the notice behind a proxy.
+        # Google's notices are only in the model's profile, and behind a proxy OpenAI's are only in the provider's.
         profile = infer_provider_class(self._choice.provider or "openai").model_profile(self._choice.name)
-        notice = profile.get("deprecation") if profile else None
+        notice = self._model.profile.get("deprecation") or (profile or {}).get("deprecation")
         if notice is None:
             return None
         when = f"for {notice.retirement_date}" if notice.retirement_date else "without a date"

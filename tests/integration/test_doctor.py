@@ -73,13 +73,20 @@ async def test_a_small_context_comes_with_advice(reply: Reply) -> None:
     assert "OLLAMA_CONTEXT_LENGTH" in findings["context length"].detail
 
 
-@pytest.mark.parametrize("name", ["openai:gpt-4o-mini", *map(":".join, DEFAULT_MODELS.items())])
+SHUTDOWNS = {
+    "openai:gpt-4o-mini": "2027-01-14",
+    "google:gemini-2.5-flash": "2026-12-01",
+    "anthropic:claude-3-haiku-20240307": "claude-haiku-4-5",
+}
+
+
+@pytest.mark.parametrize("name", [*SHUTDOWNS, *map(":".join, DEFAULT_MODELS.items())])
 async def test_an_announced_shutdown_is_reported_and_no_default_has_one(name: str) -> None:
     with ModelEndpoint([]) as gone:
         pass
     findings = await examine(name=name, base_url=gone.base_url)
     assert "cannot be reached" in findings.pop("connection").detail
-    assert ["2027-01-14" in each.detail for each in findings.values()] == ([True] if "4o" in name else [])
+    assert SHUTDOWNS[name] in findings["shutdown"].detail if name in SHUTDOWNS else not findings
 
 
 @pytest.mark.parametrize(("name", "hint"), [("nobody:big", "Unknown provider"), ("anthropic:x", "ANTHROPIC_API_KEY")])

@@ -1,6 +1,7 @@
 """What the LLM clients of different processes share through Redis and Postgres."""
 
 import asyncio
+import threading
 from collections.abc import AsyncGenerator
 from contextlib import aclosing, asynccontextmanager
 from pathlib import Path
@@ -38,7 +39,7 @@ async def test_a_call_is_woken_when_another_process_frees_its_slot(
 ) -> None:
     monkeypatch.setattr(limiter, "LEASE_S", 3000)
     monkeypatch.setattr(limiter, "_HEARTBEAT_S", 1000)
-    with ModelEndpoint(lambda _: ChatReply("OK")) as server:
+    with ModelEndpoint([ChatReply("One two", hold=(hold := threading.Event())), ChatReply("OK")]) as server:
         async with (
             asyncio.timeout(120),
             connect(server, falkordb_socket) as one,
@@ -49,6 +50,7 @@ async def test_a_call_is_woken_when_another_process_frees_its_slot(
                 waiting = asyncio.create_task(other.complete(MESSAGES))
                 while not (await one.read_state()).waiting:
                     assert not waiting.done()
+                hold.set()
             assert await waiting == "OK"
 
 

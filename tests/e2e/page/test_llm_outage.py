@@ -18,7 +18,11 @@ WAITING = "Waiting for the LLM, which is unavailable."
 
 
 def test_a_room_opens_and_takes_votes_during_an_outage(tmp_path: Path, tab: Tab) -> None:
-    with ModelEndpoint(lambda _: ErrorReply(503)) as endpoint, running_server(tmp_path, OPENAI_BASE_URL=endpoint.base_url, **SETTINGS) as server, (client := ApiClient.at(server.url)).http:
+    with (
+        ModelEndpoint(lambda _: ErrorReply(503)) as endpoint,
+        running_server(tmp_path, OPENAI_BASE_URL=endpoint.base_url, **SETTINGS) as server,
+        (client := ApiClient.at(server.url)).http,
+    ):
         ana, ben = client.create_group("dinner", {"ana": {}, "ben": {}})
         allergy = {"value": {"type": "allergy", "allergen": "peanut"}}
         client.http.post(f"/twin/{ana}/profile/entries", json={"entries": [allergy]}).raise_for_status()
