@@ -1,7 +1,7 @@
 # Parley with Postgres, Neo4j and Redis: `docker compose up`, then http://127.0.0.1:8000
 #
 # No configuration is needed. The stores' passwords are generated at the first start and kept in a volume. Settings
-# go into .env (see .env.example). Without OPENAI_API_KEY or OPENAI_BASE_URL, twins run in offline mode.
+# go into .env (see .env.example). Without an LLM's key or address, twins run in offline mode.
 name: parley
 
 services:
