@@ -1,6 +1,6 @@
 """The stores and services that the composition root provides to a twin."""
 
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
@@ -34,6 +34,10 @@ async def _describe_nothing(project: str) -> str:
 
 
 async def _schedule_nothing(person: str) -> None:
+    pass
+
+
+async def _queue_nothing(person: str, ids: Sequence[str]) -> None:
     pass
 
 
@@ -127,6 +131,7 @@ class TwinDependencies:
     get_description: Callable[[str], Awaitable[str]] = _describe_nothing  # of a project
     load_decision_log: Callable[[str], Awaitable[ProjectLog]] | None = None  # of a project
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing
+    queue_messages: Callable[[str, Sequence[str]], Awaitable[None]] = _queue_nothing  # for `Twin.read_messages`
     list_open_rooms: Callable[[str], Awaitable[Mapping[str, str]]] = _list_no_rooms  # the project of each, by room ID
     schedule_values: Callable[[str], Awaitable[None]] = _schedule_nothing  # `Twin.do_background_work`
     open_workspace: Callable[[], Awaitable[Workspace]] = _open_no_workspace

@@ -1,21 +1,25 @@
-"""Compare a person's Mem0 and graph projections with their journal, and repair them."""
+"""Write a person's Mem0 and graph projections, compare them with their journal, and repair them."""
 
 import asyncio
+import logging
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from itertools import batched
 
-from actors.dependencies import TwinDependencies
-from actors.profile.memories import build_memories, list_profile_memory_ids, list_retracted_ids
-from graph.projection import build_personal_facts
+from actors.dependencies import Principal, TwinDependencies
+from actors.profile.memories import build_memories, build_profile_memory, list_profile_memory_ids, list_retracted_ids
+from graph.projection import build_personal_facts, build_twin_fact
 from graph.queries import FACT_IDS
 from graph.rows import derive_fact_id
 from memory.retrieval.mem0_recall import compute_expiry, derive_memory_id
+from parley.errors import is_outage
 from parley.events.twin import Forgotten, Retracted
-from parley.identity import person_group, twin_address
+from parley.identity import derive_id, person_group, twin_address
 from parley.journal import Episode, select
 from parley.ports import NO_EVENT, Clock, FactGraph, Journal, NewMemory, Recall
 from parley.records import Fact, Fence, Memory
+
+log = logging.getLogger(__name__)
 
 _BATCH_SIZE = 1000
 _MAX_PASSES = 3  # delete stray entries, restore those deleted with them, verify
@@ -165,3 +169,40 @@ async def repair_projections(
             for facts in batched(graph.missing, _BATCH_SIZE):
                 await dependencies.graph.put_facts(facts)
     return False
+
+
+async def write_projections(
+    person: Principal, dependencies: TwinDependencies, episodes: Sequence[Episode]
+) -> list[NewMemory]:
+    """Write events to Mem0 and the graph, and return their memories.
+
+    An event that fails although the stores work is logged and left out. The profile does not depend on them.
+
+    Raises:
+        RetrievalError: A store is down or misconfigured.
+    """
+    try:
+        memories = build_memories(person.uid, episodes)
+        await dependencies.recall.write(person.uid, memories)
+        await dependencies.graph.put_facts(build_personal_facts(person.uid, person.name, episodes))
+        return memories
+    except Exception as error:
+        if is_outage(error):
+            raise
+        await _probe_stores(person, dependencies)
+        if len(episodes) == 1:
+            log.error(
+                "an event cannot be projected", extra={"version": episodes[0].version, "error": type(error).__name__}
+            )
+            return []
+    middle = len(episodes) // 2
+    first_half = await write_projections(person, dependencies, episodes[:middle])
+    return first_half + await write_projections(person, dependencies, episodes[middle:])
+
+
+async def _probe_stores(person: Principal, dependencies: TwinDependencies) -> None:
+    """Raise unless both stores take a harmless write. By its error alone, a wrong key looks like a bad event."""
+    probe = build_profile_memory(str(derive_id("probe", person.uid)), person.name, dependencies.clock.now())
+    await dependencies.recall.write(person.uid, [probe])
+    await dependencies.recall.forget(person.uid, [probe.journal_id])
+    await dependencies.graph.put_facts([build_twin_fact(person.uid, person.name)])

@@ -4,6 +4,7 @@ It does not depend on Ray.
 """
 
 import asyncio
+import logging
 from collections.abc import AsyncGenerator, Collection, Sequence
 from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
@@ -26,7 +27,6 @@ from actors.profile.fold import FoldState, ProfileFold, drop_credential_entries
 from actors.profile.forms import Form, plan_form
 from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile.memories import (
-    build_memories,
     build_profile_memory,
     list_retracted_ids,
     make_account_memory_id,
@@ -34,7 +34,7 @@ from actors.profile.memories import (
 )
 from actors.profile.overview import DisclosureOverview, build_overview
 from actors.profile.recording import Recorder
-from actors.reconciliation import repair_projections
+from actors.reconciliation import repair_projections, write_projections
 from actors.review.reviewer import Reviewer
 from actors.values.corrections import plan_value_edit
 from actors.values.llm import WRITE_VALUES
@@ -44,7 +44,6 @@ from actors.voting.conflicts import ConflictChecker
 from actors.voting.evaluation import Evaluator
 from actors.voting.recommendation import Adviser, PrivateAdviser
 from actors.voting.views import Views
-from graph.projection import build_personal_facts
 from parley.answers import Answer
 from parley.arguments import Source
 from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
@@ -63,6 +62,7 @@ from parley.errors import (
     SyncError,
     TwinError,
     VoteError,
+    is_outage,
 )
 from parley.events.chat import MessageSent
 from parley.events.twin import Disclosed, DraftDiscarded, EntriesReviewed, Explained, PreferenceStated, Recommended
@@ -70,6 +70,7 @@ from parley.extraction import ProfileUpdate
 from parley.identity import derive_id, make_chat_key, new_transaction, person_group, twin_address
 from parley.journal import Draft, Episode, select_events
 from parley.llm.cause import Cause, Priority, bind_cause
+from parley.llm.deadline import wait_for_llm
 from parley.log import bind_scope
 from parley.options import Option
 from parley.profile.account import describe_account
@@ -82,9 +83,11 @@ from parley.schedule import Period
 from parley.style import StyleTally, describe_style
 from parley.text.quotation import sanitise_name
 
+log = logging.getLogger(__name__)
+
 _BATCH_SIZE = 1000
 _SNAPSHOT_INTERVAL = 200  # events
-_SNAPSHOT_SCHEMA = "profile-9"  # Change it when the fold changes, so that older snapshots are ignored.
+_SNAPSHOT_SCHEMA = "profile-10"  # Change it when the fold changes, so that older snapshots are ignored.
 
 
 class _Snapshot(Value):
@@ -107,7 +110,6 @@ class Twin:
         self._stream = twin_address(principal.uid)
         self._fold = ProfileFold(principal.uid, principal.name, principal.timezone)
         self._mailbox = Mailbox()
-        self._rereading_lock = asyncio.Lock()
         self._recorder, self._extraction_lock = Recorder(principal, dependencies, self._fold), asyncio.Lock()
         self._similarity = SimilarityService(dependencies.embedder)
         self._retrieval = Retrieval(principal, dependencies)
@@ -211,21 +213,52 @@ class Twin:
                     break
 
     async def _refresh(self) -> None:
-        """Catch up, then extract pending messages in order, so that each can supersede the one before."""
+        """Catch up without waiting for an LLM. Offline, that includes reading the waiting messages."""
         await self._catch_up()
-        await self._extract(self._fold.unextracted)
+        if self._dependencies.model is None:
+            await self._try_reading(self._fold.unextracted)
         await self._retract_unposted()
 
-    async def _extract(self, event_ids: Sequence[str], *, states_nothing: bool = False) -> None:
-        for event_id in event_ids:
-            async with self._extraction_lock:
-                if event_id not in self._fold.unextracted:
-                    continue
-                # The author pays, whoever's call finds the message first. Their chat may wait for the lock.
-                # The cost is journaled with the result, so it is kept from the caller's total.
-                with bind_cause(Cause(self.principal.uid, Priority.INTERACTIVE)), collect_costs([]):
-                    written = await self._recorder.record(event_id, self.fence, states_nothing=states_nothing)
-                await self._apply_written(written)
+    async def _read_ahead_of_queue(self) -> None:
+        """Catch up for work that needs the LLM anyway, and would have to be repeated once the queue has drained."""
+        await self._catch_up()
+        await self._try_reading(self._fold.unextracted)
+        await self._retract_unposted()
+
+    async def _try_reading(self, event_ids: Sequence[str], *, states_nothing: bool = False) -> None:
+        """Leave to the queue what cannot be read now, so that no message can block the twin."""
+        try:
+            await self._read(event_ids, states_nothing=states_nothing)
+        except Exception as error:
+            if is_outage(error) and not isinstance(error, LlmError):
+                raise
+            log.warning("a message is left to the queue", extra={"error": type(error).__name__})
+            await self._dependencies.queue_messages(self.principal.uid, event_ids)
+
+    async def _read(self, event_ids: Sequence[str], *, states_nothing: bool = False) -> None:
+        """Extract messages in order, so that each can supersede the one before."""
+        while any(map(self._recorder.is_unread, event_ids)):
+            acquiring = self._extraction_lock.acquire()  # Its holder may have more time for the LLM than this caller.
+            await (wait_for_llm(acquiring) if self._dependencies.model else acquiring)
+            try:
+                if unread := list(filter(self._recorder.is_unread, event_ids)):
+                    with bind_cause(Cause(self.principal.uid, Priority.INTERACTIVE)):  # The author pays, whoever asks.
+                        written = await self._recorder.record(unread, self.fence, states_nothing=states_nothing)
+                    await self._apply_written(written)
+            finally:
+                self._extraction_lock.release()
+
+    async def read_messages(self, event_ids: Sequence[str]) -> None:
+        """Record what these chat messages, posts and choices state, unless that has been done. Raises LlmError."""
+        await self._catch_up()
+        await self._read(event_ids)
+
+    async def set_messages_aside(self, event_ids: Sequence[str]) -> None:
+        """Stop waiting for messages that cannot be read, and put them on the person's list of unread text."""
+        async with self._extraction_lock:
+            await self._catch_up()
+            await self._recorder.set_aside(event_ids, self.fence)
+            await self._catch_up()
 
     async def _retract_unposted(self) -> None:
         if self._fold.state.unposted:
@@ -246,7 +279,7 @@ class Twin:
             self._unprojected += [episode for episode in episodes if episode.version > self._position]
 
     async def observe(self, batch: Sequence[Episode]) -> int:
-        """Write all pending journal events to Mem0 and the graph.
+        """Write all pending journal events to Mem0 and the graph, and queue new messages. It never waits for an LLM.
 
         Args:
             batch: New events, oldest first. They only announce a version: the twin reads the journal itself.
@@ -257,10 +290,10 @@ class Twin:
         Raises:
             SyncError: A store is unavailable, or the journal does not have the batch yet. Retry later.
         """
-        await self._catch_up()
-        if not self._is_extraction_left_to_chat():
-            await self._extract(self._fold.unextracted)
-        await self._retract_unposted()
+        await self._refresh()
+        in_chat = {str(each.id) for each in self._mailbox.unanswered}  # Their answer tells whether they state anything.
+        if waiting := [id for id in self._fold.unextracted if id not in in_chat]:
+            await self._dependencies.queue_messages(self.principal.uid, waiting)
         if batch and batch[-1].version > self._fold.position:
             raise SyncError(f"{self._stream} has no event {batch[-1].version} yet", retryable=True)
         async with self._projection_lock:
@@ -274,26 +307,16 @@ class Twin:
             await self._update_profile_memories()
             await self._save_snapshot()
         has_unreviewed = self._fold.list_speaking_projects() and select_events(batch, PreferenceStated)
-        if self._dependencies.model and (
-            self._fold.state.account.is_due or self._fold.state.degraded or has_unreviewed
-        ):
+        if self._dependencies.model and (self._fold.state.account.is_due or has_unreviewed):
             await self._dependencies.schedule_values(self.principal.uid)
         return self._position
-
-    def _is_extraction_left_to_chat(self) -> bool:
-        """An LLM's answer tells whether its message needs extracting. If none comes, the next `_refresh` does it."""
-        unanswered = {str(each.id) for each in self._mailbox.unanswered}
-        return self._dependencies.model is not None and unanswered.issuperset(self._fold.unextracted)
 
     async def _project(self, episodes: list[Episode]) -> None:
         """Write events to both projections, then acknowledge them. This is idempotent."""
         episodes = [*await load_restored(episodes, self._dependencies.journal), *episodes]
-        memories, retracted_ids = build_memories(self.principal.uid, episodes), list_retracted_ids(episodes)
+        retracted_ids = list_retracted_ids(episodes)
         try:
-            await self._dependencies.recall.write(self.principal.uid, memories)
-            await self._dependencies.graph.put_facts(
-                build_personal_facts(self.principal.uid, self.principal.name, episodes)
-            )
+            memories = await write_projections(self.principal, self._dependencies, episodes)
             if retracted_ids:
                 await self._dependencies.recall.forget(self.principal.uid, retracted_ids)
                 await self._dependencies.graph.retract(person_group(self.principal.uid), retracted_ids)
@@ -337,9 +360,9 @@ class Twin:
         self._profile_texts[journal_id] = text
 
     async def has_waiting_text(self) -> bool:
-        """Return whether any of the person's text has yet to be read, so that their profile may lack a limit."""
+        """Try to read the waiting messages, and return whether any text is left, so the profile may lack a limit."""
         is_importing = await self._dependencies.is_importing(self.principal.uid)
-        await self._catch_up()
+        await self._read_ahead_of_queue()
         return is_importing or bool(self._fold.unextracted)
 
     async def voice(self) -> StyleTally:
@@ -348,8 +371,10 @@ class Twin:
         return self._fold.style
 
     async def profile(self) -> Profile:
-        """Return the profile, including everything that the person has told the twin so far."""
+        """Return the profile, without waiting for what an LLM has yet to read."""
         await self._refresh()
+        if self._fold.unextracted:  # A crash may have left a chat message unanswered, which `observe` passes over.
+            await self._dependencies.queue_messages(self.principal.uid, self._fold.unextracted)
         return self._fold.profile
 
     async def build_profile_without(self, entries: Collection[str]) -> Profile:
@@ -373,11 +398,7 @@ class Twin:
         Raises:
             RetrievalError: The journal has no such message.
         """
-        if self._dependencies.model is None:
-            await self._refresh()
-        else:  # An LLM's extraction is slow, so it follows the answer.
-            await self._catch_up()
-            await self._retract_unposted()
+        await self._refresh()
         await self._load_message(session_id, message_id)
         for question in self._mailbox.list_pending(session_id, message_id):
             async with self._session_locks.setdefault((session_id, question.event.sender), asyncio.Lock()):
@@ -415,16 +436,16 @@ class Twin:
         if message.event.role == "guest":
             return ProfileUpdate()
         if states_nothing:
-            await self._extract([str(message.id)], states_nothing=True)
+            await self._try_reading([str(message.id)], states_nothing=True)
         elif self._fold.unextracted:
-            await self._refresh()
+            await self._read_ahead_of_queue()
         return await self._recorder.report(str(message.id))
 
     # --- recommendations and corrections
 
     async def recommend(self, request: RecommendationRequest) -> RecommendationRecord:
         """Rank options for the person. A repeated request ID returns the stored result."""
-        importing = await self._dependencies.is_importing(self.principal.uid)
+        importing = await self.has_waiting_text()
         profile = drop_credential_entries(await self.profile())
         profile = profile.replace(entries=self._fold.state.occasions.select(profile.entries, None, request.asked_at))
         recommendation = await self._adviser.recommend(profile, request)
@@ -498,19 +519,11 @@ class Twin:
             return [find_entry(self._fold.profile, entry_id) for entry_id in plan.entry_ids]
 
     async def do_background_work(self) -> None:
-        """Reread the messages that the LLM has missed, review new entries, and rewrite the account of values.
+        """Review new entries, and rewrite the account of values.
 
         Raises:
             LlmUnavailable: The LLM is down or over budget. What is done is kept; call again later for the rest.
         """
-        await self._refresh()
-        async with self._rereading_lock:
-            while self._dependencies.model and self._fold.state.degraded:
-                for source, extraction in await self._recorder.reread(self._fold.state.degraded[0]):
-                    async with self._edit_lock:
-                        await self._catch_up()
-                        await self._recorder.merge_rereading(source, extraction, self.fence)
-                await self._catch_up()
         await self.refresh_lists()
         with suppress(LlmRefusal, LlmUnusable, LlmTooLarge):
             await self.refresh_values()
@@ -610,7 +623,7 @@ class Twin:
         return answer
 
     async def _prepare_policy(self, project: str, topic: str) -> DisclosurePolicy:
-        await self._refresh()
+        await self._read_ahead_of_queue()
         await self._reviewer.catch_up(project)
         return await self._load_policy(project, topic=topic)
 
@@ -649,6 +662,7 @@ class Twin:
 
     async def read_draft(self, topic: DraftTopic, *, redraft: bool = False) -> PositionDraft:
         """Return the person's draft for a room, written if necessary or with `redraft`. Raises VoteError, LlmError."""
+        await self._read_ahead_of_queue()
         async with self._drafts.lock, self._enter_room(topic.proposal) as policy:
             return await self._drafts.read(policy, topic, self.fence, redraft=redraft)
 

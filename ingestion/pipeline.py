@@ -1,7 +1,7 @@
 """Import one uploaded file into the journal, dead-lettering it if it cannot be parsed.
 
 Event keys derive from content, so an import is idempotent and can be retried after a crash at any point.
-The messages of a large export are journaled in bulk, and left in a backlog for `serving.backlog` to extract.
+Nothing here calls an LLM. With one, and for a bulk import, the person's text is left to `serving.text_queue`.
 """
 
 import asyncio
@@ -29,6 +29,7 @@ from ingestion.events.normalise import build_document_drafts, mark_private
 from ingestion.events.shared_context import build_shared_drafts
 from ingestion.events.statements import build_statement_drafts, collect_sources
 from ingestion.events.versions import ItemVersion, find_private_items, find_settled, reconcile_versions
+from ingestion.extraction.job import build_extractor
 from ingestion.extraction.llm import measure_source, trim_context
 from ingestion.parsers.base import (
     DEFAULT_OCR_LANGUAGES,
@@ -39,7 +40,6 @@ from ingestion.parsers.base import (
     RejectedInputError,
 )
 from ingestion.replacements.store import ReplacementStore
-from memory.backlog.store import BacklogStore
 from memory.encoders.bpe import count_tokens
 from memory.files.originals import OriginalStore
 from memory.journal.documents import DocumentStore
@@ -47,13 +47,15 @@ from memory.journal.events import AfterAppend, PostgresJournal
 from memory.journal.registry import Person, Registry
 from memory.journal.speakers import AnsweredFile
 from memory.journal.uploads import FileContents, FileJob, FileKey
+from memory.postgres import Connection
+from memory.text_queue.store import TextQueue, add_texts
 from parley.errors import IngestionError, RequestError, SyncError
 from parley.events.base import ByteRange
 from parley.events.imports import ChunkImported, DocumentImported, ItemImported
-from parley.extraction import Author, ExtractedStatement, PreferenceExtractor, SourceText
+from parley.events.twin import PreferenceStated
+from parley.extraction import Author, ExtractedStatement, SourceText
 from parley.identity import twin_address
 from parley.journal import Draft, Episode, select, select_events
-from parley.llm.cause import Cause, bind_cause
 from parley.log import bind_scope
 from parley.ports import Clock
 from parley.profile.entries import ProfileEntry
@@ -62,7 +64,7 @@ from parley.resilience.backoff import Backoff
 
 log = logging.getLogger(__name__)
 
-_MAX_MESSAGES_AT_ONCE = 1000  # With more new ones by its owner, a file is journaled first and extracted afterwards.
+_MAX_MESSAGES_AT_ONCE = 1000  # With more new ones by its owner, a file is a bulk import.
 _DRAFTS_PER_COMMIT = 1000
 _ITEMS_PER_COMMIT = 250  # Each with its extracted statements.
 _CHUNKS_PER_COMMIT = 20
@@ -87,18 +89,6 @@ class JobOutcome(Value):
 
 DONE = JobOutcome()
 
-type StatementsByText = Mapping[SourceText, Sequence[ExtractedStatement]]
-
-
-@dataclass(frozen=True)
-class ParsedFile:
-    """A file that can be journaled once its `sources`, the author's new texts, are extracted."""
-
-    job: FileJob
-    document: ParsedDocument
-    author: Author
-    sources: Sequence[SourceText]
-
 
 @dataclass(frozen=True)
 class IngestionStores:
@@ -112,11 +102,11 @@ class IngestionStores:
     originals: OriginalStore
     registry: Registry
     journal: PostgresJournal
-    backlog: BacklogStore
+    open_queue: Callable[[str], TextQueue]
     clock: Clock
     wordpieces: Wordpieces
     limit_bytes: int
-    extractor: PreferenceExtractor
+    has_llm: bool
     load_entries: Callable[[Author], Awaitable[Sequence[ProfileEntry]]]
     tokens: Callable[[str], int] = count_tokens
     tries: int = MAX_ATTEMPTS
@@ -146,15 +136,7 @@ class IngestionPipeline:
         self._stores = stores
 
     async def import_file(self, place: FileKey) -> JobOutcome:
-        """Parse one queued file, extract its statements and append its events to the journal."""
-        file = await self.parse_file(place)
-        if isinstance(file, JobOutcome):
-            return file
-        results = await self._attempt(file.job, extract_files([file], self._stores.extractor, self._stores))
-        return results if isinstance(results, JobOutcome) else await self.store_file(file, results[0])
-
-    async def parse_file(self, place: FileKey) -> ParsedFile | JobOutcome:
-        """Begin an attempt to import a file. Return it if it has text to extract now, and else finish the import."""
+        """Parse one queued file, and append its events to the journal."""
         job = await self._stores.documents.start_file(place)
         if job is None:
             return DONE
@@ -162,20 +144,13 @@ class IngestionPipeline:
             reason = "The worker crashed on every attempt to import this file."
             await self._stores.documents.dead_letter_file(job, "worker_lost", reason)
             return DONE
-        return await self._attempt(job, _FileImport(self._stores, job).start())
+        return await self._attempt(job)
 
-    async def store_file(self, file: ParsedFile, statements: StatementsByText) -> JobOutcome:
-        """Journal a parsed file with the result of `extract_files`."""
-        result = await self._attempt(file.job, _FileImport(self._stores, file.job, statements).run(file.document))
-        if isinstance(result, ParsedFile):
-            return await self._retry_or_dead_letter(file.job, "unreadable", "Your data changed while it was read.")
-        return result
-
-    async def _attempt[T](self, job: FileJob, step: Awaitable[T]) -> T | JobOutcome:
+    async def _attempt(self, job: FileJob) -> JobOutcome:
         documents = self._stores.documents
         try:
             with bind_scope(transaction=job.transaction_id, twin=job.person):
-                return await step
+                await _FileImport(self._stores, job).run()
         except RejectedInputError as rejection:
             advice = f" {rejection.what_to_do}" if rejection.what_to_do else ""
             await documents.dead_letter_file(job, rejection.code, f"{rejection}{advice}")
@@ -198,30 +173,6 @@ class IngestionPipeline:
         await self._stores.documents.requeue_file(job, code, reason)
         backoff = Backoff(initial_s=self._stores.retry_s, max_s=math.inf)
         return JobOutcome(again=True, reason=reason, after_s=backoff.compute_delay(job.attempts - 1))
-
-
-async def extract_files(
-    files: Sequence[ParsedFile], extractor: PreferenceExtractor, stores: IngestionStores
-) -> list[StatementsByText]:
-    """Extract files of one person together, and return the statements of each.
-
-    The cost and the rejected results, which cannot be divided, are reported with the first file.
-    """
-    author, first = files[0].author, files[0].job
-    origins = [(number, source) for number, file in enumerate(files) for source in file.sources]
-    is_ahead = await stores.backlog.has_waiting(author.uid)
-    texts = [source.replace(file=number, ahead_of_history=is_ahead) for number, source in origins]
-    with bind_scope(transaction=first.transaction_id, twin=author.uid), bind_cause(Cause(author.uid)):
-        extraction = await extractor.extract(texts, author, await stores.load_entries(author))
-    for file in files:
-        rejected, fallback = extraction.rejected if file.job is first else {}, extraction.fallback
-        if rejected or fallback:
-            await stores.documents.report_extraction(file.job, rejected, fallback)
-    results = [{source: list[ExtractedStatement]() for source in file.sources} for file in files]
-    for statement in extraction.statements:
-        number, source = origins[statement.source]
-        results[number][source].append(statement)
-    return list(results)
 
 
 def preview_file(
@@ -254,18 +205,19 @@ class _FileImport:
 
     stores: IngestionStores
     job: FileJob
-    statements: StatementsByText = field(default_factory=dict)
+    statements: dict[SourceText, list[ExtractedStatement]] = field(default_factory=dict)
     last_version: int = 0
     done: int = 0
     total: int = 0
     source: str = field(default="document")
 
-    async def start(self) -> ParsedFile | JobOutcome:
-        """Parse the file, and go on with `run`."""
-        return await self.run(await self._load_and_parse())
+    @property
+    def _queue(self) -> TextQueue:
+        return self.stores.open_queue(self.job.person)
 
-    async def run(self, document: ParsedDocument) -> ParsedFile | JobOutcome:
-        """Journal the file in batches or, if `statements` lacks any of its texts, return it for extraction."""
+    async def run(self) -> None:
+        """Parse the file, and journal it in batches."""
+        document = await self._load_and_parse()
         upload = await self._load_upload(document)
         items = DocumentItems(document, upload, self.stores.wordpieces)
         await self.stores.documents.report_speakers(self.job, items.authorship.speakers)
@@ -279,34 +231,40 @@ class _FileImport:
         head = [draft for draft in drafts if not isinstance(draft.event, ChunkImported)]
         known, new = await self._split_known(document.items, items)
         own = {item: source for item in new if (source := items.build_source(item))}
-        is_large = await self._is_large(list(own))
-        sizes = {item: measure_source(trim_context(source)) for item, source in own.items() if is_large}
-        is_extracted = await self.stores.journal.find(head[0].stream, head[0].key) is not None
-        sources = [] if is_extracted else collect_sources(document, upload)
-        unread = self._list_unread(sources if is_large else [*sources, *own.values()])
-        chars = sum(sizes.values()) + sum(map(measure_source, unread))
-        await self.stores.backlog.report_size(self.job, self.source, self.total, chars)
+        is_bulk = await self._is_bulk(list(own))
+        sources = collect_sources(document, upload)
+        is_new = await self.stores.journal.find(head[0].stream, head[0].key) is None
+        await self._report_progress(0)
         if appointments := build_appointment_drafts(document, upload):  # They precede the claim that the rest is free.
             await self._append_drafts(appointments)
             await self._report_progress(len(document.events))
-        if unread:
-            return ParsedFile(self.job, document, upload.person, unread)
-        private_quotes = await self._append_document(head, sources, document, upload)
+        if not self.stores.has_llm:
+            await self._extract_offline([*(sources if is_new else ()), *(() if is_bulk else own.values())], upload)
+        imported = await self._append_document(head, sources, document, upload)
         for batch in batched(chunks, _CHUNKS_PER_COMMIT):
-            await self._append_drafts([mark_private(chunk, private_quotes) for chunk in batch])
-            await self._report_progress(len(batch))
-        if is_large:
-            await self._defer_items(new, items, sizes)
-        else:
-            for batch in batched(new, _ITEMS_PER_COMMIT):
-                await self._append_items(batch, items, own)
+            await self._append_chunks(batch, imported, is_own=bool(sources))
+        if is_bulk:  # By thread and time, so that a reply comes right after its question.
+            new.sort(key=lambda item: (item.thread, item.at.timestamp() if item.at else 0))
+        for batch in batched(new, _DRAFTS_PER_COMMIT if is_bulk else _ITEMS_PER_COMMIT):
+            await self._append_items(batch, items, own, is_bulk=is_bulk)
         await self._pass_known(known, items)
         await self._append_versions(list(build_fact_versions(document, upload)), len(document.stated))
         store = ReplacementStore(self.stores.journal, self.job.person, ZoneInfo(upload.timezone), upload.uploaded_at)
         linked = await store.link_file(upload.sha256, self.job.transaction_id)
         self._track_version(each for each in linked if each.stream == twin_address(self.job.person))
         await self.stores.documents.mark_read(self.job, self.last_version)
-        return DONE
+
+    async def _extract_offline(self, sources: Sequence[SourceText], upload: UploadContext) -> None:
+        if not sources:
+            return
+        distinct = sorted(dict.fromkeys(sources), key=lambda source: source.written_at)
+        is_ahead = await self._queue.has_waiting()
+        texts = [source.replace(ahead_of_history=is_ahead) for source in distinct]
+        extraction = await build_extractor(None).extract(
+            texts, upload.person, await self.stores.load_entries(upload.person)
+        )
+        for each in extraction.statements:
+            self.statements.setdefault(distinct[each.source], []).append(each)
 
     async def _load_chunk_ends(self) -> list[int]:
         """Return the end offsets of the chunks journaled by an earlier import of this file."""
@@ -319,26 +277,66 @@ class _FileImport:
 
     async def _append_document(
         self, drafts: Sequence[Draft], sources: Sequence[SourceText], document: ParsedDocument, upload: UploadContext
-    ) -> Sequence[ByteRange]:
-        """Journal the document event, `drafts[0]`, in one commit with its statements, and return its private quotes.
+    ) -> DocumentImported:
+        """Journal the document event, `drafts[0]`, in one commit with its statements, and return it as it is stored.
 
-        The event thus proves that the text was extracted. That must not happen twice: an LLM would word its results
-        differently, and entries that the person has removed would come back.
+        The first attempt thus settles how the text is read. A second reading would bring back removed entries.
         """
         first, *others = drafts
-        found = [each.replace(source=index) for index, text in enumerate(sources) for each in self.statements[text]]
+        found = [
+            each.replace(source=index) for index, text in enumerate(sources) for each in self.statements.get(text, ())
+        ]
         stated = build_statement_drafts(document, upload, found)
         statements = [draft.event.statement for draft in stated]
         quotes = [(each.span.start, each.span.end) for each in statements if each.private and each.span]
-        first = first.replace(event=first.event.replace(private_quotes=quotes))
+        first = first.replace(event=first.event.replace(private_quotes=quotes, deferred=self.stores.has_llm))
         stored = await self.stores.journal.append([first, *others, *stated], self.job.transaction_id)
         self._track_version(stored)
         await self._share(drafts)
-        return select_events(stored, DocumentImported)[0].private_quotes
+        return select_events(stored, DocumentImported)[0]
 
-    def _list_unread(self, sources: Sequence[SourceText]) -> list[SourceText]:
-        unread = [source for source in dict.fromkeys(sources) if source not in self.statements]
-        return sorted(unread, key=lambda source: source.written_at)
+    async def _append_chunks(
+        self, batch: Sequence[Draft[ChunkImported]], imported: DocumentImported, *, is_own: bool
+    ) -> None:
+        """Journal chunks, and queue the new ones if the text `is_own`."""
+        journal, stream = self.stores.journal, twin_address(self.job.person)
+        chunks = [mark_private(chunk, imported.private_quotes) for chunk in batch]
+        is_calendar = chunks[0].event.is_calendar  # Its notes are never shared, so it is not held back.
+        is_held_back = is_own and imported.deferred and not is_calendar
+        chunks = [chunk.replace(event=chunk.event.replace(deferred=is_held_back)) for chunk in chunks]
+        earlier: list[Episode] = []
+
+        def decide(stored: Sequence[Episode]) -> Sequence[Draft]:
+            earlier[:] = stored
+            return chunks
+
+        async def queue(connection: Connection, events: Sequence[Episode]) -> None:
+            self._track_version(events)
+            if is_own and (imported.deferred or not is_calendar):
+                new = [each for each in select(events, ChunkImported) if each not in earlier]
+                sizes = {str(each.id): size for each in new if (size := _measure_chunk(each.event))}
+                await add_texts(connection, self.job.person, sizes, "waiting" if imported.deferred else "offline")
+
+        await journal.revise(stream, (), [chunk.key for chunk in chunks], decide, self.job.transaction_id, queue)
+        if self.job.project:
+            await self._share(await self._select_read_chunks(earlier) if is_held_back else chunks)
+        await self._report_progress(len(batch))
+
+    async def _select_read_chunks(self, stored: Sequence[Episode]) -> list[Draft[ChunkImported]]:
+        """Return the chunks that the queue has read, with the private quotes that it found."""
+        unread, quotes = await self._find_unread(stored), list[ByteRange]()
+        for each in await self.stores.journal.read_kinds(twin_address(self.job.person), [PreferenceStated]):
+            span = each.event.statement.span
+            if each.event.statement.private and span and span.document == self.job.sha256:
+                quotes.append((span.start, span.end))
+        return [mark_private(each, quotes) for each in select(stored, ChunkImported) if str(each.id) not in unread]
+
+    async def _find_unread(self, stored: Sequence[Episode]) -> set[str]:
+        """Return the IDs of texts that may yet prove private. The queue shares each only for its first upload."""
+        unread = await self._queue.select_unread(stored)
+        of_other_uploads = {str(each.id) for each in stored if each.transaction_id != self.job.transaction_id}
+        await self._queue.share_later(self.job, unread & of_other_uploads)
+        return unread
 
     async def _load_and_parse(self) -> ParsedDocument:
         job, stores = self.job, self.stores
@@ -415,24 +413,33 @@ class _FileImport:
             else:
                 await self._report_progress(len(batch))
 
-    async def _is_large(self, own: Sequence[Item]) -> bool:
-        """Web pages have no useful order. An interrupted import stays large, however little is left of it."""
+    async def _is_bulk(self, own: Sequence[Item]) -> bool:
+        """Web pages have no useful order. An interrupted import stays bulk, however little is left of it."""
         if len(own) > _MAX_MESSAGES_AT_ONCE and all(item.kind != "page" for item in own):
             return True
-        return self.job.sha256 in await self.stores.backlog.count(self.job.upload)
+        waiting = (await self._queue.measure("waiting")).get(self.job.sha256)
+        return waiting is not None and waiting.is_bulk
 
-    async def _defer_items(self, new: Sequence[Item], items: DocumentItems, sizes: Mapping[Item, int]) -> None:
-        """Journal items without extracting them, by thread and time, so that a reply comes right after its question."""
-        ordered = sorted(new, key=lambda item: (item.thread, item.at.timestamp() if item.at else 0))
-        for batch in batched(ordered, _DRAFTS_PER_COMMIT):
-            versions = [items.build_version(item, (), deferred=True) for item in batch]
-            own = {each.revision.item: sizes[item] for item, each in zip(batch, versions, strict=True) if item in sizes}
-            await self._append_versions(versions, len(batch), partial(self.stores.backlog.add, self.job, own))
+    async def _append_items(
+        self, batch: Sequence[Item], items: DocumentItems, own: Mapping[Item, SourceText], *, is_bulk: bool
+    ) -> None:
+        """Journal messages or posts, and queue the person's `own`."""
+        deferred, versions, sizes = is_bulk or self.stores.has_llm, list[ItemVersion](), dict[str, int]()
+        for item in batch:
+            source = own.get(item)
+            statements = self.statements.get(source, ()) if source else ()
+            versions.append(items.build_version(item, statements, deferred=deferred, is_bulk=is_bulk))
+            if source:
+                sizes[build_item_id(item)] = measure_source(trim_context(source) if is_bulk else source)
 
-    async def _append_items(self, batch: Sequence[Item], items: DocumentItems, own: Mapping[Item, SourceText]) -> None:
-        """Journal messages or posts, the person's `own` ones with their statements."""
-        versions = [items.build_version(item, self.statements[own[item]] if item in own else ()) for item in batch]
-        await self._append_versions(versions, len(batch))
+        async def queue(connection: Connection, events: Sequence[Episode]) -> None:
+            revisions = {str(each.id): each.event.revision for each in select(events, ItemImported)}
+            new = {
+                id: sizes[each.item] for id, each in revisions.items() if each.item in sizes and not each.arrived_late
+            }
+            await add_texts(connection, self.job.person, new, "waiting" if deferred else "offline")
+
+        await self._append_versions(versions, len(batch), queue)
 
     async def _append_versions(
         self, versions: Sequence[ItemVersion], count: int, after: AfterAppend | None = None
@@ -440,30 +447,28 @@ class _FileImport:
         if not count:
             return
         stream, scope = twin_address(self.job.person), list_item_ids(versions)
-        earlier: list[Episode] = []
-
-        def decide(stored: Sequence[Episode]) -> list[Draft]:
-            earlier[:] = stored
-            return reconcile_versions(versions, stored)
-
+        decide = partial(reconcile_versions, versions)
         self._track_version(await self.stores.journal.reconcile(stream, scope, decide, self.job.transaction_id, after))
         if self.job.project:
-            await self._share_versions(versions, earlier)
+            await self._share_versions(versions)
         await self._report_progress(count)
 
-    async def _share_versions(self, versions: Sequence[ItemVersion], earlier: Sequence[Episode]) -> None:
+    async def _share_versions(self, versions: Sequence[ItemVersion]) -> None:
         """Hold back what is private or erased, and the person's messages that extraction may still find private."""
-        outcomes = await self.stores.backlog.load_outcomes(self.job.person, earlier)
-        if extracted := {version for version, outcome in outcomes.items() if outcome}:
-            stream = twin_address(self.job.person)  # Their statements may have arrived since `earlier` was read.
-            earlier = [*earlier, *await self.stores.journal.read_items(stream, list_item_ids(versions))]
-        private = find_private_items(earlier, extracted)
+        read = partial(self.stores.journal.read_items, twin_address(self.job.person), list_item_ids(versions))
+        unread = await self._find_unread(await read())
+        earlier = await read()  # Statements may have arrived before the queue was asked.
+        private = find_private_items(earlier, unread)
         stored = {each.key: each.event.text for each in select(earlier, ItemImported)}
+        current = find_settled(earlier)
         shareable: list[Draft] = []
         for draft in select((each.drafts[0] for each in versions), ItemImported):
             item = draft.event
             is_erased = stored.get(draft.key, item.text) != item.text
-            if not (item.is_queued or is_erased or (item.revision.item, item.text) in private):
+            is_never_read = (
+                item.deferred and item.is_own_writing and (item.revision.item, item.revision.digest) not in current
+            )
+            if not (is_never_read or is_erased or (item.revision.item, item.text) in private):
                 shareable.append(draft)
         await self._share(shareable)
 
@@ -482,6 +487,11 @@ class _FileImport:
 
     def _track_version(self, appended: Iterable[Episode]) -> None:
         self.last_version = max(self.last_version, *(each.version for each in appended), 0)
+
+
+def _measure_chunk(chunk: ChunkImported) -> int:
+    """Of a calendar, only the notes are read."""
+    return sum(note.end - note.start for note in chunk.notes) if chunk.is_calendar else len(chunk.text)
 
 
 def _parse_document(name: str, data: bytes, options: ParseOptions) -> ParsedDocument:

@@ -583,10 +583,6 @@ ORDER BY f.number;
 SELECT count(*) FROM upload_file f JOIN upload u ON u.id = f.upload
 WHERE u.person = %(person)s AND f.state IN ('queued', 'reading') AND f.version IS NULL;
 
--- name: file_owner_and_size
-SELECT u.person, f.size FROM upload_file f JOIN upload u ON u.id = f.upload
-WHERE f.upload = %(upload)s AND f.place = %(place)s;
-
 -- name: file_progress
 UPDATE upload_file SET source = %(source)s, items = %(items)s, done = %(done)s
 WHERE upload = %(upload)s AND place = %(place)s;
@@ -619,13 +615,6 @@ FROM upload u WHERE u.id = f.upload AND u.person = %(person)s;
 -- name: speaker_answers
 SELECT sha256, speakers, own_names FROM speaker_answer WHERE person = %(person)s ORDER BY answered_at;
 
--- name: file_extraction
-UPDATE upload_file
-SET rejected = rejected || (SELECT coalesce(jsonb_object_agg(key, value::int + coalesce((rejected ->> key)::int, 0)), '{}')
-                            FROM jsonb_each_text(%(rejected)s::jsonb)),
-    fallbacks = CASE WHEN fallbacks @> %(fallbacks)s::jsonb THEN fallbacks ELSE fallbacks || %(fallbacks)s::jsonb END
-WHERE upload = %(upload)s AND place = %(place)s;
-
 -- name: return_file
 UPDATE upload_file SET state = 'queued', code = %(code)s, reason = %(reason)s
 WHERE upload = %(upload)s AND place = %(place)s AND state = 'reading' AND version IS NULL;
@@ -635,14 +624,15 @@ UPDATE upload_file SET version = %(version)s, code = NULL, reason = NULL
 WHERE upload = %(upload)s AND place = %(place)s AND state = 'reading' AND version IS NULL;
 
 -- name: file_ingested
-UPDATE upload_file f SET state = 'ingested', reread_queued = f.reread_queued OR f.is_degraded FROM upload u
+UPDATE upload_file f SET state = 'ingested', reason = NULL FROM upload u
 WHERE f.upload = %(upload)s AND f.place = %(place)s AND f.state = 'reading' AND u.id = f.upload
-RETURNING u.person, f.is_degraded;
+RETURNING u.person;
 
 -- Returns a row if any of the person's files is queued or being read.
 -- name: person_has_unread
 SELECT n FROM unnest(%(person)s::text[]) WITH ORDINALITY AS call (person, n)
-WHERE person IN (SELECT u.person FROM upload_file f JOIN upload u ON u.id = f.upload WHERE f.state IN ('queued', 'reading'));
+WHERE person IN (SELECT u.person FROM upload_file f JOIN upload u ON u.id = f.upload WHERE f.state IN ('queued', 'reading'))
+   OR EXISTS (SELECT FROM text_queue q WHERE q.person = call.person AND q.state = 'waiting' AND q.sha256 IS NOT NULL);
 
 -- name: fail_file
 UPDATE upload_file SET state = 'failed', code = %(code)s, reason = %(reason)s
@@ -656,8 +646,8 @@ WHERE upload = %(upload)s AND place = %(place)s AND state = 'failed';
 -- name: files_read
 SELECT f.upload, f.place, u.person, f.version
 FROM upload_file f JOIN upload u ON u.id = f.upload
-WHERE f.state = 'reading' AND f.version IS NOT NULL AND NOT EXISTS (
-    SELECT FROM import_backlog b WHERE b.upload = f.upload AND b.place = f.place AND b.outcome IS NULL)
+WHERE f.state = 'reading' AND f.version IS NOT NULL AND NOT f.shares_later AND NOT EXISTS (
+    SELECT FROM text_queue q WHERE q.person = u.person AND q.state = 'waiting' AND q.sha256 = f.sha256)
 ORDER BY f.number;
 
 -- Unread files have an empty source.
@@ -674,7 +664,8 @@ SELECT id, person, project, uploaded_at, left_out FROM upload WHERE id = %(id)s;
 -- name: upload_files
 SELECT place, found, owned, since, until, left_out, coalesce(speakers -> 'needs_answer', 'false'),
        name, sha256, state, code, reason, source, items, done,
-       rejected, fallbacks, is_degraded AND (reread_queued OR state = 'reading'), new_chars,
+       (SELECT count(*) FROM text_queue q JOIN upload u USING (person)
+        WHERE u.id = f.upload AND q.state = 'failed' AND q.sha256 = f.sha256),
        CASE WHEN state = 'reading' THEN least(done, (SELECT count(*) FROM outbox o WHERE o.transaction_id = f.transaction_id))
             ELSE 0 END
 FROM upload_file f WHERE upload = %(id)s ORDER BY place;

@@ -136,6 +136,11 @@ class RequestError(Exception):
         return (type(self), (str(self), self.status, self.what_to_do))
 
 
+def is_outage(error: Exception) -> bool:
+    """Return whether an error is that of a store or of the machine, and so says nothing about the data at hand."""
+    return isinstance(error, SyncError | OSError | MemoryError) or (isinstance(error, TwinError) and error.retryable)
+
+
 @contextmanager
 def translate_errors(
     kind: type[TwinError], message: str, *vendor: type[Exception], retryable: bool = False, **context: object

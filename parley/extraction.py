@@ -6,7 +6,6 @@ from typing import Protocol
 from pydantic import AwareDatetime, Field
 
 from parley.cost import Cost
-from parley.fallback import Fallback
 from parley.profile.entries import DatedBy, ProfileEntry, Statement
 from parley.profile.unread import UnreadSentence
 from parley.records import Value
@@ -32,6 +31,7 @@ class SourceText(Value):
 
     Attributes:
         text: The text. Quotes must come from here.
+        part: The characters [start, end) to read, if not all. The rest of `text` is then only context.
         written_at: The time that relative dates count from, unless it is only that of the upload.
         dated_by: Where `written_at` comes from.
         question: What the text replies to: somebody else's previous message, or a question of the twin.
@@ -46,6 +46,7 @@ class SourceText(Value):
     """
 
     text: str
+    part: tuple[int, int] | None = None
     written_at: AwareDatetime
     dated_by: DatedBy = "message"
     question: str = ""
@@ -57,6 +58,17 @@ class SourceText(Value):
     ahead_of_history: bool = False
     states_nothing: bool = False
     file: int = 0
+
+    @property
+    def own_text(self) -> str:
+        """The part of `text` that is to be read."""
+        return self.text[slice(*self.part)] if self.part else self.text
+
+    @property
+    def own_bytes(self) -> tuple[int, int]:
+        """Where that part is in `text`, as UTF-8 bytes [start, end)."""
+        start = len(self.text[: self.part[0]].encode()) if self.part else 0
+        return start, start + len(self.own_text.encode())
 
 
 class ExtractedStatement(Value):
@@ -73,8 +85,6 @@ class Extraction(Value):
 
     statements: tuple[ExtractedStatement, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
-    fallback: Fallback | None = None
-    cost: Cost = Cost()
 
 
 class ProfileUpdate(Value):
@@ -86,7 +96,7 @@ class ProfileUpdate(Value):
         protected: Confirmed hard constraints that it contradicts. They hold until the person removes them.
         unread: Its sentences that may state a limit, but were not understood.
         rejected: The number of LLM results that were rejected, by reason.
-        fallback: Set if the message was read offline although an LLM is configured.
+        is_waiting: It could not be read now, and waits in the queue.
         cost: What the LLM read and wrote to extract it.
     """
 
@@ -95,7 +105,7 @@ class ProfileUpdate(Value):
     protected: tuple[ProfileEntry, ...] = ()
     unread: tuple[UnreadSentence, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
-    fallback: Fallback | None = None
+    is_waiting: bool = False
     cost: Cost = Cost()
 
 
@@ -111,5 +121,12 @@ class PreferenceExtractor(Protocol):
             texts: Texts of any length, oldest first.
             author: Whose statements to find.
             known: The author's current entries, which new statements may supersede.
+
+        Raises:
+            LlmError: The LLM has failed.
         """
+        ...
+
+    async def mark_unread(self, texts: Sequence[SourceText], author: Author) -> Extraction:
+        """Return an `Unread` statement for each text that has failed for good, and their plainly stated allergies."""
         ...

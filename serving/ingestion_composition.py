@@ -6,17 +6,15 @@ from functools import cache, lru_cache, partial
 from actors.profile.fold import ProfileFold
 from ingestion.connectors.base import Connector
 from ingestion.connectors.missing import MissingConnector
-from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionStores
-from memory.backlog.store import BacklogStore
 from memory.encoders.bpe import count_tokens
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.journal.events import PostgresJournal
+from memory.text_queue.store import TextQueue
 from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
 from parley.extraction import Author
 from parley.extras import has_extra
 from parley.identity import twin_address
-from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.settings import Settings
 from serving.composition import Adapters
@@ -24,19 +22,19 @@ from serving.composition import Adapters
 _wordpieces = cache(WordPieceTokenizer)
 
 
-def build_ingestion_stores(adapters: Adapters, model: ChatModel | None = None) -> IngestionStores:
-    """Build the ingestion pipeline's dependencies. Without `model`, extraction runs offline."""
+def build_ingestion_stores(adapters: Adapters, *, has_llm: bool = False) -> IngestionStores:
+    """Build the ingestion pipeline's dependencies. If the server `has_llm`, it extracts nothing."""
     limit = adapters.settings.serve.max_upload_mb * 1024 * 1024
     return IngestionStores(
         documents=adapters.documents,
         originals=adapters.originals,
         registry=adapters.registry,
         journal=adapters.journal,
-        backlog=BacklogStore(adapters.postgres),
+        open_queue=partial(TextQueue, adapters.postgres),
         clock=adapters.clock,
         wordpieces=_wordpieces().offsets,
         limit_bytes=limit,
-        extractor=build_extractor(model),
+        has_llm=has_llm,
         load_entries=partial(_load_entries, adapters.journal),
         tokens=partial(count_tokens, cache=adapters.settings.tiktoken_cache_dir),
         tries=adapters.settings.ingestion.tries,

@@ -19,6 +19,7 @@ from actors.twin import Twin
 from ingestion.extraction.job import build_extractor
 from memory.journal.project_context import ContextStore
 from memory.journal.snapshots import PostgresSnapshots
+from memory.text_queue.store import TextQueue
 from parley.errors import Fenced
 from parley.liveness import AsyncLazy
 from parley.settings import Settings
@@ -90,6 +91,7 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         get_description=ContextStore(adapters.postgres).get_description,
         load_decision_log=adapters.decisions.load,
         is_importing=adapters.documents.has_unfinished_import,
+        queue_messages=lambda person, ids: TextQueue(adapters.postgres, person).add_messages(ids),
         list_open_rooms=partial(list_open_rooms, adapters.journal),
         schedule_values=partial(schedule_values, adapters),
         model=adapters.model,

@@ -11,6 +11,7 @@ from actors.chat.commands import CommandRunner, find_picked, make_copy_key
 from actors.chat.confirmation import (
     IMPORT_RUNNING,
     LIMITS_LINK,
+    MESSAGE_WAITS,
     NAME_THE_SECRET,
     NO_ENTRY_CHANGED,
     NOTHING_READ,
@@ -252,13 +253,16 @@ class TwinChat:
         additions = await self._list_additions([x.id for x in recorded.entries if not (x.private or x.unused)])
         sentences += (each.describe() for each in additions)
         links = [PageLink(label=f"Your list for {x.title}", fragment=f"#/privacy/{x.project}") for x in additions]
+        if recorded.is_waiting:
+            sentences.append(MESSAGE_WAITS)
+            links.append(LIMITS_LINK)
         if recorded.unread:
             if is_statement and not sentences:  # It may have been a request, such as for secrecy.
                 sentences.append(NO_ENTRY_CHANGED)
             sentences.append(describe_unread(recorded.unread))
             links.append(PROFILE_LINK)
         if is_statement and not sentences:
-            is_offline = self._dependencies.model is None or recorded.fallback is not None
+            is_offline = self._dependencies.model is None
             sentences.append(NOTHING_READ if is_offline else NOTHING_RECORDED)
             links.append(LIMITS_LINK)
         if message.event.is_edit:
@@ -267,7 +271,6 @@ class TwinChat:
             text=" ".join(sentences),
             evidence=cite_entries([*recorded.entries, *recorded.ended, *recorded.protected]),
             recorded=list_changes(recorded, fold.timezone),
-            fallbacks=(recorded.fallback,) if recorded.fallback else (),
             rejected=recorded.rejected,
             links=tuple(links),
         )

@@ -66,7 +66,8 @@ class RetrievalRequest:
         data = memory.metadata
         if self.projects is None:
             return data["journal_id"] != self.event_id
-        is_shared = data["source"] != "chat" and not data.get("private") and data.get("project") in self.projects
+        may_be_private = data.get("private") or data.get("deferred")  # Guests get the project's copy of the latter.
+        is_shared = data["source"] != "chat" and not may_be_private and data.get("project") in self.projects
         return is_shared and not has_credentials(memory.text)
 
 

@@ -13,7 +13,7 @@ from actors.profile.voice import derive_tuning, extract_own_writing
 from parley.disclosure import DisclosureChange, DisclosureSettings, Relevance, Screening
 from parley.events.base import ProjectScoped
 from parley.events.chat import AnswerRated, MessageSent
-from parley.events.imports import AppointmentImported, CalendarCovered, ItemImported
+from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImported, ItemImported
 from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
@@ -117,7 +117,7 @@ class FoldState(BaseModel):
     last_message: _LastMessage | None = None
     confidential_transactions: frozenset[str] = frozenset()
     unextracted: tuple[str, ...] = ()
-    degraded: tuple[str, ...] = ()  # messages that were extracted offline, and wait for the LLM to return
+    set_aside: dict[str, int] = Field(default_factory=dict)  # unreadable messages, with their number of statements
     posts: dict[str, str] = Field(default_factory=dict)  # the `WordsPosted` that state each entry
     unposted: frozenset[str] = frozenset()  # entries that went with their post, and that the projections still hold
     has_deferred_items: bool = False
@@ -281,6 +281,7 @@ class ProfileFold:
                     source_file=each.source_file,
                     span=each.span,
                     confidential=each.confidential,
+                    failed=each.value.failed,
                 )
         return list(found.values())
 
@@ -318,9 +319,9 @@ class ProfileFold:
                 self._add_message(episode, event)
             case ExtractionFinished(source=source):
                 self._stop_waiting({source})
-                if event.fallback and event.fallback.retryable and source not in state.forgotten:
-                    state.degraded += (source,)
-            case ItemImported(deferred=True):
+                if event.is_set_aside and source not in state.forgotten:
+                    state.set_aside[source] = event.statements
+            case ItemImported(deferred=True) | ChunkImported(deferred=True):
                 state.has_deferred_items = True
             case AppointmentImported(busy=busy, revision=revision) if not revision.arrived_late:
                 state.busy[event_id] = KnownBusy(evidence_id=event_id, busy=busy, uid=find_event_uid(revision.item))
@@ -479,7 +480,7 @@ class ProfileFold:
     def _stop_waiting(self, ids: Collection[str]) -> None:
         state = self.state
         state.unextracted = tuple(each for each in state.unextracted if each not in ids)
-        state.degraded = tuple(each for each in state.degraded if each not in ids)
+        state.set_aside = {id: count for id, count in state.set_aside.items() if id not in ids}
 
     def _unpost(self, entries: set[str]) -> None:
         self.state.forgotten |= entries

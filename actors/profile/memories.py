@@ -186,7 +186,11 @@ def _project_chunk(episode: Episode, chunk: ChunkImported) -> Iterator[NewMemory
     for part, passage in enumerate(chunk.passages):
         extra = _locate_passage(chunk, part)
         extra |= _omit_none(
-            page=chunk.page, chunk=chunk.number, calendar=chunk.is_calendar or None, project=chunk.project
+            page=chunk.page,
+            chunk=chunk.number,
+            calendar=chunk.is_calendar or None,
+            deferred=chunk.deferred or None,
+            project=chunk.project,
         )
         private = [(start, end) for start, end in chunk.private_ranges if start < passage.end and passage.start < end]
         if private:

@@ -1,11 +1,10 @@
 """Decide which of the LLM's statements to add, and which offline entries they replace."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from datetime import timedelta
 
 from actors.profile.citations import spans_overlap
 from actors.profile.fold import ProfileFold
-from parley.events.twin import ConsentChanged, Corrected, Forgotten, PreferenceStated
+from parley.events.twin import PreferenceStated
 from parley.journal import Episode, select
 from parley.profile.entries import Statement
 
@@ -14,8 +13,7 @@ class StatementMerger:
     """Merges a second reading into a profile. What the person has decided always wins.
 
     An entry that they corrected, removed or gave a disclosure level blocks its subject everywhere. It also blocks its
-    quote, which the LLM might word differently, unless they only confirmed it. An earlier LLM entry blocks its quote
-    too, so a repeated step adds no duplicates.
+    quote, which the LLM might word differently, unless they only confirmed it.
     """
 
     def __init__(self, fold: ProfileFold, events: Sequence[Episode]) -> None:
@@ -24,8 +22,7 @@ class StatementMerger:
         changed.update(fold.forgotten, *(each.entries for each in fold.state.disclosure.values()))
         decided = changed.union(fold.state.corrected, (id for id, each in stated.items() if each.origin == "form"))
         self._keys = {each.value.key for id, each in stated.items() if id in decided}
-        self._removed_keys = {each.value.key for id, each in stated.items() if id in fold.forgotten}
-        self._settled = [each for id, each in stated.items() if id in changed or each.origin == "llm"]
+        self._settled = [each for id, each in stated.items() if id in changed]
 
     def merge(self, old: Mapping[str, Statement], found: Iterable[Statement]) -> tuple[list[Statement], list[str]]:
         """Return the statements to add for one text, and the IDs of its `old` ones to retract."""
@@ -38,10 +35,6 @@ class StatementMerger:
         ]
         return added, [*retracted, *unread]
 
-    def repeats_removed_entry(self, statement: Statement) -> bool:
-        """Return whether the person has removed an entry with the same subject."""
-        return statement.value.key in self._removed_keys
-
     def _is_blocked(self, statement: Statement) -> bool:
         return statement.value.key in self._keys or any(_share_words(statement, each) for each in self._settled)
 
@@ -51,28 +44,8 @@ class StatementMerger:
         return adapted.replace(supersedes=[key for key in statement.supersedes if key not in self._keys])
 
 
-def list_touched(events: Iterable[Episode]) -> set[str]:
-    """Return the IDs of what these events state, correct, remove or give a disclosure level."""
-    touched: set[str] = set()
-    for episode in events:
-        match episode.event:
-            case PreferenceStated():
-                touched.add(str(episode.id))
-            case Corrected(ids=ids) | Forgotten(ids=ids):
-                touched.update(ids)
-            case ConsentChanged(change=change):
-                touched.update(change.entries)
-            case _:
-                pass
-    return touched
-
-
 def _share_words(one: Statement, other: Statement) -> bool:
-    """A statement from a message has no span. It has that message's time, give or take a tie-break."""
-    if one.span or other.span:
-        return spans_overlap(one.span, other.span)
-    is_simultaneous = abs(one.stated_at - other.stated_at) < timedelta(milliseconds=1)
-    return is_simultaneous and (one.quote in other.quote or other.quote in one.quote)
+    return spans_overlap(one.span, other.span)
 
 
 def _is_same(one: Statement, other: Statement) -> bool:

@@ -2,28 +2,25 @@
 
 Each is pending until an `ExtractionFinished` event names it. That event and the statements
 are appended in one commit, so a crash can repeat the extractor's work but never its result.
-What was extracted offline because the LLM was down or over budget is *degraded*, and is read once more.
 """
 
-from collections.abc import Sequence, Set
+from collections.abc import Collection, Sequence
 from functools import partial
 
 from actors.dependencies import Principal, TwinDependencies
 from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold, drop_credential_entries
-from actors.profile.late_privacy import apply_private_marks, hide_successors
-from actors.profile.merging import StatementMerger, list_touched
 from actors.profile.post_context import PostContext
 from actors.profile.validity import contradicts, find_protected
+from parley.cost import Cost, collect_costs
 from parley.errors import Fenced
 from parley.events.chat import ChatTurn, MessageSent
 from parley.events.project import CONVERSATION
 from parley.events.twin import ChoiceMade, ExtractionFinished, PreferenceStated, Retracted, TwinEvent, WordsPosted
 from parley.extraction import Author, Extraction, ProfileUpdate, SourceText
-from parley.fallback import raise_if_degraded
 from parley.identity import derive_id, new_transaction, twin_address
-from parley.journal import Draft, Episode, has_event, select
+from parley.journal import Draft, Episode, select
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.withheld import remove_withheld
 from parley.records import Fence
@@ -32,9 +29,11 @@ from parley.text.quotation import remove_quotations, split_quotable
 
 _CONTEXT_TURNS = 6
 _CONTEXT_CHARS = 600
-_EVENTS_PER_READ = 1000
 _POSTS_PER_COMMIT = 100
 _SEARCHED_TURNS = 50  # The session may have gone on since the pending turn.
+_SET_ASIDE = ":set-aside"  # in keys, which leaves the usual ones to a redrive
+
+type _Message = Episode[MessageSent | ChoiceMade | WordsPosted]
 
 
 class Recorder:
@@ -47,118 +46,108 @@ class Recorder:
         self._dependencies = dependencies
         self._last_report: Episode | None = None
 
-    async def record(self, event_id: str, fence: Fence, *, states_nothing: bool = False) -> list[Episode]:
-        """Extract a pending event, journal the result in the event's transaction, and return the new events.
+    def is_unread(self, event_id: str) -> bool:
+        """Return whether an event is pending or was set aside."""
+        return event_id in self._fold.unextracted or event_id in self._fold.state.set_aside
+
+    async def record(self, event_ids: Sequence[str], fence: Fence, *, states_nothing: bool = False) -> list[Episode]:
+        """Extract the first of these unread events, a post together with the others of its project.
 
         Args:
             states_nothing: The LLM that answered this message found no statement in it. A reply to the twin's
                 question is extracted all the same: a bare "yes" can state a limit.
 
+        Returns:
+            The new events, which are journaled in the first one's transaction.
+
         Raises:
+            LlmError: Nothing was recorded.
             Fenced: Another instance of the twin has taken over, or an erasure is under way.
         """
-        pending = await self._journal.find_by_id(event_id)
-        if pending and has_event(pending, WordsPosted):
-            return await self._record_posts(pending, fence)
-        if pending is None or not isinstance(pending.event, MessageSent | ChoiceMade):
-            return []
-        source = await self._build_source(pending, pending.event)
-        known = drop_credential_entries(self._fold.profile).current
-        extraction = await self._extract([source.replace(states_nothing=states_nothing and not source.question)], known)
+        first = await self._load(event_ids[0])
+        pending, known = [first], drop_credential_entries(self._fold.profile).current
+        if isinstance(first.event, WordsPosted):
+            pending = await self._list_posts(first, event_ids)
+            # Others write a post's context and may read the result, so it is read with only what they may know.
+            known = DisclosurePolicy(self._fold, first.event.project or "").list_attributable()
+        sources = await self._build_sources(pending)
+        sources = [each.replace(states_nothing=states_nothing and not each.question) for each in sources]
+        with collect_costs(costs := list[Cost]()):  # It is journaled with the result, and kept from the caller's total.
+            extraction = await self._extractor.extract(sources, self._author, known)
         if any(found.statement.is_one_off for found in extraction.statements):
-            extraction = _tie_to_rooms(extraction, await self._find_rooms(pending.event))
-        drafts = _build_drafts(pending, extraction, known)
-        written = await self._journal.append(drafts, pending.transaction_id, fence=fence)
+            extraction = _tie_to_rooms(extraction, await self._find_rooms(first.event))
+        drafts = list[Draft]()
+        for number, source in enumerate(pending):
+            report = ExtractionFinished(source=str(source.id), statements=0)
+            if number == 0:
+                report = report.replace(rejected=extraction.rejected, cost=sum(costs, Cost()))
+            drafts += self._retract_unread(source)
+            drafts += self._build_drafts(source, _select_statements(extraction, number), report)
+        written = await self._journal.append(drafts, first.transaction_id, fence=fence)
         self._last_report = written[-1]
         return written
 
-    async def _record_posts(self, first: Episode[WordsPosted], fence: Fence) -> list[Episode]:
-        posts, extraction = await self._extract_posts(first, self._fold.unextracted)
-        if any(found.statement.is_one_off for found in extraction.statements):
-            extraction = _tie_to_rooms(extraction, await self._find_rooms(first.event))
-        drafts, known = list[Draft](), self._fold.profile.current
-        for number, post in enumerate(posts):
-            drafts += _build_drafts(post, _select_source(extraction, number), known)
-        return await self._journal.append(drafts, first.transaction_id, fence=fence)
+    async def set_aside(self, event_ids: Sequence[str], fence: Fence) -> None:
+        """Put those of these events that are pending on the person's list of unread text. Raises Fenced."""
+        pending = [await self._load(id) for id in event_ids if id in self._fold.unextracted]
+        extraction = await self._extractor.mark_unread(await self._build_sources(pending), self._author)
+        for number, source in enumerate(pending):
+            report = ExtractionFinished(source=str(source.id), statements=0, is_set_aside=True)
+            drafts = self._build_drafts(source, _select_statements(extraction, number), report)
+            await self._journal.append(drafts, source.transaction_id, fence=fence)
 
-    async def _extract_posts(
-        self, first: Episode[WordsPosted], waiting: Sequence[str], silenced: Set[str] = frozenset()
-    ) -> tuple[list[Episode[WordsPosted]], Extraction]:
-        """Extract a post together with the `waiting` ones after it, without their `silenced` sentences.
-
-        Others write its context and may read the result, so the extractor gets only the entries that they may know.
-        """
-        project, context = first.event.project, PostContext(self._dependencies)
-        following = await self._journal.read(self._stream, after=first.version - 1, limit=_POSTS_PER_COMMIT)
-        posts = [each for each in select(following, WordsPosted) if each.event.project == project]
-        posts = [each for each in posts if str(each.id) in waiting]
-        sources = [_silence(await context.build_source(post), silenced) for post in posts]
-        disclosed = DisclosurePolicy(self._fold, project or "").list_attributable()
-        known = [each for each in disclosed if self._fold.state.posts.get(each.id) not in waiting]
-        return posts, await self._extract(sources, known)
-
-    async def reread(self, event_id: str) -> list[tuple[Episode, Extraction]]:
-        """Extract a degraded event again, a post together with those after it, and return each with its result.
-
-        Raises:
-            LlmUnavailable: The LLM is still down or over budget.
-            Fenced: The event was erased.
-        """
-        first = await self._journal.find_by_id(event_id)
-        if first and has_event(first, WordsPosted):
-            sources, extraction = await self._extract_posts(first, self._fold.state.degraded, self._fold.silenced)
-        elif first and isinstance(first.event, MessageSent | ChoiceMade):
-            others = self._fold.build_profile_without([each.id for each in (await self.report(event_id)).entries])
-            text = _silence(await self._build_source(first, first.event), self._fold.silenced)
-            sources, extraction = [first], await self._extract([text], drop_credential_entries(others).current)
-        else:
-            raise Fenced(f"an event of {self._stream} was erased")
-        raise_if_degraded(extraction.fallback)
-        return [(source, _select_source(extraction, number)) for number, source in enumerate(sources)]
-
-    async def merge_rereading(self, source: Episode, extraction: Extraction, fence: Fence) -> None:
-        """Journal a result of `reread` in place of the offline one, except for what the person has decided since.
-
-        One-off wishes stay as they are, because their occasion may have passed. Raises Fenced.
-        """
-        fold, source_id, now = self._fold, str(source.id), self._dependencies.clock.now()
-        if source_id not in fold.state.degraded:  # It was forgotten meanwhile.
-            return
-        added, retracted = list[Statement](), list[str]()
-        if extraction.fallback is None:
-            merger = StatementMerger(fold, await self._load_touched_entries(source.version))
-            report = await self.report(source_id)
-            entries = [each for each in report.entries if remove_withheld(each.quote, fold.silenced) == each.quote]
-            old = {each.id: fold.statements[each.id] for each in entries if not each.is_one_off}
-            old |= {each.id: fold.statements[each.id] for each in report.unread}
-            found = [apply_private_marks(each.statement, fold) for each in extraction.statements]
-            added, retracted = merger.merge(old, [each for each in found if not each.is_one_off])
-        added = [_inherit_privacy(each, fold.profile.entries) for each in added]
-        events: list[TwinEvent] = [
-            ExtractionFinished(source=source_id, statements=len(added), fallback=extraction.fallback),
-            *(_build_statement(source, each) for each in added),
-        ]
-        if retracted:
-            events.append(Retracted(ids=tuple(retracted)))
-        drafts = [
-            Draft(stream=self._stream, key=f"reread:{source_id}:{number}", occurred_at=source.occurred_at, event=event)
-            for number, event in enumerate(events)
-        ]
-        await self._journal.append([*drafts, *hide_successors(added, fold, now)], source.transaction_id, fence=fence)
-
-    async def _load_touched_entries(self, version: int) -> list[Episode]:
-        """Load the events of the entries that were stated, corrected or removed after a journal version."""
-        later: dict[str, Episode] = {}
-        while page := await self._journal.read(self._stream, after=version, limit=_EVENTS_PER_READ):
-            later |= {str(each.id): each for each in page}
-            version = page[-1].version
-        touched = [later.get(id) or await self._journal.find_by_id(id) for id in list_touched(later.values())]
-        return [each for each in touched if each]
-
-    async def _extract(self, sources: Sequence[SourceText], known: Sequence[ProfileEntry]) -> Extraction:
+    @property
+    def _author(self) -> Author:
         person = self._person
-        author = Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
-        return await self._extractor.extract(sources, author, known)
+        return Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
+
+    async def _load(self, event_id: str) -> _Message:
+        stored = await self._journal.find_by_id(event_id)
+        if stored is None:
+            raise Fenced(f"an event of {self._stream} was erased")
+        return select([stored], MessageSent, ChoiceMade, WordsPosted)[0]
+
+    async def _list_posts(self, first: _Message, ids: Collection[str]) -> list[_Message]:
+        following = await self._journal.read(self._stream, after=first.version - 1, limit=_POSTS_PER_COMMIT)
+        posts = [each for each in select(following, WordsPosted) if str(each.id) in ids]
+        return [each for each in posts if each.event.project == posts[0].event.project]
+
+    async def _build_sources(self, pending: Sequence[_Message]) -> list[SourceText]:
+        """Leave out the sentences that were forgotten while a message was waiting."""
+        context, sources = PostContext(self._dependencies), list[SourceText]()
+        for each in pending:
+            if isinstance(each.event, WordsPosted):
+                source = await context.build_source(each.narrow(WordsPosted))
+            else:
+                source = await self._build_source(each, each.event)
+            if self._fold.state.forgotten_version > each.version:
+                source = source.replace(text=remove_withheld(source.text, self._fold.silenced))
+            sources.append(source)
+        return sources
+
+    def _build_drafts(
+        self, source: Episode, statements: Sequence[Statement], report: ExtractionFinished
+    ) -> list[Draft]:
+        name, events = report.source + (_SET_ASIDE if report.is_set_aside else ""), dict[str, TwinEvent]()
+        for number, statement in enumerate(statements):
+            marked = _inherit_privacy(statement, self._fold.profile.current)
+            events[_make_statement_key(name, number)] = _build_statement(source, marked)
+        events[_make_report_key(name)] = report.replace(statements=len(statements))
+        return [
+            Draft(stream=source.stream, key=key, occurred_at=source.occurred_at, event=event)
+            for key, event in events.items()
+        ]
+
+    def _retract_unread(self, source: Episode) -> list[Draft]:
+        ids = self._list_statement_ids(f"{source.id}{_SET_ASIDE}", self._fold.state.set_aside.get(str(source.id), 0))
+        unread = [id for id in ids if id in self._fold.statements and self._fold.statements[id].is_unread]
+        if not unread:
+            return []
+        event = Retracted(ids=tuple(unread))
+        return [Draft(stream=self._stream, key=f"redriven:{source.id}", occurred_at=source.occurred_at, event=event)]
+
+    def _list_statement_ids(self, name: str, count: int) -> list[str]:
+        return [str(derive_id("episode", self._stream, _make_statement_key(name, number))) for number in range(count)]
 
     async def retract_unposted(self, fence: Fence) -> list[Episode]:
         """Tell the projections which entries have gone with their posts, and return that event. Raises Fenced."""
@@ -172,10 +161,9 @@ class Recorder:
         key, last = _make_report_key(event_id), self._last_report
         stored = last if last and last.key == key else await self._journal.find(self._stream, key)
         if stored is None or not isinstance(stored.event, ExtractionFinished):
-            return ProfileUpdate()
+            return ProfileUpdate(is_waiting=self.is_unread(event_id))
         report, profile = stored.event, self._fold.profile
-        keys = (_make_statement_key(event_id, number) for number in range(report.statements))
-        ids = [str(derive_id("episode", self._stream, key)) for key in keys]
+        ids = self._list_statement_ids(event_id, report.statements)
         by_id = {entry.id: entry for entry in profile.entries}
         entries = tuple(by_id.pop(id) for id in ids if id in by_id)
         return ProfileUpdate(
@@ -184,7 +172,6 @@ class Recorder:
             protected=tuple(dict.fromkeys(old for new in entries for old in find_protected(new, profile))),
             unread=tuple(each for each in profile.unread if each.id in ids),
             rejected=report.rejected,
-            fallback=report.fallback,
             cost=report.cost,
         )
 
@@ -230,14 +217,8 @@ def _find_open_question(turns: Sequence[Episode[ChatTurn]]) -> str:
     return next((each for each in reversed(sentences) if each.endswith("?")), "")
 
 
-def _silence(source: SourceText, silenced: Set[str]) -> SourceText:
-    return source.replace(text=remove_withheld(source.text, silenced)) if silenced else source
-
-
-def _select_source(extraction: Extraction, number: int) -> Extraction:
-    """Return one text's part of the result. The cost and the rejections are reported with the first."""
-    report = extraction if number == 0 else Extraction(fallback=extraction.fallback)
-    return report.replace(statements=[found for found in extraction.statements if found.source == number])
+def _select_statements(extraction: Extraction, number: int) -> list[Statement]:
+    return [found.statement for found in extraction.statements if found.source == number]
 
 
 def _tie_to_rooms(extraction: Extraction, rooms: tuple[str, ...] | None) -> Extraction:
@@ -249,24 +230,6 @@ def _tie_to_rooms(extraction: Extraction, rooms: tuple[str, ...] | None) -> Extr
         elif rooms is not None:
             kept.append(found.replace(statement=found.statement.replace(only_for=rooms)))
     return extraction.replace(statements=kept)
-
-
-def _build_drafts(source: Episode, extraction: Extraction, known: Sequence[ProfileEntry]) -> list[Draft]:
-    source_id, events = str(source.id), dict[str, TwinEvent]()
-    for number, found in enumerate(extraction.statements):
-        statement = _inherit_privacy(found.statement, known)
-        events[_make_statement_key(source_id, number)] = _build_statement(source, statement)
-    events[_make_report_key(source_id)] = ExtractionFinished(
-        source=source_id,
-        statements=len(extraction.statements),
-        rejected=extraction.rejected,
-        fallback=extraction.fallback,
-        cost=extraction.cost,
-    )
-    return [
-        Draft(stream=source.stream, key=key, occurred_at=source.occurred_at, event=event)
-        for key, event in events.items()
-    ]
 
 
 def _build_statement(source: Episode, statement: Statement) -> PreferenceStated:

@@ -15,8 +15,8 @@ from itertools import groupby
 from pydantic import AwareDatetime, Field
 
 from actors.profile.sentence_types import keep_statements
+from parley.errors import LlmError
 from parley.events.chat import ChatTurn
-from parley.fallback import is_degraded
 from parley.journal import Episode
 from parley.llm.answers import ask_and_read, get_numbered
 from parley.llm.job import Job
@@ -137,12 +137,12 @@ async def summarise_session(
     Args:
         turns: The chat turns of one session, in any order.
         person_name: The name to use in the summary.
-        model: Writes the summary. If it is None, fails or invents a number or link, key sentences are quoted instead.
+        model: Writes the summary. If it is None, key sentences are quoted instead.
         private: Finds the text to leave out.
 
     Returns:
-        The summary, or None if the session is too short or has no usable statement. Also None while the LLM is down
-        or over budget, which leaves the session for the next night.
+        The summary, or None if the session is too short or has no usable statement. Also None if the LLM fails,
+        which leaves the session for the next night.
     """
     ordered = sorted(turns, key=lambda turn: turn.version)
     sentences = list_public_sentences(ordered, private)
@@ -150,8 +150,10 @@ async def summarise_session(
         return None
     if not select_key_sentences(sentences):
         return None
-    result = await SUMMARISE.run_or_fall_back(model, sentences, person_name)
-    return None if is_degraded([result.fallback]) else result.value
+    try:
+        return await SUMMARISE.run(model, sentences, person_name)
+    except LlmError:
+        return None
 
 
 def list_public_sentences(turns: Sequence[Episode[ChatTurn]], private: FindPrivateSpans) -> list[TurnSentence]:

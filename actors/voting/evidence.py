@@ -23,6 +23,7 @@ from parley.profile.claims import list_outdated
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.facts import Knowledge
 from parley.profile.tastes import Preference
+from parley.profile.unread import Unread
 from parley.profile.withheld import fingerprint_statements, remove_withheld
 from parley.proposals import Proposal
 from parley.questions import Issue
@@ -267,15 +268,18 @@ class _VisibleText:
         ended = [entry for entry in settled if profile.corrected.get(entry.id) == "not_any_more"]
         subjects = (entry.value.subject for entry in (*private, *ended) if isinstance(entry.value, Preference))
         self._hidden = {*map(_normalise, subjects), *_collect_sentences(private)} - {""}
-        self._withheld_turns = {*fold.unextracted, *profile.corrected}
+        self._withheld_turns = {*fold.unextracted, *fold.state.set_aside, *profile.corrected}
         self._confidential_transactions = fold.state.confidential_transactions
         self._is_importing = fold.is_importing
-        self._private_spans = [entry.span for entry in profile.entries if entry.private and entry.span]
+        unread = [each for each in fold.statements.values() if each.is_unread]
+        self._private_spans = [each.span for each in (*profile.entries, *unread) if each.private and each.span]
+        given_up = [each for each in unread if isinstance(each.value, Unread) and each.value.failed == "many"]
+        self._unread_files = {each.span.document for each in given_up if each.span}
 
     def is_searchable(self, memory: Memory) -> bool:
         """Other people's messages are searched too: a reply is often found by its question."""
         data = memory.metadata
-        if data.get("deferred") and not self._for_owner and (self._is_importing or self._has_private_entry(memory)):
+        if data.get("deferred") and not self._for_owner and (self._is_importing or self._may_be_private(memory)):
             return False
         is_text = data["source"] in ("document", "context") or (data["domain"] == "chat" and self._may_use_turn(memory))
         return is_text and not data.get("calendar") and data["journal_id"] not in self._forgotten
@@ -291,10 +295,10 @@ class _VisibleText:
             return False
         return bool(data.get("may_count")) and not _repeats(memory.text, self._hidden)
 
-    def _has_private_entry(self, memory: Memory) -> bool:
-        """A message that was journaled before its extraction is not marked as private itself."""
+    def _may_be_private(self, memory: Memory) -> bool:
+        """A text that was journaled before its extraction is not marked as private itself."""
         data = memory.metadata
-        return any(
+        return data["sha256"] in self._unread_files or any(
             span.document == data["sha256"] and span.start < data["end"] and data["start"] < span.end
             for span in self._private_spans
         )

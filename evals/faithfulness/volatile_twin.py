@@ -201,8 +201,6 @@ class VolatileTwin:
         if not sources:
             return ()
         extraction = await self._extractor.extract(sources, self.author)
-        if extraction.fallback:
-            raise ValueError(f"the LLM failed: {extraction.fallback.reason}")
         return extraction.statements
 
     async def recommend(self, question: str, options: Sequence[str]) -> RecommendationRecord:

@@ -95,7 +95,7 @@ def _import_notes(server: TemporaryServer, person: str, notes: Sequence[ShortNot
 
     def is_read() -> bool:
         files = fetch_status(server, f"/uploads/{upload}")["files"]
-        if any(file["state"] == "failed" or file["fallbacks"] for file in files):
+        if any(file["state"] == "failed" or file["warning"] for file in files):
             raise ValueError(f"the LLM did not read every note: {files}")
         return all(file["state"] == "ingested" for file in files)
 

@@ -78,8 +78,8 @@ def measure_tokens(checkout: Installation, messages: int, seed: int) -> dict[str
         export = generate_export(messages, SystemClock().now(), seed)
         upload = server.upload(server.create_person("robin", name=OWNER), {FILE_NAME: export})
         for file in _follow_upload(server, upload):
-            if file.get("fallbacks"):
-                raise ValueError(f"a part of the export was read without the LLM: {file['fallbacks']}")
+            if file["warning"]:
+                raise ValueError(f"a part of the export was not read by the LLM: {file['warning']}")
             if _is_extracted(file):
                 break
         return llm.summarise()

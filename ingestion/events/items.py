@@ -80,9 +80,9 @@ class DocumentItems:
         return amendments
 
     def build_version(
-        self, item: Item, statements: Sequence[ExtractedStatement], *, deferred: bool = False
+        self, item: Item, statements: Sequence[ExtractedStatement], *, deferred: bool = False, is_bulk: bool = False
     ) -> ItemVersion:
-        """Build the events for an item and its statements. A `deferred` item is journaled before its extraction."""
+        """Build the events for an item and its statements. See `ItemImported` for the flags."""
         upload, confidential = self._upload, self._is_confidential(item)
         if item.is_direct:
             upload = upload.replace(project=None)
@@ -113,13 +113,14 @@ class DocumentItems:
             private=item.is_direct or confidential or has_private_statement or bool(find_private_spans(item.text)),
             confidential=confidential,
             deferred=deferred,
+            is_bulk=is_bulk,
         )
         drafts: list[Draft] = [
             build_draft(upload.person, f"item:{shorten_key(name)}:{digest}", self._get_time(item), event)
         ]
         for extracted in statements:
             span = Span(document=upload.sha256, start=item.start + extracted.start, end=item.start + extracted.end)
-            statement = _apply_secrecy_request(extracted.statement) if confidential else extracted.statement
+            statement = extracted.statement.make_private(confidential=True) if confidential else extracted.statement
             place = f"{shorten_key(name, 120)}@{digest}:{extracted.start}"
             drafts.append(build_preference_draft(upload, statement, span, place, revision))
         return ItemVersion(revision, drafts)
@@ -163,11 +164,6 @@ class DocumentItems:
 def add_origin(text: SourceText, source: str, title: str) -> SourceText:
     """Tell the extractor the `title` of a mail or page, and whether the format `source` is an assistant's."""
     return text.replace(context=title if source in ("mail", "website") else "", to_assistant=source == "assistant")
-
-
-def _apply_secrecy_request(statement: Statement) -> Statement:
-    """Hide a statement from others. Whether it still counts in decisions is left to the LLM, if one read it."""
-    return statement.make_private(confidential=statement.origin != "llm")
 
 
 def _get_document_time(document: ParsedDocument, upload: UploadContext) -> datetime:

@@ -31,7 +31,7 @@ ExtractEntities = Callable[[Sequence[str]], Awaitable[Sequence[EntityExtraction]
 class MentionTagger:
     """Works through a person's journal in batches, resuming from a stored position.
 
-    The items of a large import go to `extract_deferred` if it is given, so that they cost no LLM tokens.
+    The items of a large import go to `extract_bulk` if it is given, so that they cost no LLM tokens.
     """
 
     def __init__(
@@ -39,10 +39,10 @@ class MentionTagger:
         journal: PostgresJournal,
         names: EntityProgress,
         extract: ExtractEntities,
-        extract_deferred: ExtractEntities | None = None,
+        extract_bulk: ExtractEntities | None = None,
     ) -> None:
         self._journal, self._names, self._extract = journal, names, extract
-        self._extract_deferred = extract_deferred or extract
+        self._extract_bulk = extract_bulk or extract
 
     async def tag_next_batch(self, person: str) -> bool:
         """Tag up to `TEXTS_PER_JOB` texts, or a run of messages, and advance the position. Safe to retry after a crash.
@@ -59,8 +59,8 @@ class MentionTagger:
         if not episodes:
             return False
         texts, last = _take_batch(episodes)
-        for is_deferred, batch in groupby(texts, _is_deferred):
-            await self._tag(person, list(batch), self._extract_deferred if is_deferred else self._extract)
+        for is_bulk, batch in groupby(texts, _is_of_bulk_import):
+            await self._tag(person, list(batch), self._extract_bulk if is_bulk else self._extract)
         return await self._names.advance(person, position, last)
 
     async def _tag(self, person: str, texts: Sequence[Episode[TextImported]], extract: ExtractEntities) -> None:
@@ -72,8 +72,8 @@ class MentionTagger:
             await self._journal.append(list(batch), transaction)
 
 
-def _is_deferred(text: Episode[TextImported]) -> bool:
-    return isinstance(text.event, ItemImported) and text.event.deferred
+def _is_of_bulk_import(text: Episode[TextImported]) -> bool:
+    return isinstance(text.event, ItemImported) and text.event.is_bulk
 
 
 def _make_key(source: Draft[TextImported]) -> str:

@@ -88,6 +88,7 @@ def build_document_drafts(
             name=upload.name,
             number=chunk.number,
             page=chunk.page,
+            page_breaks=[start for start, _ in document.pages[chunk.page :] if start < chunk.end],
             text=chunk.text,
             start=chunk.start,
             end=chunk.end,

@@ -50,7 +50,7 @@ def build_note_source(text: str, written_at: datetime) -> SourceText:
 
 
 def locate_notes(document: ParsedDocument, upload: UploadContext) -> list[NoteRange]:
-    """Return where the calendar notes among `collect_sources` are, so that they can be read again."""
+    """Return where the calendar notes among `collect_sources` are, so that they can be read later."""
     notes = _list_distinct_notes(document) if is_own_text(document, upload) else []
     return [
         NoteRange(start=note.start, end=note.start + len(note.text.encode()), written_at=_date_note(note, upload))
@@ -65,7 +65,7 @@ def build_statement_drafts(
     if document.calendar is not None:
         notes = _list_distinct_notes(document)
         extracted = [
-            _place_in_calendar(each, notes[each.source]) for each in extracted if _outlasts_event(each.statement)
+            _place_in_calendar(each, notes[each.source]) for each in extracted if outlasts_event(each.statement)
         ]
         upload = upload.replace(project=None)
     drafts: list[Draft[PreferenceStated]] = []
@@ -91,7 +91,7 @@ def _place_in_calendar(extracted: ExtractedStatement, note: CalendarNote) -> Ext
     )
 
 
-def _outlasts_event(statement: Statement) -> bool:
-    """The offline extractor cannot tell that times, prices and errands in a note concern only its event."""
+def outlasts_event(statement: Statement) -> bool:
+    """Return whether a statement in a calendar note is lasting. Offline, times, prices and errands never are."""
     is_lasting = isinstance(statement.value, Allergy | Diet | AccessNeed | Preference | Unread)
     return statement.origin == "llm" or (is_lasting and FIRST_PERSON.search(statement.quote) is not None)

@@ -119,10 +119,10 @@ def find_settled(stored: Sequence[Episode]) -> set[tuple[str, str]]:
     return {(revision.item, revision.digest) for revision in _find_active(stored).values()}
 
 
-def find_private_items(stored: Sequence[Episode], extracted: Set[int] = frozenset()) -> set[tuple[str, str]]:
+def find_private_items(stored: Sequence[Episode], unread: Set[str] = frozenset()) -> set[tuple[str, str]]:
     """Return the (item, text) pairs that a later export must not make public.
 
-    These are private, have a private statement, or were deferred and their version is not among the `extracted`.
+    These are private, have a private statement, or their journal ID is among the `unread`.
     """
     marked: set[tuple[str, str]] = set()
     for event in select_events(stored, ItemImported, PreferenceStated):
@@ -132,7 +132,7 @@ def find_private_items(stored: Sequence[Episode], extracted: Set[int] = frozense
     active, private = _find_active(stored), set[tuple[str, str]]()
     for episode in select(stored, ItemImported):
         item, revision = episode.event, episode.event.revision
-        is_unread = item.deferred and item.own and episode.version not in extracted
+        is_unread = str(episode.id) in unread
         if str(episode.id) in active and (is_unread or (revision.item, revision.digest) in marked):
             private.add((revision.item, item.text))
     return private

@@ -1,114 +1,102 @@
 """The `extract` job: find what a person states about themselves."""
 
 import asyncio
-import logging
-from collections.abc import Awaitable, Callable, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
-from ingestion.extraction.grounding import GroundedBatch
 from ingestion.extraction.llm import LlmExtractor, merge_batches
 from ingestion.extraction.offline.extractor import OfflineExtractor, find_plain_allergies
 from ingestion.extraction.safeguards import IsolatedExtractor, isolate_bugs, select_missed_allergies
-from parley.errors import LlmError
-from parley.extraction import Author, Extraction, PreferenceExtractor, SourceText
+from parley.extraction import Author, ExtractedStatement, Extraction, PreferenceExtractor, SourceText
 from parley.llm.job import Job
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Preference
 from parley.profile.time import Availability
+from parley.profile.unread import MAX_LISTED_FAILURES, Unread
+from parley.profile.withheld import fingerprint_sentence
 from parley.text.foods import mentions_allergy
 
-log = logging.getLogger(__name__)
 
-type ReportBatch = Callable[[GroundedBatch], Awaitable[None]]
-
-
-def build_extractor(model: ChatModel | None, report: ReportBatch | None = None) -> PreferenceExtractor:
-    """Return an extractor that uses the model, if there is one. Its bugs never prevent a text from being stored.
-
-    If the model fails, what it has found is kept, the remaining text is read offline, and the result says why.
-
-    Args:
-        report: Gets the result of each request to the model.
-    """
-    return _Extractor(model, report)
+def build_extractor(model: ChatModel | None) -> PreferenceExtractor:
+    """Return an extractor that uses the model, or works offline if the server has none."""
+    return _Extractor(model)
 
 
 @dataclass(frozen=True)
 class _Extractor:
     model: ChatModel | None
-    report: ReportBatch | None
 
     async def extract(
         self, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
     ) -> Extraction:
-        if all(text.states_nothing for text in texts):
-            with isolate_bugs():
-                if not await asyncio.to_thread(_may_state_allergy, texts, author):
-                    return Extraction()
-        result = await EXTRACT.run_or_fall_back(self.model, _Reading(texts, author, known, self.report))
-        return Extraction(
-            statements=result.value.statements,
-            rejected=result.value.rejected,
-            fallback=result.fallback,
-            cost=result.cost,
-        )
+        if all(text.states_nothing and not mentions_allergy(text.text) for text in texts) and not await _find_allergies(
+            texts, author
+        ):
+            return Extraction()
+        return await EXTRACT.run(self.model, texts, author, known)
+
+    async def mark_unread(self, texts: Sequence[SourceText], author: Author) -> Extraction:
+        """Everything is private, because no LLM has judged that."""
+        found = await _find_allergies(texts, author)
+        for number, text in enumerate(texts):
+            if len(texts) > MAX_LISTED_FAILURES:
+                value = Unread(fingerprint=fingerprint_sentence(texts[0].own_text), failed="many")
+            else:
+                value = Unread(fingerprint=fingerprint_sentence(text.own_text), failed="one")
+            (start, end), at = text.own_bytes, text.written_at
+            statement = Statement(value=value, quote=text.own_text, origin="llm", stated_at=at, valid_from=at)
+            if statement.quote.strip():
+                found.append(ExtractedStatement(statement=statement, source=number, start=start, end=end))
+        return Extraction(statements=[each.replace(statement=each.statement.make_private()) for each in found])
 
 
-@dataclass(frozen=True)
-class _Reading:
-    """An extraction in progress. `batches` holds the results of the LLM's finished requests, in text order."""
+async def _extract_with_llm(
+    model: ChatModel, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry]
+) -> Extraction:
+    """Add the plainly stated allergies that the LLM has missed."""
+    batches = [batch async for batch in LlmExtractor(model).extract_batches(texts, author, known)]
+    found = merge_batches(batches)
+    statements, allergies = list(found.statements), await _find_allergies(texts, author)
+    dismissed = [span for batch in batches for span in batch.dismissed]
+    for file in {text.file for text in texts}:
+        stated = [each for each in allergies if texts[each.source].file == file]
+        extracted = [each for each in statements if texts[each.source].file == file]
+        statements += select_missed_allergies(stated, extracted, dismissed)
+    return found.replace(statements=sorted(statements, key=lambda each: (each.source, each.start)))
 
-    texts: Sequence[SourceText]
-    author: Author
-    known: Sequence[ProfileEntry]
-    report: ReportBatch | None
-    batches: list[GroundedBatch] = field(default_factory=list[GroundedBatch])
+
+async def _extract_offline(texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry]) -> Extraction:
+    found = await IsolatedExtractor(OfflineExtractor()).extract(_blank_repeated_documents(texts), author, known)
+    return found.replace(statements=_assign_to_parts(found.statements, texts))
 
 
-def _may_state_allergy(texts: Sequence[SourceText], author: Author) -> bool:
-    return any(mentions_allergy(each.text) for each in texts) or bool(find_plain_allergies(texts, author))
-
-
-async def _extract_with_llm(model: ChatModel, reading: _Reading) -> Extraction:
+async def _find_allergies(texts: Sequence[SourceText], author: Author) -> list[ExtractedStatement]:
     with isolate_bugs():
-        async for batch in LlmExtractor(model).extract_batches(reading.texts, reading.author, reading.known):
-            reading.batches.append(batch)
-            if reading.report:
-                await reading.report(batch)
-        return await _combine(reading, rest=Extraction())
-    raise LlmError("an internal error occurred; see the server log")
+        found = await asyncio.to_thread(find_plain_allergies, _blank_repeated_documents(texts), author)
+        return _assign_to_parts(found, texts)
+    return []
 
 
-async def _extract_rest_offline(reading: _Reading) -> Extraction:
-    offline = await IsolatedExtractor(OfflineExtractor()).extract(reading.texts, reading.author, reading.known)
-    if not reading.batches:
-        return offline
-    last = reading.batches[-1].segments[-1].byte_range
-    unread = tuple(each for each in offline.statements if (each.source, each.end) > (last.source, last.end))
-    return await _combine(reading, rest=Extraction(statements=unread, rejected=offline.rejected))
+def _blank_repeated_documents(texts: Sequence[SourceText]) -> list[SourceText]:
+    """Offline rules read a document whole, so once is enough for all of its parts."""
+    first_parts = {text.file: text for text in reversed(texts) if text.part}
+    return [text.replace(text="") if text.part and text is not first_parts[text.file] else text for text in texts]
 
 
-async def _combine(reading: _Reading, rest: Extraction) -> Extraction:
-    """Join the LLM's statements, those of the remaining text, and the plainly stated allergies that both missed."""
-    if not reading.batches:
-        return rest
-    found = merge_batches(reading.batches)
-    statements = [*found.statements, *rest.statements]
-    rejected = found.rejected | rest.rejected
-    if rejected:
-        log.warning("extractions were rejected", extra={"rejected": rejected})
-    with isolate_bugs():
-        allergies = await asyncio.to_thread(find_plain_allergies, reading.texts, reading.author)
-        dismissed = [span for batch in reading.batches for span in batch.dismissed]
-        for file in {text.file for text in reading.texts}:
-            stated = [each for each in allergies if reading.texts[each.source].file == file]
-            extracted = [each for each in statements if reading.texts[each.source].file == file]
-            statements += select_missed_allergies(stated, extracted, dismissed)
-    statements.sort(key=lambda each: (each.source, each.start))
-    return Extraction(statements=tuple(statements), rejected=rejected)
+def _assign_to_parts(found: Iterable[ExtractedStatement], texts: Sequence[SourceText]) -> list[ExtractedStatement]:
+    """Give each statement of a document to the part in which it begins, and drop it if there is none."""
+    parts = [(number, text.file, range(*text.own_bytes)) for number, text in enumerate(texts) if text.part]
+    assigned = []
+    for each in found:
+        if texts[each.source].part is None:
+            assigned.append(each)
+        for number, file, offsets in parts:
+            if file == texts[each.source].file and each.start in offsets:
+                assigned.append(each.replace(source=number))
+    return assigned
 
 
 # --- the ability test
@@ -195,4 +183,4 @@ async def check_ability(model: ChatModel) -> list[str]:
     return [case.failure for index, case in enumerate(_CASES) if (index in matched) == case.forbidden]
 
 
-EXTRACT = Job("extract", llm=_extract_with_llm, offline=_extract_rest_offline, test=check_ability)
+EXTRACT = Job("extract", llm=_extract_with_llm, offline=_extract_offline, test=check_ability)

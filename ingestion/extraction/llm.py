@@ -200,11 +200,13 @@ def measure_segment(segment: Segment) -> int:
 def _build_batches(texts: Sequence[SourceText]) -> Iterator[list[Segment]]:
     batch, total = list[Segment](), 0
     for index, source in enumerate(texts):
-        for segment in _split_segment(Segment(IndexedText(index, source), 0, len(source.text)), MAX_BATCH_CHARS):
+        whole = Segment(IndexedText(index, source), *(source.part or (0, len(source.text))))
+        limit = MAX_HISTORY_BATCH_CHARS if source.ahead_of_history or source.part else MAX_BATCH_CHARS
+        for segment in _split_segment(whole, MAX_BATCH_CHARS):
             if not segment.text.strip():
                 continue
             size = measure_segment(segment)
-            if batch and total + size > (MAX_HISTORY_BATCH_CHARS if source.ahead_of_history else MAX_BATCH_CHARS):
+            if batch and total + size > limit:
                 yield batch
                 batch, total = [], 0
             batch.append(segment)

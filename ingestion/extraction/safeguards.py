@@ -7,8 +7,9 @@ from collections.abc import Generator, Sequence
 from contextlib import contextmanager
 
 from ingestion.extraction.grounding import ByteRange
+from ingestion.extraction.offline.extractor import OfflineExtractor
 from parley.errors import TwinError
-from parley.extraction import Author, ExtractedStatement, Extraction, PreferenceExtractor, SourceText
+from parley.extraction import Author, ExtractedStatement, Extraction, SourceText
 from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy
 from parley.text.foods import translate_food
@@ -20,7 +21,7 @@ log = logging.getLogger(__name__)
 class IsolatedExtractor:
     """Confines an extractor bug to the text that triggers it, counted as `extractor_error`."""
 
-    def __init__(self, extractor: PreferenceExtractor) -> None:
+    def __init__(self, extractor: OfflineExtractor) -> None:
         self._extractor = extractor
 
     async def extract(

@@ -33,7 +33,7 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "event": PersonalRows(f"stream = {_TWIN}", exported=False),
     "stream": PersonalRows(f"address = {_TWIN}", exported=False),
     "procrastinate_jobs": PersonalRows(f"args ->> 'person' = %(person)s OR args ->> 'upload' IN ({_UPLOADS})", False),
-    "import_backlog": PersonalRows(),
+    "text_queue": PersonalRows(),
     "upload_file": PersonalRows(f"upload IN ({_UPLOADS})"),
     "upload": PersonalRows(),
     "document": PersonalRows(),

@@ -12,6 +12,7 @@ from memory.jobs import enqueue
 from memory.journal.rows import encode_payload, normalise_event, parse_episode
 from memory.journal.uploads import FileKey
 from memory.postgres import Connection, parse_statements
+from memory.text_queue.store import move_texts
 from parley.events.base import Event
 from parley.identity import new_transaction
 from parley.journal import Episode
@@ -116,3 +117,4 @@ class JournalRewrite:
         """Enqueue a person's already read files, named by SHA-256, to be read again."""
         places = await self.fetch_all("read_again", person=person, files=files)
         await enqueue(self._connection, [FileKey(upload=upload, place=place).job for upload, place in places])
+        await move_texts(self._connection, person, "replaced", "waiting")  # What replaced them may be gone.

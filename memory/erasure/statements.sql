@@ -33,6 +33,7 @@ DELETE FROM chat_message USING unnest(%(ids)s::uuid[]) AS target (id) WHERE chat
 
 -- The row stays, so that versions remain gapless. Its key is freed, so that the same data can be submitted again.
 -- name: blank
+WITH unqueued AS (DELETE FROM text_queue WHERE id = ANY(%(ids)s::uuid[]))
 UPDATE event e
 SET kind = 'erased', key = 'erased:' || gen_random_uuid(), id = gen_random_uuid(), payload = '{}',
     occurred_at = e.recorded_at
@@ -283,7 +284,7 @@ UPDATE document d SET (name, project) = (
 WHERE person = %(person)s AND sha256 = ANY(%(files)s);
 
 -- A remaining upload of the same file takes over its events, so that their corrections last. That needs the same
--- project and claim of authorship, and no backlog, which goes with its upload.
+-- project and claim of authorship.
 -- name: hand_over_files
 WITH heir AS (
     SELECT DISTINCT ON (f.sha256, f.transaction_id) f.sha256, f.transaction_id AS erased, copy.transaction_id
@@ -291,7 +292,6 @@ WITH heir AS (
     JOIN upload_file copy ON copy.sha256 = f.sha256 AND copy.upload <> ALL(%(uploads)s) AND copy.state <> 'failed'
     JOIN upload other ON other.id = copy.upload AND other.person = u.person
     WHERE u.id = ANY(%(uploads)s) AND (u.project, f.own) IS NOT DISTINCT FROM (other.project, copy.own)
-      AND NOT EXISTS (SELECT FROM import_backlog b WHERE b.upload = f.upload AND b.place = f.place)
     ORDER BY f.sha256, f.transaction_id, copy.number)
 UPDATE event e SET transaction_id = heir.transaction_id FROM heir
 WHERE (e.stream = 'twin/' || %(person)s OR e.stream = ANY(%(projects)s))

@@ -7,7 +7,6 @@ from typing import Any
 
 from pydantic_core import to_json
 
-from memory.backlog.store import build_backlog_job
 from memory.files.limits import check_storage
 from memory.files.originals import OriginalStore
 from memory.files.references import FileReferences
@@ -29,10 +28,9 @@ from memory.journal.uploads import (
     StoredDocument,
     UploadStatus,
 )
-from memory.llm.rereading import build_rereading_job
 from memory.postgres import SQL, Connection, Postgres, parse_row
+from memory.text_queue.store import READ_TEXT_TASK, schedule_reading
 from parley.errors import RequestError
-from parley.fallback import Fallback
 from parley.identity import PersonId, derive_id, new_transaction
 from parley.ports import Clock
 
@@ -162,11 +160,6 @@ class DocumentStore:
         rows = await self._postgres.fetch_all("speaker_answers", person=person)
         return tuple(parse_row(AnsweredFile, row) for row in rows)
 
-    async def report_extraction(self, file: FileKey, rejected: Mapping[str, int], fallback: Fallback | None) -> None:
-        """Add the rejections and the fallback of one batch to the file's report."""
-        fallbacks = to_json([fallback] if fallback else []).decode()
-        await self._update_file("file_extraction", file, rejected=to_json(rejected).decode(), fallbacks=fallbacks)
-
     async def requeue_file(self, file: FileKey, code: str, reason: str) -> bool:
         """Mark a file as queued after a transient error. Return False if it was not being read.
 
@@ -177,7 +170,7 @@ class DocumentStore:
         return await self._update_file("return_file", file, code=code, reason=_sanitise_reason(reason))
 
     async def mark_read(self, file: FileKey, version: int) -> bool:
-        """Record that a file's events are journalled up to `version`, and start on its owner's backlog.
+        """Record that a file's events are journalled up to `version`, and have its owner's queue read.
 
         Returns:
             False if the file was not being read.
@@ -185,8 +178,7 @@ class DocumentStore:
 
         async def work(connection: Connection) -> bool:
             updated = await connection.execute(SQL["file_read"], dict(file) | {"version": version})
-            if owner := await (await connection.execute(SQL["owner_with_backlog"], dict(file))).fetchone():
-                await enqueue(connection, [build_backlog_job(owner[0])])
+            await _read_waiting_text(connection, file)
             return bool(updated.rowcount)
 
         return await self._postgres.run(work)
@@ -197,7 +189,7 @@ class DocumentStore:
         return [parse_row(JournalledFile, row) for row in rows]
 
     async def mark_ingested(self, file: FileKey) -> bool:
-        """Mark a file as fully projected. Queue its rereading if it is degraded, and entities after a person's last.
+        """Mark a file as fully projected. After a person's last, queue the search for named entities.
 
         Returns:
             False if the file was not being read.
@@ -208,10 +200,7 @@ class DocumentStore:
             row = await (await connection.execute(SQL["file_ingested"], where)).fetchone()
             if row is None:
                 return False
-            person, is_degraded = row
-            if is_degraded:
-                await enqueue(connection, [build_rereading_job(person)])
-            await enqueue_entity_job_if_idle(connection, person)
+            await enqueue_entity_job_if_idle(connection, row[0])
             return True
 
         return await self._postgres.run(work)
@@ -238,6 +227,7 @@ class DocumentStore:
             letter |= {"person": file.person, "name": name, "source": source, "args": to_json(where).decode()}
             letter |= {"code": code, "reason": _sanitise_reason(reason), "attempts": attempts, "at": self._clock.now()}
             await connection.execute(SQL["put_dead_letter"], letter | {"transaction_id": file.transaction_id})
+            await _read_waiting_text(connection, file)
             await enqueue_entity_job_if_idle(connection, file.person)
             return True
 
@@ -311,11 +301,6 @@ class DocumentStore:
         """Return whether any of the person's files is queued or still being read."""
         return bool(await self._postgres.fetch_batched("person_has_unread", person=person))
 
-    async def find_owner_and_size(self, file: FileKey) -> tuple[str, int] | None:
-        """Return whose file this is and its size in bytes, or None if it was erased."""
-        row = await self._postgres.fetch_one("file_owner_and_size", upload=file.upload, place=file.place)
-        return (row[0], row[1]) if row else None
-
     async def count_unread_files(self, person: str) -> int:
         """Count the person's files that have yet to be journaled."""
         row = await self._postgres.fetch_one("count_unread_files", person=person)
@@ -355,6 +340,9 @@ class DocumentStore:
                 place = FileKey.model_validate(args)
                 await connection.execute(SQL["file_redriven"], args)
                 await enqueue(connection, [place.job])
+            elif task == READ_TEXT_TASK:
+                await connection.execute(SQL["redrive_texts"], {"upload": None, "place": None} | args)
+                await schedule_reading(connection, args["person"])
             else:
                 await enqueue(connection, [_rebuild_job(task, args)])
             return True
@@ -363,6 +351,11 @@ class DocumentStore:
 
     async def _update_file(self, statement: str, file: FileKey, **parameters: object) -> bool:
         return bool(await self._postgres.execute(statement, upload=file.upload, place=file.place, **parameters))
+
+
+async def _read_waiting_text(connection: Connection, file: FileKey) -> None:
+    if owner := await (await connection.execute(SQL["owner_with_waiting_text"], dict(file))).fetchone():
+        await schedule_reading(connection, owner[0])
 
 
 def _derive_letter_id(task: str, args: Mapping[str, Any]) -> str:

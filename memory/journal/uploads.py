@@ -1,6 +1,5 @@
 """Data types for uploads, their files and dead letters."""
 
-from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
@@ -9,7 +8,6 @@ from typing import Literal, override
 from pydantic import Field, computed_field
 
 from memory.jobs import NewJob
-from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId
 from parley.records import Value
 
@@ -20,22 +18,6 @@ READ_FILE_TASK = "read_file"
 
 PARALLEL_FILES = 32
 """How many files of one upload are in progress at a time, so that a large folder leaves room for other uploads."""
-
-_REJECTIONS = {
-    "quote_not_found": "Statements that the LLM reported, but that are not in your text, were left out",
-    "not_own_words": "Statements that you only quoted were left out",
-    "unclear_author": "Statements that may be somebody else's were left out of the profile",
-    "invalid_value": "Statements that could not be understood were left out",
-    "extractor_error": "Passages that could not be read for your profile",
-    "unknown_date": (
-        "The file has no date. Undo the import, and add the date of writing as its first line. "
-        "Times such as “next week” that were not worked out"
-    ),
-    "kept_as_text": "Hard constraints that were not fully understood, and are kept in your words",
-    "kept_strict": "Intolerances that count as strict until you mark them “Not strict” in your profile",
-}
-_WILL_BE_REREAD = "The LLM will read it again as soon as it can. Your corrections will stay."
-_LOST_DETAIL = "Unclear details, such as a date or a reason, were left out of statements"
 
 
 @dataclass(frozen=True)
@@ -171,14 +153,11 @@ class FileStatus(FileContents):
 
     Attributes:
         code: The error code of the last failure, if any.
-        reason: Its message.
+        reason: Its message, or why the file waits for the LLM.
         source: The detected source type; empty until the file is read.
         items: How many items the file holds.
         done: How many of them are in the journal.
-        rejected: The number of extraction results that failed a check, by reason.
-        fallbacks: Why some or all of the file was extracted offline although an LLM is configured.
-        will_be_reread: The LLM reads it again by itself, once it is available.
-        new_chars: The size of the text that is left to extract, with its context.
+        unread: On how many of its messages or passages the LLM has failed.
         unprojected: How many items are journaled but not embedded.
     """
 
@@ -190,24 +169,16 @@ class FileStatus(FileContents):
     source: str = ""
     items: int = 0
     done: int = 0
-    rejected: dict[str, int] = Field(default_factory=dict)
-    fallbacks: tuple[Fallback, ...] = ()
-    will_be_reread: bool = Field(default=False, exclude=True)
-    new_chars: int = Field(default=0, exclude=True)
+    unread: int = Field(default=0, exclude=True)
     unprojected: int = Field(default=0, exclude=True)
 
     @override
     def list_warnings(self) -> list[str]:
         """Add what went wrong during extraction."""
-        rejected = Counter[str]()
-        for reason, count in sorted(self.rejected.items()):
-            rejected[_REJECTIONS.get(reason, _LOST_DETAIL)] += count
-        return [
-            *super().list_warnings(),
-            *(f"Some or all of it was read without the LLM: {each.reason.rstrip('.')}." for each in self.fallbacks),
-            *([_WILL_BE_REREAD] if self.will_be_reread else []),
-            *(f"{label}: {count:,}." for label, count in rejected.items()),
-        ]
+        warnings = super().list_warnings()
+        if self.unread:
+            warnings.append(f"Passages that the LLM could not read: {self.unread:,}. Check them in your profile.")
+        return warnings
 
 
 class UploadStatus(Value):

@@ -155,17 +155,8 @@ CREATE TABLE upload_file (
     since          timestamptz,
     until          timestamptz,
     left_out       text[] NOT NULL DEFAULT '{}',
-    -- How extraction went for a file: rejected results by reason, and the reasons for falling back to offline extraction.
-    rejected       jsonb NOT NULL DEFAULT '{}',
-    fallbacks      jsonb NOT NULL DEFAULT '[]',
-    -- `had_llm`: whether an LLM was connected during every attempt to import the file; NULL if that is unknown.
-    -- `reread_version`: the journal version up to which an LLM has read the file again.
-    had_llm        boolean,
-    reread_queued  boolean NOT NULL DEFAULT false,
-    reread_version bigint NOT NULL DEFAULT 0,
-    reread_error   text,
-    -- The new text that an import has to extract from, for its estimate.
-    new_chars      bigint NOT NULL DEFAULT 0,
+    -- Its project lacks texts that wait as part of another upload, so it is imported again once they are read.
+    shares_later   boolean NOT NULL DEFAULT false,
     -- The bytes of extracted text that came with the file in an export.
     text_size      bigint NOT NULL DEFAULT 0,
     transaction_id text NOT NULL,
@@ -749,22 +740,19 @@ RETURN coalesce((
     ORDER BY version DESC LIMIT 1
 ), true);
 
--- The person's messages of large imports, which are journaled first and extracted afterwards.
--- `version` locates a message in the twin's stream. `outcome` is NULL while it waits.
-CREATE TABLE import_backlog (
+-- The texts that no LLM has read (memory/text_queue/). `id` and `version` are their event's. A message has no `sha256`.
+CREATE TABLE text_queue (
+    id             uuid PRIMARY KEY,
     person         text NOT NULL,
     version        bigint NOT NULL,
-    upload         text NOT NULL,
-    place          int NOT NULL,
+    sha256         text,
     written_at     timestamptz NOT NULL,
     chars          int NOT NULL,
-    outcome        text CHECK (outcome IN ('llm', 'offline')),
-    seconds        real,
-    transaction_id text NOT NULL,
-    PRIMARY KEY (person, version),
-    FOREIGN KEY (upload, place) REFERENCES upload_file ON DELETE CASCADE
+    is_bulk        boolean NOT NULL,
+    state          text NOT NULL CHECK (state IN ('waiting', 'offline', 'again', 'failed', 'replaced')),
+    transaction_id text NOT NULL
 );
-CREATE INDEX import_backlog_file ON import_backlog (upload, place, outcome);
+CREATE INDEX text_queue_state ON text_queue (person, state, sha256);
 
 -- A sign-in link works once, even if its person and their sessions are erased before it expires. The IDs are random.
 CREATE TABLE used_session_id (

@@ -25,6 +25,3 @@ CREATE TABLE model_usage_total (
     dollars        float NOT NULL,
     transaction_id text NOT NULL
 );
--- A file that was meant for the LLM, but was read offline because that was down or over budget.
-ALTER TABLE upload_file ADD COLUMN is_degraded boolean NOT NULL
-    GENERATED ALWAYS AS (had_llm IS TRUE AND fallbacks @> '[{"retryable": true}]') STORED;

@@ -62,12 +62,13 @@ class AttributedPassage(Value):
 
 
 class DocumentImported(FileEvent, ProjectScoped):
-    """A file was parsed. The statements of a continuous text are in the same commit.
+    """A file was parsed. Offline, the statements of a continuous text are in the same commit.
 
     Attributes:
         size: The file's size in bytes.
         is_dated: The event has the file's own date. Otherwise it has that of the upload.
-        private_quotes: Where its private statements were found.
+        private_quotes: Where the private ones among those were found.
+        deferred: Its text was left to the queue instead.
         items: The IDs of a transcript's turns or a document's structured facts. Files that have the same one share it.
     """
 
@@ -76,6 +77,7 @@ class DocumentImported(FileEvent, ProjectScoped):
     size: int
     is_dated: bool
     private_quotes: tuple[ByteRange, ...] = ()
+    deferred: bool = False
     items: tuple[str, ...] = ()
 
 
@@ -85,6 +87,7 @@ class _TextImported(FileEvent, ProjectScoped):
     end: int
     passages: tuple[AttributedPassage, ...]
     dated_by: DatedBy = "message"
+    deferred: bool = False  # It was stored before it was read, so it may be private without being marked.
 
 
 class NoteRange(Value):
@@ -101,6 +104,7 @@ class ChunkImported(_TextImported):
     Attributes:
         number: Its position in the file, from 0.
         page: Its first page in a PDF, from 1.
+        page_breaks: Where its further pages begin.
         private_ranges: The parts that are never shared.
         is_calendar: The text was generated from a calendar.
         notes: The calendar notes that begin in it.
@@ -110,6 +114,7 @@ class ChunkImported(_TextImported):
     dated_by: DatedBy = "header"
     number: int
     page: int | None = None
+    page_breaks: tuple[int, ...] = ()
     private_ranges: tuple[ByteRange, ...] = ()
     is_calendar: bool = False
     notes: tuple[NoteRange, ...] = ()
@@ -141,7 +146,7 @@ class ItemImported(_TextImported):
         thread: The title of its conversation.
         private: It is never shared.
         confidential: Its author asked for secrecy in a message next to it.
-        deferred: It was stored before its extraction, as part of a large import.
+        is_bulk: It is one of very many, on which fewer LLM tokens are spent.
     """
 
     kind: Literal["item_imported"] = "item_imported"
@@ -154,7 +159,7 @@ class ItemImported(_TextImported):
     links: ReplyLinks = ReplyLinks()
     private: bool = False
     confidential: bool = False
-    deferred: bool = False
+    is_bulk: bool = False
 
     @property
     def is_own_writing(self) -> bool:
@@ -167,11 +172,6 @@ class ItemImported(_TextImported):
         if self.own or self.item_kind == "repost":
             return None
         return self.author or None
-
-    @property
-    def is_queued(self) -> bool:
-        """Whether its extraction is left to the backlog."""
-        return self.deferred and self.is_own_writing
 
 
 TextImported = ChunkImported | ItemImported

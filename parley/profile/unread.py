@@ -5,6 +5,9 @@ from typing import Literal, override
 from parley.profile.base import BaseValue, make_key
 from parley.records import Span, Value
 
+MAX_LISTED_FAILURES = 3
+"""If more texts fail together, one line of the person's list stands for them all."""
+
 
 class Unread(BaseValue):
     """Stands in a statement for the value that could not be read from its quote.
@@ -13,10 +16,12 @@ class Unread(BaseValue):
 
     Attributes:
         fingerprint: Recognises the sentence wherever it is repeated.
+        failed: Set if reading has failed for this `one` text, or for `many` that share the fingerprint.
     """
 
     type: Literal["unread"] = "unread"
     fingerprint: str
+    failed: Literal["one", "many"] | None = None
 
     @property
     @override
@@ -29,7 +34,7 @@ class Unread(BaseValue):
 
 
 class UnreadSentence(Value):
-    """A sentence that mentions an allergy, a diet or access, and gave no entry. Only its author sees it.
+    """A sentence that may state a limit and gave no entry, or a text on which the LLM failed. Only its author sees it.
 
     Attributes:
         id: Its journal ID.
@@ -37,6 +42,7 @@ class UnreadSentence(Value):
         source_file: The name of its file. None for a message.
         span: The position of the quote in that file.
         confidential: The person asked for secrecy, so an entry for it should be private.
+        failed: Set if the LLM has failed on this `one` text, or on `many` for which it stands.
     """
 
     id: str
@@ -44,3 +50,4 @@ class UnreadSentence(Value):
     source_file: str | None = None
     span: Span | None = None
     confidential: bool = False
+    failed: Literal["one", "many"] | None = None

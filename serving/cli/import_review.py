@@ -1,6 +1,7 @@
 """Print the review of an import, and ask its questions."""
 
 from collections.abc import Iterator, Sequence
+from textwrap import shorten
 
 from typer import prompt
 
@@ -37,7 +38,7 @@ def _describe_unread(review: models.UploadReview) -> list[str]:
     lines = [review.notice] if review.notice else []
     if review.unread:
         lines.append("These sentences may state a limit. Enter or dismiss them on the web page, under Profile:")
-        lines += _limit([f"“{' '.join(each.quote.split())}”" for each in review.unread])
+        lines += _limit([f"“{shorten(each.quote, 600)}”" for each in review.unread])
     return lines
 
 

@@ -154,7 +154,7 @@ class FileImport:
 
 def _describe_progress(files: Sequence[models.FileStatus]) -> str:
     if not (running := [file.progress for file in files if file.progress]):
-        return "Waiting"
+        return next((file.reason for file in files if file.state == "reading" and file.reason), "Waiting")
     left = [f"{max(1, round(sum(each.seconds_left for each in running) / 60))} min"]
     if tokens := round(sum(each.tokens_left for each in running), -3):
         left.append(f"{tokens:,} tokens")

@@ -45,7 +45,7 @@ async def build_review(replica: Replica, upload: UploadStatus) -> UploadReview:
     before = await twin.call(Twin.build_profile_without, {entry.id for entry in entries})
     difference = compare_profiles(before, profile, new)
     spans = [*(entry.span for entry in entries), *(each.busy.span for each in profile.busy)]
-    is_offline = replica.adapters.llm.model is None or any(file.fallbacks for file in files.values())
+    is_offline = replica.adapters.llm.model is None
     quoted = {span.document for span in spans if span}
 
     return UploadReview(

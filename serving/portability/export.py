@@ -51,8 +51,8 @@ async def write_export(adapters: Adapters, get_twin: Callable[[str], TwinHandle]
                 rendered += select(episodes, *markdown.RENDERED_KINDS)
                 after = episodes[-1].version
         uploads = await _add_uploads(archive, tables, adapters.originals)
-        backlog = {row["version"]: row["outcome"] for row in tables["import_backlog"] if row["outcome"]}
-        manifest = Manifest(at=adapters.clock.now(), person=person, uploads=uploads, backlog=backlog)
+        unread = {row["version"]: row["state"] for row in tables["text_queue"]}
+        manifest = Manifest(at=adapters.clock.now(), person=person, uploads=uploads, text_queue=unread)
         texts = await asyncio.to_thread(markdown.render_pages, manifest, profile, [*rendered, *elsewhere])
         texts |= {MANIFEST: manifest.model_dump_json(indent=2), "elsewhere.jsonl": _to_jsonl(elsewhere)}
         for table in filter(tables.get, tables):

@@ -7,6 +7,7 @@ import asyncio
 import hashlib
 import re
 import zlib
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
@@ -19,13 +20,14 @@ from pydantic_core import from_json, to_json
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import build_memories
 from graph.projection import build_personal_facts
-from memory.backlog.store import BacklogStore
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.uploads import NewFile, NewUpload
+from memory.postgres import Connection
+from memory.text_queue.store import TextQueue, TextState, add_texts
 from parley.errors import RequestError
 from parley.events.base import Erased, Event, ProjectScoped
 from parley.events.chat import MessageSent
-from parley.events.imports import ItemImported
+from parley.events.imports import ChunkImported, ItemImported
 from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
@@ -44,13 +46,15 @@ from parley.identity import derive_id, new_transaction, twin_address
 from parley.journal import Episode, select
 from serving.composition import Adapters
 from serving.portability.manifest import FORMAT, JOURNAL, MANIFEST, ExportedUpload, Manifest, ManifestHeader
-from serving.portability.older_exports import OLDER_FORMAT, convert_episode
+from serving.portability.older_exports import OLDER_FORMAT, convert_episode, find_text_state
 
 _MB = 1024 * 1024
 _MAX_EVENT_BYTES = 4 * _MB
 _MAX_MANIFEST_BYTES = 64 * _MB
 _MAX_EVENTS = 1_000_000
 _BATCH_SIZE = 250
+_MARKUP_CHARS = 60  # roughly, around a text in a request
+_IMPORTED_STATES: dict[TextState, TextState] = {"again": "offline", "failed": "waiting"}  # This server has another LLM.
 _ID = re.compile(r"[0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _LOCAL_KINDS = {
     each.get_kind()
@@ -78,7 +82,6 @@ class ExportImporter:
             RequestError: The archive is invalid (422) or too large (413).
         """
         self._uid, self._adapters, self._transaction = uid, adapters, new_transaction()
-        self._backlog = BacklogStore(adapters.postgres)
         self._new_ids: dict[str, str] = {}
         try:
             self._archive = ZipFile(file)
@@ -112,21 +115,31 @@ class ExportImporter:
         while episodes := await asyncio.to_thread(lambda: next(batches, ())):
             for transaction, group in groupby(episodes, lambda each: each.transaction_id):
                 await self._append_events(list(group), self._derive_transaction(transaction))
-        if await self._backlog.has_waiting(self._uid):
-            await self._backlog.schedule(self._uid)
+        queue = TextQueue(adapters.postgres, self._uid)
+        if await queue.has_waiting():
+            await queue.schedule()
         return files
 
     async def _append_events(self, events: Sequence[Episode], transaction: str) -> None:
-        outcomes = {
-            each.key: self.manifest.backlog.get(each.version)
-            for each in select(events, ItemImported)
-            if each.event.is_queued
-        }
-        if outcomes:
-            restore = partial(self._backlog.restore, self._uid, outcomes)
-            await self._adapters.journal.revise(twin_address(self._uid), (), (), lambda _: events, transaction, restore)
-        else:
-            await self._adapters.journal.append(events, transaction)
+        """Append events, and put the texts among them back in the queue, unless they were imported before."""
+        journal, stream = self._adapters.journal, twin_address(self._uid)
+        texts, sizes = select(events, ItemImported, ChunkImported), defaultdict[TextState, dict[str, int]](dict)
+        if not texts:
+            await journal.append(events, transaction)
+            return
+        known = {each.key for each in await journal.read_selection(stream, (), [each.key for each in texts])}
+        for text in texts:
+            state = self.manifest.text_queue.get(text.version)
+            if self.manifest.format == OLDER_FORMAT:
+                state = find_text_state(text.event, self.manifest.backlog.get(text.version))
+            if state and text.key not in known:
+                sizes[_IMPORTED_STATES.get(state, state)][str(text.id)] = len(text.event.text) + _MARKUP_CHARS
+
+        async def queue(connection: Connection, _: Sequence[Episode]) -> None:
+            for state, chars in sizes.items():
+                await add_texts(connection, self._uid, chars, state)
+
+        await journal.revise(stream, (), (), lambda _: events, transaction, queue)
 
     async def _import_upload(self, upload: ExportedUpload) -> None:
         documents, stored = self._adapters.documents, list[NewFile]()
@@ -203,15 +216,16 @@ class ExportImporter:
             if not isinstance(exported.event, TwinEvent | Erased):
                 raise ValueError("not a twin's event")
             episode = Episode.model_validate_json(self._replace_ids(exported.model_dump_json()))
-            yield episode.replace(stream=twin_address(self._uid), event=self._detach(episode.event))
+            yield episode.replace(stream=twin_address(self._uid), event=self._detach(episode))
 
-    def _detach(self, event: Event) -> Event:
-        """Remove the other server's projects and people. Nothing is extracted again: the archive has the results."""
-        match event:
+    def _detach(self, episode: Episode) -> Event:
+        """Remove the other server's projects and people. Only what was still waiting there is extracted."""
+        is_waiting = self.manifest.text_queue.get(episode.version) == "waiting"
+        match event := episode.event:
             case MessageSent():
                 sender = self._uid if event.role == "person" else "a guest"
-                return event.replace(project=None, sender=sender, needs_extraction=False)
-            case ChoiceMade():
+                return event.replace(project=None, sender=sender, needs_extraction=is_waiting)
+            case ChoiceMade() if not is_waiting:
                 return event.replace(own_words="")
             case Forgotten():
                 return event.replace(projects=())

@@ -2,12 +2,12 @@
 
 from datetime import datetime
 
-from pydantic import BaseModel, Field, field_validator
+from pydantic import BaseModel, Field
 
-from memory.backlog.store import ReadingOutcome
 from memory.journal.registry import Person
 from memory.journal.speakers import FileVoices
 from memory.journal.uploads import FileState
+from memory.text_queue.store import TextState
 
 MANIFEST, JOURNAL = "parley.json", "journal.jsonl"
 
@@ -60,18 +60,12 @@ class Manifest(ManifestHeader):
     """Whose export this is, when it was made and which files it contains.
 
     Attributes:
-        backlog: By event version, who read each message of a large import. The others still wait.
+        text_queue: By event version, the state of each text that no LLM has read.
+        backlog: Only in an export of 0.2.0: by event version, who read each message of a large import.
     """
 
     at: datetime
     person: Person
     uploads: list[ExportedUpload]
-    backlog: dict[int, ReadingOutcome] = {}
-
-    @field_validator("backlog", mode="before")
-    @classmethod
-    def _drop_unread(cls, backlog: object) -> object:
-        """An export of 0.2.0 also lists the unread messages, with other values."""
-        if not isinstance(backlog, dict):
-            return backlog
-        return {version: outcome for version, outcome in backlog.items() if outcome in ("llm", "offline")}
+    text_queue: dict[int, TextState] = {}
+    backlog: dict[int, str] = Field({}, exclude=True)

@@ -4,6 +4,8 @@ from typing import Any
 
 from pydantic_core import to_json
 
+from memory.text_queue.store import TextState
+from parley.events.imports import ChunkImported, TextImported
 from parley.events.project import CONVERSATION
 from parley.journal import Episode
 from parley.profile.withheld import fingerprint_sentence
@@ -25,9 +27,20 @@ def convert_episode(episode: Payload) -> Episode | None:
         return None
     if event["kind"] == "preference_stated":
         event["statement"] = _convert_statement(event["statement"])
+    if event["kind"] == "item_imported":
+        event["is_bulk"] = event.get("deferred", False)
     if event["kind"] == "corrected":
         event["statements"] = {id: _convert_statement(each) for id, each in event["statements"].items()}
     return Episode.model_validate_json(to_json(episode), extra="ignore")
+
+
+def find_text_state(text: TextImported, reader: str | None) -> TextState | None:
+    """Return a text's state in the queue, if it belongs there. `reader` is its value in the manifest's `backlog`."""
+    if isinstance(text, ChunkImported):
+        return "offline" if not text.is_calendar and any(each.own for each in text.passages) else None
+    if not text.is_own_writing or reader == "llm":
+        return None
+    return "waiting" if text.deferred and reader != "offline" else "offline"
 
 
 def _convert_statement(statement: Payload) -> Payload:

@@ -28,7 +28,7 @@ from parley.rooms.submissions import Joined
 log = logging.getLogger(__name__)
 
 CHECK_S = 120.0
-"""How long the check of one room waits for the LLM. The person's other events queue behind it."""
+"""How long the check of one room waits for the LLM. The person's other checks queue behind it."""
 
 
 @dataclass(frozen=True)

@@ -1,6 +1,7 @@
 """Projects the outbox into the memory store and the graph, in order and at least once.
 
 A person's events go to their twin. The projector itself writes the facts of projects and rooms.
+It calls no LLM, and waits for none.
 """
 
 import asyncio
@@ -11,6 +12,7 @@ from collections.abc import AsyncGenerator, Callable, Collection, Iterable, Sequ
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from itertools import batched
+from typing import Protocol
 
 from actors.profile.memories import list_retracted_ids
 from graph.decisions import DecisionGraph
@@ -21,7 +23,6 @@ from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox, OutboxBatch
 from memory.journal.registry import Registry
 from negotiation.people.participation import list_all_participants
-from negotiation.state import RoomHistory
 from parley.errors import SyncError, TwinError
 from parley.events.chat import ChatTurn
 from parley.events.project import NoteAdded
@@ -29,13 +30,11 @@ from parley.events.room import BallotCast, RecordWritten, RoomOpened, Submitted,
 from parley.events.twin import ExtractionFinished, Forgotten, Retracted
 from parley.identity import parse_owner, project_address, project_group, twin_address
 from parley.journal import Episode, select
-from parley.llm.cause import Cause, Priority, bind_cause
 from parley.ports import FactGraph, Observer
 from parley.rooms.submissions import Joined, Left, Removed
 from parley.text.quotation import sanitise_name
-from serving.auth.payers import build_room_cause
 from serving.decision_log import project_decisions
-from serving.projection.recounts import RecountScheduler, read_rooms, read_stream
+from serving.projection.recounts import may_affect_rooms, read_rooms, read_stream
 
 log = logging.getLogger(__name__)
 
@@ -43,6 +42,18 @@ _BATCH_ROWS = 500
 _BATCH_FACTS = 200
 _CHAT_BUDGET_S = 0.5
 _MAX_SLOW_STREAMS = 4  # Each holds up to a batch of events in memory.
+
+
+class RoomFollower(Protocol):
+    """Has rooms checked for recounts and conflicts, without waiting for an LLM."""
+
+    async def follow_events(self, events: Sequence[Episode]) -> None:
+        """Take new events of one twin or room."""
+        ...
+
+    async def follow_queues(self) -> None:
+        """Look for people whose text no longer waits."""
+        ...
 
 
 @dataclass(frozen=True)
@@ -56,7 +67,7 @@ class ProjectorDependencies:
     leases: PostgresLeases
     graph: FactGraph
     observer: Callable[[str], Observer]
-    recounts: RecountScheduler | None = None  # None during a rebuild.
+    recounts: RoomFollower | None = None  # None during a rebuild.
 
 
 class Projector:
@@ -100,7 +111,7 @@ class Projector:
         projected += await self._collect_finished()
         await self._finish_files()
         if self._deps.recounts is not None:
-            await self._deps.recounts.follow_imports(self._deps.documents.has_unfinished_import)
+            await self._deps.recounts.follow_queues()
         return bool(projected or self._running)
 
     async def _collect_finished(self) -> int:
@@ -175,13 +186,17 @@ class Projector:
         try:
             kind = batch.stream.split("/", 1)[0]
             if kind == "twin":
-                await self._project_twin(parse_owner(batch.stream), batch.episodes)
+                await self._deps.observer(parse_owner(batch.stream)).observe(batch.episodes)
             elif kind == "project":
                 await self._write_shared_facts(parse_owner(batch.stream), list(batch.episodes))
                 if select(batch.episodes, NoteAdded):
                     await self._write_decisions(parse_owner(batch.stream))
             elif not all(map(_can_wait, batch.episodes)):
                 await self._project_room(batch.stream, batch.episodes)
+            if self._deps.recounts and any(
+                may_affect_rooms(each.event) and not _can_wait(each) for each in batch.episodes
+            ):
+                await self._deps.recounts.follow_events(batch.episodes)
         except Exception as error:  # one stream that cannot be projected must not stop the others
             reason = f"{error.code}: {error}" if isinstance(error, TwinError) else f"SYNC_ERROR: {type(error).__name__}"
             log.warning(
@@ -191,12 +206,6 @@ class Projector:
             return 0
         await self._deps.outbox.acknowledge(batch.ids)
         return len(batch.ids)
-
-    async def _project_twin(self, person: str, new: Sequence[Episode]) -> None:
-        with bind_cause(Cause(person, Priority.ROOM)):  # Open rooms wait for what the twin learns.
-            await self._deps.observer(person).observe(new)
-            if self._deps.recounts is not None:
-                await self._deps.recounts.handle_events(new)
 
     async def _project_room(self, stream: str, new: Sequence[Episode]) -> None:
         """Project a room. The whole stream is needed to know its labels and which ballots are open."""
@@ -209,9 +218,6 @@ class Projector:
         has_closed = any(each.event.closed_by for each in select(new, VerdictReached))
         if has_closed or select(new, SupersessionConfirmed, RecordWritten):
             await self._write_decisions(proposal.project)
-        if self._deps.recounts is not None and select(new, VerdictReached, Submitted):
-            with bind_cause(build_room_cause(opening.event.config)):
-                await self._deps.recounts.conflicts.follow_room(RoomHistory(episodes), new)
 
     async def _write_shared_facts(
         self, project: str, episodes: list[Episode], people: list[str] | None = None, since: int = 0

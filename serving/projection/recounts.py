@@ -18,7 +18,7 @@ from parley.batching import Batcher, share_calls
 from parley.errors import ClosingConflict, VoteError
 from parley.events.base import Event
 from parley.events.imports import AppointmentImported, CalendarCovered
-from parley.events.room import PositionTaken
+from parley.events.room import PositionTaken, Submitted, VerdictReached
 from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
@@ -33,9 +33,11 @@ from parley.events.twin import (
 )
 from parley.identity import new_transaction, parse_owner, room_address
 from parley.journal import Draft, Episode
+from parley.llm.cause import Cause, Priority, bind_cause
 from parley.llm.deadline import limit_llm_time
 from parley.ports import Clock, Journal
 from parley.rooms.submissions import ContextChanged, ProfileChanged
+from serving.auth.payers import build_room_cause
 from serving.projection.conflicts import CHECK_S, ConflictNotifier
 
 log = logging.getLogger(__name__)
@@ -135,12 +137,20 @@ class RecountScheduler:
         return share_calls(load)
 
     async def handle_events(self, learned: Sequence[Episode]) -> None:
-        """Review the rooms that these new events of one twin may affect."""
-        relevant = [each.event for each in learned if _may_affect_rooms(each.event)]
-        if relevant:
-            origins = {_find_origin(event) for event in relevant}
-            informed = origins.pop() if len(origins) == 1 else None
-            await self.review(parse_owner(learned[-1].stream), learned[-1].id.hex, informed)
+        """Review the rooms that these new events of one twin or room may affect."""
+        relevant = [each.event for each in learned if may_affect_rooms(each.event)]
+        if not relevant:
+            return
+        stream = learned[-1].stream
+        if stream.startswith("room/"):
+            history = RoomHistory(await read_stream(self.journal, stream))
+            with bind_cause(build_room_cause(history.get_config())):
+                await self.conflicts.follow_room(history, learned)
+            return
+        origins = {_find_origin(event) for event in relevant}
+        informed = origins.pop() if len(origins) == 1 else None
+        with bind_cause(Cause(parse_owner(stream), Priority.ROOM)):
+            await self.review(parse_owner(stream), learned[-1].id.hex, informed)
 
     async def review(self, person: str, change_id: str, informed: str | None = None) -> None:
         """Review a person's rooms after a change, whose ID is the idempotency key.
@@ -165,10 +175,10 @@ class RecountScheduler:
                 log.warning("cannot determine whether a room needs a recount", extra={"room": room}, exc_info=error)
 
     async def follow_imports(self, is_importing: Callable[[str], Awaitable[bool]]) -> None:
-        """Recount the open rooms that were counted during an import which has now ended. Safe to repeat.
+        """Recount the open rooms that were counted while text was waiting which has now been read. Safe to repeat.
 
         Args:
-            is_importing: Takes a person's ID and returns whether their import is still running.
+            is_importing: Takes a person's ID and returns whether any of their text still waits.
         """
         for position in await self.journal.list_positions_awaiting_import():
             event = position.event
@@ -206,12 +216,12 @@ class RecountScheduler:
         return proposed.candidates != record.candidates[person].candidates
 
 
-def _may_affect_rooms(event: Event) -> bool:
-    """A vote in one room does not cause a recount in others."""
+def may_affect_rooms(event: Event) -> bool:
+    """Return whether an event calls for a check of rooms. A vote in one room does not cause a recount in others."""
     match event:
         case ChoiceMade(decision=decision):
             return not decision.subject.startswith("room/")
-        case ValueStated() | ValueRejected():
+        case ValueStated() | ValueRejected() | VerdictReached() | Submitted():
             return True
         case Retracted(room=room):
             return room is None

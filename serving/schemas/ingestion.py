@@ -8,7 +8,6 @@ from pydantic import ConfigDict, Field
 from memory.monitoring.metrics import ReconciliationReport
 from parley.cost import PricedCost
 from parley.disclosure import ListAddition
-from parley.fallback import Fallback
 from parley.identity import PersonId
 from serving.schemas.base import Schema
 from serving.schemas.settings import ConnectorOut, GoogleCodeIn
@@ -39,7 +38,7 @@ class FileStatus(Schema):
         description="`failed`: ingestion failed. `seen`: parsed by a dry run."
     )
     code: str | None = Field(None, description="Machine-readable cause of the failure.")
-    reason: str | None = Field(None, description="Why ingestion failed, and what to do.")
+    reason: str | None = Field(None, description="Why ingestion failed and what to do, or why it waits.")
     source: str = Field("", description="The detected source kind. Empty until the file is parsed.")
     items: int = Field(0, description="Number of items to store: messages, chunks, events or fields.")
     done: int = Field(0, description="Number of items stored in the journal.")
@@ -50,10 +49,8 @@ class FileStatus(Schema):
     left_out: list[str] = Field([], description="Parts that were skipped, with reasons.")
     needs_answer: bool = Field(default=False, description="It is unclear which of its authors the person is.")
     warning: str | None = Field(
-        None, description="Set if nothing was extracted, a question is open, or something was removed or rejected."
+        None, description="Set if nothing was extracted, a question is open, or something was removed or not read."
     )
-    rejected: dict[str, int] = Field(default={}, description="Extraction results that failed a check, by reason.")
-    fallbacks: list[Fallback] = Field(default=[], description="Why it was read offline although an LLM is configured.")
     progress: ImportProgress | None = Field(default=None, description="Set while a parsed file is being imported.")
 
 

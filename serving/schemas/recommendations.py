@@ -64,7 +64,7 @@ class RecommendationsOut(Schema):
     recommendations: list[Recommendation] = Field(description="By score. Show a winner only if it is `recommended`.")
     goal: Goal = "take"
     assumption: str = Field("", description="What coming first means, if in doubt. Set `goal` to reverse it.")
-    importing: bool = Field(False, description="Whether some of the person's files were still being imported.")
+    importing: bool = Field(False, description="Whether some of the person's text was still waiting to be read.")
 
 
 class ChoiceIn(Schema):

@@ -88,7 +88,7 @@ class FindingOut(Schema):
 
 
 class RereadingIn(Schema):
-    """Whether to read. A pause begins after the current document or batch of messages."""
+    """Whether to read. A pause begins after the current request."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"running": True}]})
     running: bool
@@ -100,12 +100,10 @@ class RereadingOut(Schema):
     model: str | None = Field(description="The LLM that would read them; null in offline mode.")
     files: int
     running: bool
-    progress: float = Field(description="The share of the text imported offline that has been read again, 0 to 1.")
     input_tokens: int
     output_tokens: int
     cost: float | None = Field(description="In US dollars; null if the model's prices are unknown.")
-    tokens_left_today: int = Field(description="Reading stops when the person's daily budget is spent.")
-    error: str | None = Field(description="Why a file was not finished.")
+    tokens_left_today: int = Field(description="Beyond that, reading waits for the next day.")
 
 
 class ConnectorOut(Schema):

@@ -2,8 +2,7 @@
 
 from dataclasses import asdict
 
-from memory.llm.rereading import RereadingStore
-from parley.cost import Cost
+from memory.text_queue.store import TextQueue
 from parley.errors import RequestError
 from parley.llm.cause import BUDGET_SHARES, Priority
 from parley.settings import Settings
@@ -13,10 +12,10 @@ from serving.auth.rules import OPERATOR_IN_PERSON, is_self
 from serving.doctor import check_llm, require_response
 from serving.llm_connection import LlmConnection
 from serving.replica import Replica
-from serving.rereading.estimate import estimate_tokens
 from serving.schemas.base import Uid
 from serving.schemas.settings import FindingOut, LlmChecksIn, LlmIn, LlmOut, RereadingIn, RereadingOut
 from serving.services.operation import operation
+from serving.text_queue.progress import estimate_cost
 
 
 @operation(OPERATOR_IN_PERSON)
@@ -68,26 +67,24 @@ async def run_llm_checks(replica: Replica, access: Access, body: LlmChecksIn) ->
 
 @operation(is_self("uid"))
 async def get_rereading(replica: Replica, access: Access, uid: Uid) -> RereadingOut:
-    """Get the cost and progress of reading offline imports again. This sends nothing to the LLM."""
+    """Get the remaining cost of reading offline imports again. This sends nothing to the LLM."""
     adapters, llm = replica.adapters, replica.adapters.llm
     await adapters.registry.get_person(uid)
-    files = await RereadingStore(adapters.postgres).list_files(uid)
-    unread = [file for file in files if file.unread_chars]
-    read_chars = sum(file.read_chars for file in files)
-    input_tokens, output_tokens = estimate_tokens(unread)
+    queue = TextQueue(adapters.postgres, uid)
+    queued = await queue.measure("again")
+    files = queued or await queue.measure("offline")
+    cost = estimate_cost(files.values())
     spent = await adapters.ledger.get_cost_today(uid)
     return RereadingOut(
         model=llm.name,
-        files=len(unread),
-        running=any(file.is_queued for file in unread),
-        progress=read_chars / max(1, read_chars + sum(file.unread_chars for file in unread)),
-        input_tokens=input_tokens,
-        output_tokens=output_tokens,
-        cost=llm.compute_dollars(Cost(tokens_read=input_tokens, tokens_written=output_tokens)),
+        files=len(files),
+        running=bool(queued),
+        input_tokens=cost.tokens_read,
+        output_tokens=cost.tokens_written,
+        cost=llm.compute_dollars(cost),
         tokens_left_today=max(
             0, int(llm.settings.model.tokens_per_day * BUDGET_SHARES[Priority.BACKGROUND]) - spent.tokens
         ),
-        error=next((file.error for file in unread if file.error), None),
     )
 
 
@@ -98,13 +95,13 @@ async def set_rereading(replica: Replica, access: Access, uid: Uid, body: Reread
     Corrections stay, and nothing forgotten returns.
     """
     await replica.adapters.registry.get_person(uid)
-    store = RereadingStore(replica.adapters.postgres)
+    queue = TextQueue(replica.adapters.postgres, uid)
     if body.running:
         await access.spend("uploads")
         _require_llm(replica.adapters.llm.settings)
-        await store.start(uid, [file for file in await store.list_files(uid) if file.unread_chars])
+        await queue.move("offline", "again")
     else:
-        await store.pause(uid)
+        await queue.move("again", "offline")
     return await get_rereading(replica, access, uid)
 
 

@@ -1,5 +1,6 @@
 """The person's answer to whether a file replaces an earlier one."""
 
+from memory.text_queue.store import TextQueue
 from parley.identity import new_transaction
 from serving.auth.access import Access
 from serving.auth.rules import is_self
@@ -20,4 +21,6 @@ async def set_replacement(
     """
     store = await open_replacements(replica, uid)
     await store.answer(sha256, earlier, new_transaction(), replaces=body.replaces)
+    if not body.replaces:
+        await TextQueue(replica.adapters.postgres, uid).move("replaced", "waiting")
     return await list_replacements(replica, uid, {sha256})

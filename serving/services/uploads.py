@@ -6,15 +6,14 @@ from typing import BinaryIO
 
 from actors.twin import Twin
 from ingestion.parsers.base import RejectedInputError, UnpackedFile
-from memory.backlog.store import BacklogStore
 from memory.journal.registry import Person
 from memory.journal.uploads import NewUpload
 from memory.journal.uploads import UploadStatus as StoredUpload
+from memory.text_queue.store import TextQueue
 from parley.errors import RequestError, TwinError
 from parley.identity import new_transaction
 from serving.auth.access import Access
 from serving.auth.rules import if_present, is_member, is_self, owns_upload
-from serving.backlog.progress import estimate_progress
 from serving.imports.replacements import list_replacements
 from serving.imports.review import build_review, warn_of_replacements
 from serving.replica import Replica
@@ -22,6 +21,7 @@ from serving.schemas.import_review import UploadReview
 from serving.schemas.ingestion import FileStatus, UploadOut, UploadStatus
 from serving.services.operation import operation
 from serving.services.projects import require_member
+from serving.text_queue.progress import estimate_progress
 from serving.workers.received_files import describe_rejection, read_parts, store_part
 
 MAX_FILES = 200
@@ -118,12 +118,11 @@ async def review_upload(replica: Replica, access: Access, id: str) -> UploadRevi
 async def present_upload(replica: Replica, status: StoredUpload) -> UploadStatus:
     """Convert an upload to its API form. Its files are not compared with earlier ones, which takes longer."""
     id, done = status.id, status.is_done
-    counts = {} if done else await BacklogStore(replica.adapters.postgres).count(id)
-    unread_chars = sum(file.new_chars for file in status.files if file.state == "reading")
+    waiting = {} if done else await TextQueue(replica.adapters.postgres, status.person).measure("waiting")
     files = [
         FileStatus(
             **file.model_dump(exclude={"sha256"}),
-            progress=estimate_progress(file, counts.get(file.sha256), replica.adapters.llm, unread_chars),
+            progress=estimate_progress(file, waiting, replica.adapters.llm),
         )
         for file in status.files
     ]

@@ -16,7 +16,6 @@ from actors.runtime import Actor, get_actor
 from actors.tracing import span
 from actors.twin import Twin
 from memory.accounts.seats import SeatStore
-from memory.notifications.conflicts import ConflictStore
 from negotiation.journal import RoomJournal, find_opening
 from negotiation.mediation.job import build_mediator
 from negotiation.room import FailingRoom, Room, is_transient
@@ -38,11 +37,11 @@ from serving.composition import Adapters, build_directory, open_adapters
 from serving.erasure.eraser import Eraser
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.project_context import ProjectContextService
-from serving.projection.conflicts import ConflictNotifier
 from serving.projection.projector import Projector, ProjectorDependencies
-from serving.projection.recounts import RecountScheduler, read_stream
+from serving.projection.recounts import read_stream
 from serving.runtime.twin_hosts import build_twin_hosts
 from serving.views.room_view import RoomView
+from serving.workers.recounts import RoomChecks
 
 log = logging.getLogger(__name__)
 
@@ -51,7 +50,6 @@ _POLL_S = 1.0
 _MAX_BATCH_DELAY_S = 0.5
 _STEP_TIMEOUT_S = 0.5
 _ABANDONED_S = 15.0  # three missed heartbeats
-_CONFLICT_MAIL_DELAY_S = 60.0  # A chat reply that is still being written may tell the person first.
 _MAX_TWIN_LOAD_S = 300.0
 
 
@@ -166,15 +164,8 @@ def build_projector_dependencies(adapters: Adapters, twins: Directory) -> Projec
         leases=adapters.leases,
         graph=adapters.stores.graph,
         observer=twins.twin,
-        recounts=build_recount_scheduler(adapters, twins),
+        recounts=RoomChecks(adapters, twins),
     )
-
-
-def build_recount_scheduler(adapters: Adapters, twins: Directory) -> RecountScheduler:
-    """Build what recounts open rooms, and reports conflicts, when a twin has learned something."""
-    store = ConflictStore(adapters.postgres, _CONFLICT_MAIL_DELAY_S * adapters.settings.pause_scale)
-    conflicts = ConflictNotifier(store, adapters.clock, twins.twin)
-    return RecountScheduler(adapters.journal, adapters.clock, twins.twin, conflicts)
 
 
 class HostedRoomFactory:

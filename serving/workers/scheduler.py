@@ -7,23 +7,21 @@ from datetime import timedelta
 from typing import Any
 
 from ingestion.pipeline import JobOutcome
-from memory.backlog.store import BACKLOG_TASK
 from memory.jobs import JobHandler, JobRunner, QueuedJob, RetryJob, enqueue
 from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.uploads import READ_FILE_TASK
-from memory.llm.rereading import REREAD_TASK, RereadingStore
 from memory.monitoring.clock_jumps import ClockJumpMonitor
 from memory.monitoring.metrics import MetricsStore
 from memory.subscriptions.webhooks import WebhookStore
+from memory.text_queue.store import READ_TEXT_TASK
 from parley.clock import SystemClock
 from parley.errors import LlmUnavailable, SyncError
-from parley.llm.cause import Cause
 from parley.resilience.backoff import Backoff
-from serving.backlog.job import abandon_next_file
 from serving.composition import Adapters, resolve_conninfo
 from serving.notifications.worker import NotificationWorker
 from serving.workers.nightly_jobs import PERIODIC_TASKS, RECONCILE, SUMMARISE, TRIM
+from serving.workers.recounts import RECOUNT_TASK
 from serving.workers.values import VALUES_TASK
 from serving.workers.watched_folder import FolderWatcher
 from serving.workers.webhook_sender import WebhookSender
@@ -35,10 +33,9 @@ _TICK_S = 1.0
 _RESTART_DELAY_S = 2.0
 MAX_BACKOFF_S = 3600.0
 _MAX_OPEN_JOBS = 512  # Most of them only wait, for a worker or for the LLM.
-_LLM_BACKOFF = Backoff(initial_s=10.0, max_s=MAX_BACKOFF_S)
-_LLM_FAILURES = "llm_failures"  # the argument in which a postponed job counts them
-MAX_LLM_FAILURES = 10
-_BUDGET_CHECK_S = 300.0
+_POSTPONEMENT = Backoff(initial_s=2.0, max_s=60.0)
+_POSTPONED = "postponed"  # the argument in which a job counts how often it was
+_NEVER_GIVEN_UP = (READ_TEXT_TASK, RECOUNT_TASK)  # Results would stay provisional or outdated.
 
 Dispatch = Callable[[str, dict[str, Any]], Awaitable[JobOutcome]]
 """Runs a task with its arguments and returns the outcome. Raises `LlmUnavailable` to be postponed."""
@@ -47,7 +44,7 @@ Dispatch = Callable[[str, dict[str, Any]], Awaitable[JobOutcome]]
 class Scheduler:
     """The job scheduler. A Postgres advisory lock ensures that only one instance is active.
 
-    A job that needs the LLM while it is down or over budget is postponed. That is how degraded work gets redone.
+    A job that needs the LLM while it is down or over budget is postponed, however often.
     """
 
     def __init__(self, adapters: Adapters, dispatch: Dispatch) -> None:
@@ -73,7 +70,7 @@ class Scheduler:
     async def _work(self, held: Callable[[], Awaitable[bool]]) -> None:
         await self._adapters.documents.enqueue_orphaned_files()
         handlers: dict[str, JobHandler] = dict.fromkeys(
-            (READ_FILE_TASK, BACKLOG_TASK, REREAD_TASK, VALUES_TASK, *PERIODIC_TASKS), self._handle
+            (READ_FILE_TASK, READ_TEXT_TASK, RECOUNT_TASK, VALUES_TASK, *PERIODIC_TASKS), self._handle
         )
         nightly: dict[str, str] = dict.fromkeys(
             (EXTRACT_ENTITIES_TASK, TRIM, SUMMARISE), self._adapters.settings.ingestion.nightly
@@ -116,31 +113,23 @@ class Scheduler:
 
     async def _run_job(self, job: QueuedJob) -> None:
         args = dict(job.args)
-        failures = args.pop(_LLM_FAILURES, 0)
+        postponed = args.pop(_POSTPONED, 0)
         job = job.replace(args=args)
-        if failures and (delay_s := await self._check_llm(args["person"])):
-            await self._postpone(job, failures, delay_s)
-            return
         try:
             outcome = await self._dispatch(job.task, args)
-        except LlmUnavailable as error:
-            if failures < MAX_LLM_FAILURES:
-                await self._postpone(job, failures + 1, _LLM_BACKOFF.compute_delay(failures))
-            else:
-                await self._dead_letter(job, JobOutcome(reason=str(error)))
+        except LlmUnavailable:
+            await self._postpone(job, postponed)
+            return
+        if outcome.again and job.task in _NEVER_GIVEN_UP:
+            log.warning("a job is postponed", extra={"task": job.task, "error": outcome.reason})
+            await self._postpone(job, postponed)
         else:
             await self._settle(job, outcome)
 
-    async def _check_llm(self, payer: str) -> float:
-        """Return 0 if a call is worth trying, else the seconds until the next check. Waiting uses up no attempts."""
-        await self._adapters.llm.refresh()
-        if (await self._adapters.llm.read_state()).status == "down":
-            return _LLM_BACKOFF.initial_s
-        return 0 if await self._adapters.ledger.has_budget(Cause(payer)) else _BUDGET_CHECK_S
-
-    async def _postpone(self, job: QueuedJob, failures: int, delay_s: float) -> None:
+    async def _postpone(self, job: QueuedJob, postponed: int) -> None:
+        delay_s = _POSTPONEMENT.compute_delay(postponed) * self._adapters.settings.pause_scale
         at = SystemClock().now() + timedelta(seconds=delay_s)
-        later = job.replace(args=job.args | {_LLM_FAILURES: failures}, at=at)
+        later = job.replace(args=job.args | {_POSTPONED: postponed + 1}, at=at)
         await self._adapters.postgres.run(lambda connection: enqueue(connection, [later]))
 
     async def _settle(self, job: QueuedJob, outcome: JobOutcome) -> None:
@@ -162,12 +151,6 @@ class Scheduler:
         if job.task == POLL_TASK:
             connection = ConnectionKey.model_validate(job.args)
             person, source, name = connection.person, connection.kind, connection.name
-        elif job.task == BACKLOG_TASK:
-            await abandon_next_file(self._adapters, job.args["person"], outcome.reason)
-            return
-        elif job.task == REREAD_TASK:
-            await RereadingStore(self._adapters.postgres).skip_next(job.args["person"], outcome.reason)
-            return  # The person sees the reason, and can continue.
         await self._adapters.documents.dead_letter_job(
             task=job.task,
             args=job.args,

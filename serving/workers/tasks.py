@@ -5,10 +5,11 @@ import logging
 import time
 from collections.abc import Sequence
 from contextlib import suppress
-from functools import cache, partial
+from functools import cache, cached_property, partial
 from importlib import import_module
 from typing import Any
 
+from actors.directory import Directory
 from actors.ray_calls import ActorUnavailable
 from actors.twin import Twin
 from ingestion.entities import EntityExtraction, EntityExtractor, make_extractor
@@ -18,28 +19,26 @@ from ingestion.live_calendars import LiveCalendars
 from ingestion.parsers.base import RejectedInputError
 from ingestion.pipeline import DONE, IngestionPipeline, JobOutcome, preview_file
 from ingestion.polling import ConnectorPoller
-from memory.backlog.store import BACKLOG_TASK, BacklogStore
 from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.registry import Person
 from memory.journal.uploads import READ_FILE_TASK, FileContents, FileKey
-from memory.llm.rereading import REREAD_TASK, RereadingStore
 from memory.subscriptions.calendar_feeds import CalendarFeedStore
+from memory.text_queue.store import READ_TEXT_TASK
 from parley.errors import LlmUnavailable, TwinError
 from parley.identity import new_transaction, room_address
 from parley.llm.cause import Cause, bind_cause
 from parley.ports import ChatModel
 from parley.settings import Settings
-from serving.backlog.job import work_on_backlog
 from serving.composition import Adapters, build_directory
 from serving.ingestion_composition import build_ingestion_stores, load_connectors
 from serving.monitoring.reconciler import reconcile
 from serving.projection.recounts import read_stream
-from serving.rereading.job import reread_next
+from serving.text_queue.job import QueueReader
 from serving.views.calendar_events import build_calendar_events, render_icalendar
-from serving.workers.llm_imports import LlmImporter
 from serving.workers.nightly_jobs import RECONCILE, SUMMARISE, TRIM, SessionSummariser
 from serving.workers.pool import WorkerPool, run_in_worker
+from serving.workers.recounts import RECOUNT_TASK, RoomChecks
 from serving.workers.values import VALUES_TASK
 
 log = logging.getLogger(__name__)
@@ -53,7 +52,10 @@ class Dispatcher:
 
     def __init__(self, adapters: Adapters) -> None:
         self._adapters, self._pool = adapters, WorkerPool(adapters.settings)
-        self._importer = LlmImporter(adapters, self._pool)
+
+    @cached_property
+    def _twins(self) -> Directory:
+        return build_directory(self._adapters)
 
     async def __call__(self, task: str, args: dict[str, Any]) -> JobOutcome:
         """Run a task. Any failure but `LlmUnavailable`, including a lost worker, is returned as a retry."""
@@ -87,39 +89,24 @@ class Dispatcher:
 
     async def _run(self, task: str, args: dict[str, Any], model: ChatModel | None) -> JobOutcome | None:
         if task == READ_FILE_TASK:
-            return await self._import_file(FileKey.model_validate(args), model)
-        if task == BACKLOG_TASK:
-            return await self._extract_backlog(args["person"], model)
-        if task == REREAD_TASK:
-            return await self._reread(args["person"], model)
+            return await self._pool.run(_import_file, FileKey.model_validate(args), model is not None)
+        if task == READ_TEXT_TASK:
+            return JobOutcome(has_next_step=await self._read_text(args["person"], model))
+        if task == RECOUNT_TASK:
+            return await RoomChecks(self._adapters, self._twins).run_job(args["stream"], args["first"], args["last"])
         if task == EXTRACT_ENTITIES_TASK:
             return await self._find_names(args.get("person"), model)
         if task == VALUES_TASK:
-            return await build_directory(self._adapters).twin(args["person"]).call(Twin.do_background_work)
+            return await self._twins.twin(args["person"]).call(Twin.do_background_work)
         if task == POLL_TASK:
             return await self._pool.run(_poll, args, cpus=0)
         return await _MAINTENANCE[task](self._adapters)
 
-    async def _import_file(self, file: FileKey, model: ChatModel | None) -> JobOutcome:
-        await RereadingStore(self._adapters.postgres).record_import_mode(file, had_llm=model is not None)
-        if model is None:
-            return await self._pool.run(_import_offline, file)
-        return await self._importer.import_file(file, model)
-
-    async def _extract_backlog(self, person: str, model: ChatModel | None) -> JobOutcome:
-        queue = self._importer.get_queue(person)
-        async with queue.lock:
-            if model:
-                await work_on_backlog(self._adapters, person, model)
-            elif await BacklogStore(self._adapters.postgres).find_next(person):
-                await self._pool.run(_work_on_backlog, person)
-                return JobOutcome(has_next_step=True)
-        return DONE
-
-    async def _reread(self, person: str, model: ChatModel | None) -> None:
-        queue = self._importer.get_queue(person)
-        async with queue.lock:
-            await reread_next(self._adapters, person, model)
+    async def _read_text(self, person: str, model: ChatModel | None) -> bool:
+        reader = QueueReader(self._adapters, person, model)
+        if await reader.read_messages(self._twins.twin(person)):
+            return True
+        return await reader.read_files() if model else await self._pool.run(_read_files_offline, person)
 
     async def _find_names(self, person: str | None, model: ChatModel | None) -> JobOutcome:
         adapters = self._adapters
@@ -168,12 +155,12 @@ async def _load_parsers(adapters: Adapters) -> None:
     build_ingestion_stores(adapters)
 
 
-async def _import_offline(adapters: Adapters, file: FileKey) -> JobOutcome:
-    return await IngestionPipeline(build_ingestion_stores(adapters)).import_file(file)
+async def _import_file(adapters: Adapters, file: FileKey, has_llm: bool) -> JobOutcome:
+    return await IngestionPipeline(build_ingestion_stores(adapters, has_llm=has_llm)).import_file(file)
 
 
-async def _work_on_backlog(adapters: Adapters, person: str) -> None:
-    await work_on_backlog(adapters, person, adapters.model)
+async def _read_files_offline(adapters: Adapters, person: str) -> bool:
+    return await QueueReader(adapters, person, None).read_files()
 
 
 async def _tag_mentions(adapters: Adapters, person: str) -> bool:

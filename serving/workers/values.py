@@ -1,4 +1,4 @@
-"""The job in which a twin rereads degraded messages, reviews new entries, and rewrites its person's values."""
+"""The job in which a twin reviews new entries and rewrites its person's values."""
 
 from datetime import timedelta
 

@@ -11,33 +11,32 @@ import pytest_asyncio
 
 from actors.profile.memories import build_memories
 from ingestion.pipeline import IngestionPipeline
-from memory.backlog.store import BACKLOG_TASK, BacklogStore
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.documents import DocumentStore
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.membership import MembershipStore
 from memory.journal.uploads import FileKey, FileStatus, NewFile
-from memory.llm.rereading import RereadingStore
 from memory.postgres import Connection
-from parley.errors import LlmError, SyncError
+from memory.text_queue.store import READ_TEXT_TASK, TextQueue
+from parley.errors import SyncError
 from parley.events.imports import ItemImported
 from parley.events.project import PassageShared, SentencesWithheld
 from parley.identity import new_transaction, project_address
 from parley.profile.entries import Change
 from parley.profile.withheld import fingerprint_sentence
-from serving.backlog.job import abandon_next_file, work_on_backlog
-from serving.backlog.progress import estimate_progress
 from serving.erasure.receipts import ErasureTarget
 from serving.ingestion_composition import build_ingestion_stores
 from serving.portability.export import write_export
 from serving.portability.importer import ExportImporter
+from serving.text_queue.job import QueueReader
+from serving.text_queue.progress import estimate_progress
 from serving.workers.pool import WorkerPool
 from serving.workers.tasks import Dispatcher
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.fakes.twin_handle import make_handle
 from tests.integration.test_eraser import make_eraser
 from tests.integration.test_items import events, message, telegram
-from tests.integration.test_llm_import import receive
+from tests.integration.test_llm_import import drain, receive
 from tests.integration.test_rereading import Owner
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
@@ -58,8 +57,6 @@ async def harness(
 
 @dataclass
 class Uploader(Owner):
-    backlog: BacklogStore
-
     async def upload(
         self, texts: Sequence[str], model: ScriptedExtraction | None = None, project: str | None = None
     ) -> FileKey:
@@ -71,17 +68,16 @@ class Uploader(Owner):
         )
         file = NewFile("result.json", "application/json", telegram(*messages))
         place = await receive(self.harness, self.uid, file, project)
-        pipeline = IngestionPipeline(build_ingestion_stores(self.harness.adapters, model))
+        pipeline = IngestionPipeline(build_ingestion_stores(self.harness.adapters, has_llm=bool(model)))
         while (await pipeline.import_file(place)).again:
             pass
         return place
 
     async def step(self, model: ScriptedExtraction | None = None) -> None:
-        await work_on_backlog(self.harness.adapters, self.uid, model)
+        await QueueReader(self.harness.adapters, self.uid, model).read_files()
 
     async def finish(self, model: ScriptedExtraction | None = None) -> None:
-        while await self.backlog.find_next(self.uid):
-            await self.step(model)
+        await drain(self.harness, self.uid, model)
 
     async def get_status(self, place: FileKey) -> FileStatus:
         return (await self.harness.adapters.documents.get_upload(place.upload)).files[0]
@@ -94,11 +90,12 @@ class Uploader(Owner):
 @pytest.fixture
 async def owner(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Uploader:
     monkeypatch.setattr("ingestion.pipeline._MAX_MESSAGES_AT_ONCE", 6)
-    monkeypatch.setattr("serving.backlog.job.MAX_HISTORY_BATCH_CHARS", 1)
-    monkeypatch.setattr("serving.backlog.job._OFFLINE_BATCH_CHARS", 1)
+    monkeypatch.setattr("serving.text_queue.job.MAX_HISTORY_BATCH_CHARS", 1)
+    monkeypatch.setattr("serving.text_queue.job._OFFLINE_BATCH_CHARS", 1)
+    monkeypatch.setattr("serving.text_queue.job._MAX_GATHER_S", 0)
     uid, postgres = await harness.person(f"p{new_transaction()[-12:]}"), harness.adapters.postgres
     twin = await harness.wake(uid, is_importing=harness.adapters.documents.has_unfinished_import)
-    return Uploader(harness, uid, twin, RereadingStore(postgres), BacklogStore(postgres))
+    return Uploader(harness, uid, twin, TextQueue(postgres, uid))
 
 
 def list_sent(model: ScriptedExtraction) -> list[list[str]]:
@@ -111,8 +108,8 @@ async def test_reads_every_message_newest_first(owner: Uploader) -> None:
     await owner.harness.project_everything()
     status = await owner.get_status(place)
     assert (status.state, status.done, model.prompts) == ("reading", 9, [])
-    counts = await owner.backlog.count(place.upload)
-    progress = estimate_progress(status, counts[status.sha256], owner.harness.adapters.llm)
+    counts = await owner.queue.measure("waiting")
+    progress = estimate_progress(status, counts, owner.harness.adapters.llm)
     assert progress and progress.stage == "extraction"
 
     await owner.step(model)
@@ -125,9 +122,9 @@ async def test_reads_every_message_newest_first(owner: Uploader) -> None:
 
 async def test_a_batch_takes_the_newest_messages_that_fit(owner: Uploader, monkeypatch: pytest.MonkeyPatch) -> None:
     model = ScriptedExtraction()
-    place = await owner.upload(HISTORY, model)
-    [size] = (await owner.backlog.count(place.upload)).values()
-    monkeypatch.setattr("serving.backlog.job.MAX_HISTORY_BATCH_CHARS", size.waiting_chars - 1)
+    await owner.upload(HISTORY, model)
+    [size] = (await owner.queue.measure("waiting")).values()
+    monkeypatch.setattr("serving.text_queue.job.MAX_HISTORY_BATCH_CHARS", size.chars - 1)
     await owner.finish(model)
     assert list_sent(model) == [[*FILLER, RECENT], [OLDEST]]
 
@@ -164,7 +161,7 @@ async def test_crashes_and_a_newer_export_repeat_no_request(owner: Uploader, mon
     monkeypatch.setattr(DocumentStore, "report_progress", crash_once)
     await owner.upload(HISTORY, model)
     with monkeypatch.context() as broken:
-        broken.setattr(BacklogStore, "schedule", crash)
+        broken.setattr(TextQueue, "schedule", crash)
         with pytest.raises(SyncError):
             await owner.step(model)
     await owner.finish(model)
@@ -179,22 +176,6 @@ async def test_an_older_message_does_not_restore_a_removed_entry(owner: Uploader
     await owner.twin.correct((await owner.find(RECENT)).id, "not_me", new_transaction())
     await owner.finish()
     assert await owner.list_subjects() == ["jazz"]
-
-
-async def test_a_batch_that_the_llm_fails_is_read_offline_and_offered_again(owner: Uploader) -> None:
-    project = await owner.harness.project("trio", owner.uid)
-    place = await owner.upload(HISTORY, ScriptedExtraction(), project)
-    await owner.finish(ScriptedExtraction(LlmError("it is down")))
-    assert await owner.list_shared(project) == {OLDEST, *FILLER}  # from the later requests, which succeeded
-    assert await owner.list_subjects() == ["sushi"] and (await owner.get_status(place)).fallbacks
-    assert RECENT in await owner.reread(ScriptedExtraction())
-
-
-async def test_a_step_that_keeps_failing_dead_letters_its_file(owner: Uploader) -> None:
-    place = await owner.upload(HISTORY)
-    await abandon_next_file(owner.harness.adapters, owner.uid, "no model")
-    assert (await owner.get_status(place)).reason == "no model"
-    assert not await owner.harness.adapters.documents.has_unfinished_import(owner.uid)
 
 
 @pytest.mark.parametrize("in_chat", [False, True])
@@ -229,12 +210,12 @@ async def test_an_older_message_does_not_publish_an_entry_that_was_made_private(
 
 
 @pytest.mark.parametrize("change", ["private", "not_me"])
-async def test_rereading_does_not_share_what_the_person_has_hidden(owner: Uploader, change: Change) -> None:
+async def test_an_older_message_does_not_share_what_the_person_has_hidden(owner: Uploader, change: Change) -> None:
     project, older = await owner.harness.project(f"hid-{owner.uid}", owner.uid), "I really like sushi."
     await owner.upload([older, *HISTORY], ScriptedExtraction(), project)
-    await owner.finish(ScriptedExtraction([FINDS_SUSHI], *[LlmError("it is down")] * 8))
+    await owner.step(ScriptedExtraction([FINDS_SUSHI]))
     await owner.twin.correct((await owner.find(RECENT)).id, change, new_transaction())
-    await owner.reread(ScriptedExtraction([claim("like", older, "sushi")]))
+    await owner.finish(ScriptedExtraction(*[()] * 7, [claim("like", older, "sushi")]))
     assert await owner.list_shared(project) & {older, *FILLER} == {*FILLER}
 
 
@@ -242,7 +223,7 @@ async def test_rereading_hides_the_ending_of_a_secret(owner: Uploader) -> None:
     secret, ending = "I am vegetarian.", "I am not vegetarian."
     await owner.upload([secret, OLDEST, *FILLER, ending])
     await owner.finish()
-    await owner.reread(ScriptedExtraction([claim("diet", secret, "vegetarian", private=True)]))
+    await owner.reread(ScriptedExtraction(*[()] * 8, [claim("diet", secret, "vegetarian", private=True)]))
     assert (await owner.find(ending)).private
 
 
@@ -250,12 +231,11 @@ async def test_nothing_more_is_shared_after_leaving_the_project(owner: Uploader)
     project = await owner.harness.project("quartet", owner.uid)
     await owner.upload(["Steak?", *HISTORY], ScriptedExtraction(), project)
     await MembershipStore(owner.harness.adapters.postgres).leave(project, owner.uid)
-    await owner.finish(ScriptedExtraction(LlmError("it is down")))
-    await owner.reread(ScriptedExtraction())
+    await owner.finish(ScriptedExtraction())
     assert await owner.list_shared(project) == {"Steak?"}
 
 
-async def test_an_exported_twin_continues_its_backlog(owner: Uploader) -> None:
+async def test_an_exported_twin_continues_its_queue(owner: Uploader) -> None:
     adapters, model, moved = owner.harness.adapters, ScriptedExtraction(), f"{owner.uid}-moved"
     await owner.upload(HISTORY, model)
     await owner.step(model)
@@ -264,9 +244,8 @@ async def test_an_exported_twin_continues_its_backlog(owner: Uploader) -> None:
     for _ in range(2):
         await ExportImporter(archive, moved, adapters).run()
     [upload] = await adapters.postgres.run(lambda each: JournalRewrite(each).fetch_ids("uploads_of", person=moved))
-    await IngestionPipeline(build_ingestion_stores(adapters, model)).import_file(FileKey(upload=upload, place=0))
-    while await owner.backlog.find_next(moved):
-        await work_on_backlog(adapters, moved, model)
+    await IngestionPipeline(build_ingestion_stores(adapters, has_llm=True)).import_file(FileKey(upload=upload, place=0))
+    await drain(owner.harness, moved, model)
     assert list_sent(model) == NEWEST_FIRST
 
 
@@ -281,10 +260,7 @@ async def test_a_repeated_import_does_not_share_an_erased_message(owner: Uploade
     assert await owner.list_shared(project) & {*FILLER} == {*FILLER[1:]}
 
 
-async def test_a_reply_keeps_its_distant_parent_when_read_again(
-    owner: Uploader, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr("memory.llm.rereading.ITEMS_PER_STEP", 3)
+async def test_a_reply_keeps_its_distant_parent_when_read_again(owner: Uploader) -> None:
     name = owner.uid.title()
     chat = [message(1, "Bo", "Are you vegan?"), *(message(at, name, text) for at, text in enumerate(FILLER, 2))]
     chat.append(message(8, "Bo", "Are you vegetarian?"))
@@ -306,10 +282,10 @@ async def test_an_offline_job_runs_step_after_step_until_its_time_is_up(
     monkeypatch.setattr(WorkerPool, "run", lambda _, step, *args: step(adapters, *args))
     await owner.upload(HISTORY)
 
-    outcome = await Dispatcher(adapters)(BACKLOG_TASK, {"person": owner.uid})
+    outcome = await Dispatcher(adapters)(READ_TEXT_TASK, {"person": owner.uid})
 
     assert not outcome.again
-    assert (await owner.backlog.find_next(owner.uid) is None) == is_finished
+    assert await owner.queue.has_waiting() != is_finished
 
 
 async def test_entities_do_not_wait_for_the_extraction_of_older_messages(owner: Uploader) -> None:

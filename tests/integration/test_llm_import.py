@@ -10,13 +10,14 @@ from ingestion.parsers.documents import table
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.documents import DocumentStore
 from memory.journal.uploads import FileKey, FileStatus, NewFile, NewUpload
-from parley.errors import LlmError, SyncError
+from parley.errors import SyncError
 from parley.events.imports import ChunkImported
 from parley.events.project import PassageShared
 from parley.events.twin import PreferenceStated
 from parley.identity import new_transaction, project_address
 from parley.profile.entries import Statement
 from serving.ingestion_composition import build_ingestion_stores
+from serving.text_queue.job import QueueReader
 from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.integration.test_items import events, message, telegram
 from tests.integration.twin_fixtures import TwinHarness, open_harness
@@ -46,11 +47,19 @@ async def receive(harness: TwinHarness, uid: str, file: NewFile, project: str | 
     return FileKey(upload=upload, place=0)
 
 
+async def drain(harness: TwinHarness, uid: str, model: ScriptedExtraction | None) -> None:
+    while await QueueReader(harness.adapters, uid, model).read_files():
+        pass
+
+
 async def import_file(
     harness: TwinHarness, uid: str, file: NewFile, model: ScriptedExtraction, project: str | None = None
 ) -> FileStatus:
     place = await receive(harness, uid, file, project)
-    assert not (await IngestionPipeline(build_ingestion_stores(harness.adapters, model)).import_file(place)).again
+    assert not (
+        await IngestionPipeline(build_ingestion_stores(harness.adapters, has_llm=True)).import_file(place)
+    ).again
+    await drain(harness, uid, model)
     return (await harness.adapters.documents.get_upload(place.upload)).files[0]
 
 
@@ -64,7 +73,10 @@ async def test_retry_and_reupload_do_not_repeat_extraction(
     harness: TwinHarness, monkeypatch: pytest.MonkeyPatch, form: str, step: str
 ) -> None:
     uid, model = await harness.person(f"{form}-{step}"), ScriptedExtraction([SUSHI], [SASHIMI])
-    file, pipeline = build_file(form, uid, TEXT), IngestionPipeline(build_ingestion_stores(harness.adapters, model))
+    file, pipeline = (
+        build_file(form, uid, TEXT),
+        IngestionPipeline(build_ingestion_stores(harness.adapters, has_llm=True)),
+    )
     assert not await harness.adapters.documents.has_unfinished_import(uid)
     place = await receive(harness, uid, file)
 
@@ -94,20 +106,6 @@ async def test_reupload_with_a_newer_parser_keeps_the_cited_text(
     assert text[chunk.start : chunk.end].decode() == chunk.text
 
 
-async def test_report_adds_up_rejections_and_names_the_fallback(
-    harness: TwinHarness, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr("ingestion.extraction.llm.MAX_BATCH_CHARS", 50)
-    uid, model = await harness.person("reported"), ScriptedExtraction([SUSHI], [SUSHI], LlmError("it is down"))
-    status = await import_file(harness, uid, build_file("export", uid, "Hi", "Hm", "Ha", "Ho"), model)
-    assert (status.rejected, [fallback.reason for fallback in status.fallbacks]) == (
-        {"quote_not_found": 2},
-        ["it is down"],
-    )
-    warning = status.model_dump()["warning"]
-    assert "without the LLM: it is down" in warning and "not in your text, were left out: 2" in warning
-
-
 @pytest.mark.parametrize("form", ["note", "export"])
 async def test_what_only_the_llm_finds_private_is_never_shared(harness: TwinHarness, form: str) -> None:
     uid = await harness.person(f"discreet-{form}")
@@ -126,7 +124,8 @@ async def test_chat_and_upload_give_the_same_values(harness: TwinHarness, mode: 
     uids = {form: await harness.person(f"same-{mode}-{form}") for form in ("chat", "note", "export")}
     for form in ("note", "export"):
         place = await receive(harness, uids[form], build_file(form, uids[form], text))
-        await IngestionPipeline(build_ingestion_stores(harness.adapters, model)).import_file(place)
+        await IngestionPipeline(build_ingestion_stores(harness.adapters, has_llm=bool(model))).import_file(place)
+        await drain(harness, uids[form], model)
     twin = await harness.wake(uids["chat"], extractor=build_extractor(model))
     await harness.say(uids["chat"], text, "s", "m")
     await twin.reply("s", "m")

@@ -1,5 +1,6 @@
 """Reading offline imports again, on real stores. All LLM answers here are scripted."""
 
+import re
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
 from typing import Any
@@ -9,20 +10,16 @@ import pytest_asyncio
 
 from actors.chat.project_context import search_shared_documents
 from actors.twin import Twin
-from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.uploads import NewFile
-from memory.llm.rereading import RereadingStore
+from memory.text_queue.store import TextQueue
 from parley.disclosure import DisclosureChange
-from parley.errors import LlmError, LlmUnavailable, SyncError
-from parley.events.twin import WordsPosted
-from parley.identity import new_transaction, project_address, twin_address
-from parley.journal import Draft
+from parley.errors import LlmUnavailable, SyncError
+from parley.identity import new_transaction, project_address
 from parley.profile.entries import Change, ProfileEntry
 from serving.ingestion_composition import build_ingestion_stores
-from serving.rereading.job import reread_next
 from tests.fakes.extraction import ScriptedExtraction, claim
-from tests.integration.test_llm_import import build_file, receive
+from tests.integration.test_llm_import import build_file, drain, receive
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 SUSHI, JAZZ, OPERA = "I love sushi.", "I love jazz.", "Für die Oper würde ich meilenweit laufen."
@@ -43,16 +40,15 @@ class Owner:
     harness: TwinHarness
     uid: str
     twin: Twin
-    store: RereadingStore
+    queue: TextQueue
 
     async def import_offline(self, form: str, *texts: str, project: str | None = None) -> None:
         place = await receive(self.harness, self.uid, build_file(form, self.uid, *texts), project)
         await IngestionPipeline(build_ingestion_stores(self.harness.adapters)).import_file(place)
 
     async def reread(self, model: ScriptedExtraction) -> str:
-        await self.store.start(self.uid, await self.store.list_files(self.uid))
-        while await self.store.find_next(self.uid):
-            await reread_next(self.harness.adapters, self.uid, model)
+        await self.queue.move("offline", "again")
+        await drain(self.harness, self.uid, model)
         return "\n".join(model.prompts)
 
     async def list_subjects(self) -> list[str]:
@@ -66,7 +62,7 @@ class Owner:
 @pytest.fixture
 async def owner(harness: TwinHarness) -> Owner:
     uid = await harness.person(f"p{new_transaction()[-12:]}")
-    return Owner(harness, uid, await harness.wake(uid), RereadingStore(harness.adapters.postgres))
+    return Owner(harness, uid, await harness.wake(uid), TextQueue(harness.adapters.postgres, uid))
 
 
 @both_forms
@@ -109,60 +105,20 @@ async def test_a_decision_made_while_the_llm_reads_is_kept(owner: Owner) -> None
 
 
 async def test_continues_after_an_outage(owner: Owner, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("memory.llm.rereading.ITEMS_PER_STEP", 1)
-    await owner.import_offline("export", OPERA, SUSHI)
-    await owner.reread(ScriptedExtraction([FINDS_OPERA], LlmError("it is down")))
-    [file] = await owner.store.list_files(owner.uid)
-    assert (file.read_chars, file.unread_chars, file.error) == (len(OPERA), len(SUSHI), "it is down")
+    monkeypatch.setattr("serving.text_queue.job.MAX_BATCH_CHARS", 1)
+    await owner.import_offline("export", SUSHI, OPERA)
+    with pytest.raises(LlmUnavailable):
+        await owner.reread(ScriptedExtraction([FINDS_OPERA], LlmUnavailable("It is down.")))
     assert await owner.list_subjects() == ["opera", "sushi"]
     assert OPERA not in await owner.reread(ScriptedExtraction([claim("like", SUSHI, "raw fish")]))
     assert await owner.list_subjects() == ["opera", "raw fish"]
 
 
 @both_forms
-async def test_only_a_degraded_file_is_reread_without_being_asked(owner: Owner, form: str) -> None:
-    adapters, down = owner.harness.adapters, LlmUnavailable("it is down")
-    model = ScriptedExtraction(down, down, [FINDS_OPERA, claim("like", SUSHI, "raw fish")])
-    await owner.import_offline("note", JAZZ)
-    place = await receive(owner.harness, owner.uid, build_file(form, owner.uid, SUSHI, OPERA))
-    await owner.store.record_import_mode(place, had_llm=True)
-    await IngestionPipeline(build_ingestion_stores(adapters, model)).import_file(place)
-    await owner.harness.project_everything()
-    await owner.twin.correct((await owner.find(SUSHI)).id, "weaker", new_transaction())
-    with pytest.raises(LlmUnavailable):
-        await reread_next(adapters, owner.uid, model)
-    assert "will read it again" in str((await adapters.documents.get_upload(place.upload)).files[0].warning)
-
-    while await owner.store.find_next(owner.uid):
-        await reread_next(adapters, owner.uid, model)
-    assert await owner.list_subjects() == ["jazz", "opera", "sushi"] and len(model.prompts) == 3
-    assert (await adapters.documents.get_upload(place.upload)).files[0].warning is None
-    assert len(await owner.store.list_files(owner.uid)) == 1
-
-
-@pytest.mark.parametrize("form", ["chat", "posts"])
-async def test_degraded_messages_are_reread_once_and_corrections_stay(owner: Owner, form: str) -> None:
-    down, harness = LlmUnavailable("it is down"), owner.harness
-    found = [FINDS_OPERA, claim("like", SUSHI, "raw fish"), claim("like", JAZZ, "bebop")]
-    model = ScriptedExtraction(down, down, found)
-    unfit = ScriptedExtraction(*[LlmError("it writes no values")] * 2)
-    owner.twin = await harness.wake(owner.uid, extractor=build_extractor(model), model=unfit)
-    if form == "chat":
-        await harness.say(owner.uid, f"{SUSHI} {JAZZ} {OPERA}", "s", "m")
-    else:
-        project = await harness.project(f"club-{owner.uid}", owner.uid)
-        for text in (SUSHI, JAZZ, OPERA):
-            event, now = WordsPosted(project=project, text=text), harness.adapters.clock.now()
-            draft = Draft(stream=twin_address(owner.uid), key=text, occurred_at=now, event=event)
-            await harness.adapters.journal.append([draft], new_transaction())
-    with pytest.raises(LlmUnavailable):
-        await owner.twin.do_background_work()
-    await owner.twin.correct((await owner.find(SUSHI)).id, "weaker", new_transaction())
-
-    for _ in range(2):
-        owner.twin = await harness.wake(owner.uid, extractor=build_extractor(model), model=unfit)
-        await owner.twin.do_background_work()
-    assert await owner.list_subjects() == ["bebop", "opera", "sushi"] and len(model.prompts) == 3
+async def test_nothing_is_read_again_without_being_asked(owner: Owner, form: str) -> None:
+    await owner.import_offline(form, JAZZ)
+    await drain(owner.harness, owner.uid, model := ScriptedExtraction())
+    assert not model.prompts and await owner.queue.measure("offline")
 
 
 async def test_a_repeated_step_adds_no_duplicate(owner: Owner, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -171,7 +127,7 @@ async def test_a_repeated_step_adds_no_duplicate(owner: Owner, monkeypatch: pyte
 
     await owner.import_offline("note", OPERA)
     with monkeypatch.context() as broken:
-        broken.setattr(RereadingStore, "advance", crash)
+        broken.setattr(TextQueue, "schedule", crash)
         with pytest.raises(SyncError):
             await owner.reread(ScriptedExtraction([FINDS_OPERA]))
     await owner.reread(ScriptedExtraction([claim("like", OPERA, "musical theatre")]))
@@ -190,7 +146,8 @@ async def test_a_long_document_is_rebuilt_from_its_chunks(owner: Owner) -> None:
     lines = [f"Café {number} " + "öffnet später " * 30 + "als früher." for number in range(16)]
     await owner.import_offline("note", *lines)
     assert (await owner.harness.adapters.journal.count_by_kind(f"twin/{owner.uid}"))["chunk_imported"] > 1
-    assert "\n\n".join(lines) in await owner.reread(ScriptedExtraction())
+    texts = re.findall(r"<text [^>]*>(.*?)</text>", await owner.reread(ScriptedExtraction()), re.DOTALL)
+    assert "\n\n".join(texts) == "\n\n".join(lines)
 
 
 async def test_a_sentence_found_to_be_private_is_withheld_from_the_project(owner: Owner) -> None:
@@ -201,7 +158,7 @@ async def test_a_sentence_found_to_be_private_is_withheld_from_the_project(owner
     assert [each.quote for each in search_shared_documents(events, "Oper", 5)] == [JAZZ]
 
 
-async def test_calendar_notes_are_reread_after_an_outage_and_stay_private(owner: Owner) -> None:
+async def test_only_own_calendar_notes_are_read_and_they_stay_private(owner: Owner) -> None:
     harness, adapters = owner.harness, owner.harness.adapters
     start = f"DTSTART:{adapters.clock.now():%Y%m%d}T230000Z\nDURATION:PT30M"
     events = "".join(
@@ -209,14 +166,11 @@ async def test_calendar_notes_are_reread_after_an_outage_and_stay_private(owner:
         for number, note in enumerate([OPERA, SUSHI, JAZZ, "I love golf.\nATTENDEE:mailto:guest@example.org"])
     )
     data = f"BEGIN:VCALENDAR\nVERSION:2.0\n{events}END:VCALENDAR\n".encode()
-    model = ScriptedExtraction(LlmUnavailable("it is down"), [FINDS_OPERA, claim("like", SUSHI, "raw fish")])
+    model = ScriptedExtraction([FINDS_OPERA, claim("like", SUSHI, "raw fish")])
     place = await receive(harness, owner.uid, NewFile(name="a.ics", media_type="text/calendar", data=data))
-    await owner.store.record_import_mode(place, had_llm=True)
-    await IngestionPipeline(build_ingestion_stores(adapters, model)).import_file(place)
-    await harness.project_everything()
+    await IngestionPipeline(build_ingestion_stores(adapters, has_llm=True)).import_file(place)
+    await owner.import_offline("note", JAZZ)
     await owner.twin.correct((await owner.find(JAZZ)).id, "not_me", new_transaction())
-
-    while await owner.store.find_next(owner.uid):
-        await reread_next(adapters, owner.uid, model)
+    await drain(harness, owner.uid, model)
     assert (await owner.find(OPERA)).private and (await owner.find(SUSHI)).value.key == "preference:raw fish"
-    assert not any(word in model.prompts[1] for word in ("jazz", "golf", "Café"))
+    assert not any(word in model.prompts[0] for word in ("jazz", "golf", "Café"))

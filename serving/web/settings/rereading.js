@@ -29,7 +29,7 @@ export async function renderRereading(me, signal) {
 
 /** @param {Api.RereadingOut} rereading @param {(running: boolean) => unknown} setRunning */
 function renderState(
-  { model, files, running, progress, input_tokens, output_tokens, cost, tokens_left_today, error },
+  { model, files, running, input_tokens, output_tokens, cost, tokens_left_today },
   setRunning,
 ) {
   if (!files)
@@ -41,9 +41,9 @@ function renderState(
     );
   if (running) {
     return [
-      h("p", `${pluralise(files, "file")} to go. You can leave this page.`),
+      h("p", `${pluralise(files, "file")} to go. You can leave this page. If the LLM is unavailable, reading waits for it.`),
       !tokens_left_today && h("p.fallback", "Reading goes on when your daily LLM budget renews, at 00:00 UTC."),
-      h("progress", { value: progress || null, "aria-label": "Reading again" }),
+      h("progress", { "aria-label": "Reading again" }),
       actions(button("Pause", () => setRunning(false))),
     ];
   }
@@ -62,11 +62,10 @@ function renderState(
     tokens > tokens_left_today &&
       h(
         "p.fallback",
-        "That exceeds what is left of your daily budget. Reading will stop there, and you can continue the next day.",
+        "That exceeds what is left of your daily budget. Reading will wait there, and go on the next day.",
       ),
-    error && h("p.error", `Reading stopped: ${error}`),
     actions(
-      button(error || progress ? "Continue reading" : "Read again", () => setRunning(true), { class: "primary" }),
+      button("Read again", () => setRunning(true), { class: "primary" }),
     ),
   ];
 }

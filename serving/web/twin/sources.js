@@ -214,6 +214,7 @@ function renderFile({ name, state, needs_answer, source, items, done, since, unt
     state === "reading" &&
       h("progress", { max: items || null, value: done < items ? done : null, "aria-label": `Reading ${name}` }),
     progress && h("div", h("small", describeProgress(progress))),
+    state === "reading" && reason && h("p", { role: "status" }, reason),
     state === "queued" && h("p.error", reason),
   );
 }

@@ -6,6 +6,14 @@ import { actions, button, quietButton } from "../lib/widgets.js";
 import { editEntry } from "./entry-editor.js";
 
 const MAX_ROWS = 10; // The others move up as these are settled.
+const MAX_QUOTE_CHARS = 600;
+const FAILURES = {
+  one: "The LLM could not read this.",
+  many: "The LLM could not read this and further passages. Dismissing it covers them all.",
+};
+
+/** @param {string} quote */
+const shorten = (quote) => (quote.length > MAX_QUOTE_CHARS ? `${quote.slice(0, MAX_QUOTE_CHARS)} …` : quote);
 
 /** @param {Session} me @param {Api.UnreadSentence[]} sentences @param {Action} reload */
 export function renderUnread(me, sentences, reload) {
@@ -16,8 +24,9 @@ export function renderUnread(me, sentences, reload) {
   const renderRow = (sentence) =>
     h(
       "li.stack",
-      { "aria-label": sentence.quote },
-      h("p", h("q", sentence.quote), " ", h("small", sentence.source_file)),
+      { "aria-label": shorten(sentence.quote) },
+      h("p", h("q", shorten(sentence.quote)), " ", h("small", sentence.source_file)),
+      sentence.failed && h("small", FAILURES[sentence.failed]),
       actions(
         button("Enter it", () => editEntry(me, null, () => dismiss([sentence]), sentence)),
         quietButton("Dismiss", () => dismiss([sentence])),
@@ -31,7 +40,7 @@ export function renderUnread(me, sentences, reload) {
       h("h2", "Are these limits of yours?"),
       h(
         "p",
-        "Your twin could not read these sentences, which mention an allergy, a diet or access. " +
+        "Your twin could not read these sentences, which may state an allergy, a diet or an access need. " +
           "Until you have entered or dismissed them, results about food or a place are provisional.",
       ),
       h("ul.rows", sentences.slice(0, MAX_ROWS).map(renderRow)),

@@ -3,11 +3,13 @@
 from unittest.mock import Mock
 
 from memory.journal.uploads import FileStatus
-from serving.backlog.progress import estimate_progress
+from memory.text_queue.store import TextAmount
+from serving.text_queue.progress import estimate_progress
 
 
 def test_small_files_share_the_tokens_of_one_prompt() -> None:
-    note = FileStatus(name="a.md", sha256="a", state="reading", items=1, new_chars=100)
-    alone, one_of_ten = (estimate_progress(note, None, Mock(prices=None), chars) for chars in (100, 1000))
+    note = FileStatus(name="a.md", sha256="a", state="reading", items=1)
+    amount, llm = TextAmount(chars=100, is_bulk=False), Mock(compute_dollars=lambda _: None)
+    alone, one_of_ten = (estimate_progress(note, dict.fromkeys(files, amount), llm) for files in ("a", "abcdefghij"))
     assert alone and one_of_ten
     assert alone.tokens_left < 10 * one_of_ten.tokens_left < 1.2 * alone.tokens_left

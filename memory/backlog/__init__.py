@@ -1,1 +1,0 @@
-"""The messages of large imports that are journaled and wait for extraction."""

@@ -1,0 +1,172 @@
+"""Stores which of a person's texts no LLM has read. A text is a message, an imported item or a chunk of a document."""
+
+from collections.abc import Collection, Mapping, Sequence
+from datetime import datetime
+from typing import Literal
+
+from memory.jobs import NewJob, enqueue, expedite_job
+from memory.journal.uploads import FileKey
+from memory.postgres import SQL, Connection, Postgres, parse_row
+from parley.journal import Episode
+from parley.records import Value
+
+READ_TEXT_TASK = "read_text"
+_MESSAGES_PER_BATCH = 100
+
+type TextState = Literal["waiting", "offline", "again", "failed", "replaced"]
+"""Only `waiting` and `again` are due.
+
+`waiting`: nothing has read it. `offline`: it was read without an LLM. `again`: so it was, and its person has asked for
+the LLM. `failed`: it is a dead letter. `replaced`: a newer file took its place before it was read.
+"""
+
+
+class QueuedText(Value):
+    """The journal ID of a text, and the hash of its file. A message has no file."""
+
+    id: str
+    sha256: str | None
+    state: TextState
+
+
+class QueuedFile(FileKey):
+    """The uploaded file that brought a text."""
+
+    name: str
+    sha256: str
+    source: str
+    project: str | None
+    uploaded_at: datetime
+    transaction_id: str
+
+
+class TextAmount(Value):
+    """The characters that some of a file's texts take in requests, and whether it is a bulk import."""
+
+    chars: int
+    is_bulk: bool
+
+
+async def schedule_reading(connection: Connection, person: str) -> None:
+    """Have a person's queue read now, also if their job was postponed. Their jobs never overlap."""
+    key = f"{READ_TEXT_TASK}/{person}"
+    await enqueue(connection, [NewJob(task=READ_TEXT_TASK, args={"person": person}, lock=key, dedupe_key=key)])
+    await expedite_job(connection, key)
+
+
+async def add_texts(connection: Connection, person: str, sizes: Mapping[str, int], state: TextState) -> int:
+    """Add events, given with their characters by journal ID, and return how many were new to the queue."""
+    values = {"person": person, "ids": [*sizes], "chars": [*sizes.values()], "state": state}
+    return (await connection.execute(SQL["add_to_text_queue"], values)).rowcount if sizes else 0
+
+
+async def mark_texts(connection: Connection, ids: Collection[str], state: TextState | None) -> None:
+    """Give texts another state. None takes them off the queue."""
+    await connection.execute(
+        SQL["mark_queued_texts" if state else "remove_queued_texts"], {"ids": [*ids], "state": state}
+    )
+
+
+async def move_texts(connection: Connection, person: str, old: TextState, state: TextState) -> None:
+    """Move all of a person's texts from the state `old` to `state`, and have those read that are due."""
+    moved = await connection.execute(SQL["move_queued_texts"], {"person": person, "old": old, "state": state})
+    if moved.rowcount:
+        await schedule_reading(connection, person)
+
+
+class TextQueue:
+    """One person's queue. All methods raise `SyncError`."""
+
+    def __init__(self, postgres: Postgres, person: str) -> None:
+        self._postgres, self._person = postgres, person
+
+    async def add_messages(self, ids: Sequence[str]) -> None:
+        """Queue chat messages, posts or choices by journal ID. Safe to repeat."""
+
+        async def work(connection: Connection) -> None:
+            if await add_texts(connection, self._person, dict.fromkeys(ids, 0), "waiting"):
+                await schedule_reading(connection, self._person)
+
+        await self._postgres.run(work)
+
+    async def schedule(self) -> None:
+        """Have the queue read."""
+        await self._postgres.run(lambda connection: schedule_reading(connection, self._person))
+
+    async def mark(self, ids: Collection[str], state: TextState | None) -> None:
+        """Run `mark_texts` in its own transaction."""
+        await self._postgres.run(lambda connection: mark_texts(connection, ids, state))
+
+    async def move(self, old: TextState, state: TextState) -> None:
+        """Run `move_texts` in its own transaction."""
+        await self._postgres.run(lambda connection: move_texts(connection, self._person, old, state))
+
+    async def list_messages(self) -> list[QueuedText]:
+        """List a batch of waiting messages in the order of writing, since each may amend the one before."""
+        rows = await self._postgres.fetch_all("waiting_messages", person=self._person, limit=_MESSAGES_PER_BATCH)
+        return [parse_row(QueuedText, row) for row in rows]
+
+    async def list_file_texts(self, chars: int, bulk_chars: int) -> list[QueuedText]:
+        """List the newest due texts of files: about `chars` characters, or up to `bulk_chars` of a bulk import."""
+        rows = await self._postgres.fetch_all(
+            "next_file_texts", person=self._person, chars=chars, bulk_chars=bulk_chars
+        )
+        return [parse_row(QueuedText, row) for row in rows]
+
+    async def has_waiting(self) -> bool:
+        """Return whether any text waits for its first reading."""
+        return await self._postgres.fetch_one("has_waiting_text", person=self._person) is not None
+
+    async def has_older(self, ids: Collection[str], before: datetime) -> bool:
+        """Return whether a text other than `ids` is due that was written `before` a time."""
+        return (
+            await self._postgres.fetch_one("has_older_text", person=self._person, ids=[*ids], before=before) is not None
+        )
+
+    async def list_keys(self, ids: Collection[str]) -> list[str]:
+        """List the event keys of these texts and their context: earlier messages, or the rest of a document."""
+        return [
+            key for (key,) in await self._postgres.fetch_all("keys_of_queued_texts", person=self._person, ids=[*ids])
+        ]
+
+    async def find_file(self, id: str) -> QueuedFile | None:
+        """Return the file of a text. None for a message, and for what was erased."""
+        row = await self._postgres.fetch_one("file_of_queued_text", person=self._person, id=id)
+        return parse_row(QueuedFile, row) if row else None
+
+    async def finish(
+        self, file: FileKey, ids: Collection[str], state: TextState | None, connection: Connection, _: Sequence[Episode]
+    ) -> None:
+        """Mark a file's texts like `mark_texts`, in the transaction that journals their statements."""
+        await mark_texts(connection, ids, state)
+        await connection.execute(SQL["extend_file"], dict(file) | {"person": self._person})
+
+    async def set_file_aside(self, text: QueuedText) -> None:
+        """Mark all due texts of this one's file, if it has one, as failed."""
+        await self._postgres.execute("set_file_aside", person=self._person, sha256=text.sha256)
+
+    async def report_delay(self, reason: str | None) -> None:
+        """Show on the unfinished files why they wait. None clears that."""
+        await self._postgres.execute("report_llm_delay", person=self._person, reason=reason)
+
+    async def select_unread(self, events: Sequence[Episode]) -> set[str]:
+        """Return the IDs of those events that have not been read for privacy."""
+        return {id for (id,) in await self._postgres.fetch_all("unread_among", ids=[each.id for each in events])}
+
+    async def share_later(self, file: FileKey, ids: Collection[str]) -> None:
+        """Have `requeue_files_to_share` import a file once more, if any of these texts waits."""
+        await self._postgres.execute("share_file_later", **dict(file), ids=[*ids])
+
+    async def requeue_files_to_share(self) -> None:
+        """Import the files again whose project lacks texts that were waiting as part of another upload."""
+
+        async def work(connection: Connection) -> None:
+            rows = await connection.execute(SQL["requeue_files_to_share"], {"person": self._person})
+            await enqueue(connection, [parse_row(FileKey, row).job for row in await rows.fetchall()])
+
+        await self._postgres.run(work)
+
+    async def measure(self, state: TextState) -> dict[str, TextAmount]:
+        """Measure the text in a state, by the SHA-256 of its file."""
+        rows = await self._postgres.fetch_all("measure_text_queue", person=self._person, state=state)
+        return {sha256: parse_row(TextAmount, row) for sha256, *row in rows}

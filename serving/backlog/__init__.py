@@ -1,1 +1,0 @@
-"""Extract the messages of large imports, newest first."""

@@ -1,0 +1,1 @@
+"""Drain the queue of unread text: start at `job.py`."""

@@ -1,0 +1,192 @@
+"""Read queued texts of files, and journal their statements together with the queue's progress.
+
+The text comes from the journal, so what was forgotten or erased meanwhile is not sent. Events are written under their
+import's transaction ID, so that erasure treats them as part of the upload.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import datetime
+from functools import cached_property, partial
+from zoneinfo import ZoneInfo
+
+from actors.profile.fold import ProfileFold
+from actors.profile.late_privacy import apply_private_marks, hide_successors
+from actors.profile.merging import StatementMerger
+from ingestion.events.drafts import UploadContext, build_draft, build_preference_draft
+from ingestion.events.versions import collect_retracted_ids, hash_parts
+from ingestion.extraction.job import build_extractor
+from ingestion.extraction.llm import trim_context
+from ingestion.replacements.store import ReplacementStore
+from memory.journal.registry import Person
+from memory.text_queue.store import QueuedFile, QueuedText, TextQueue, TextState
+from parley.errors import SyncError
+from parley.events.project import SentencesWithheld
+from parley.events.twin import Forgotten, PreferenceStated, Retracted
+from parley.extraction import Author, Extraction, SourceText
+from parley.identity import project_address, twin_address
+from parley.journal import Draft, Episode, select
+from parley.log import bind_scope
+from parley.ports import ChatModel
+from parley.profile.entries import Statement
+from parley.profile.withheld import fingerprint_statements
+from serving.composition import Adapters
+from serving.text_queue.texts import PROFILE_KINDS, StatementIndex, StoredText, rebuild_texts
+
+
+def group_by_file(texts: Sequence[QueuedText]) -> list[list[QueuedText]]:
+    """Group texts by their file, in order. All messages form one group."""
+    groups = defaultdict[str | None, list[QueuedText]](list)
+    for text in texts:
+        groups[text.sha256].append(text)
+    return list(groups.values())
+
+
+class FileReader:
+    """Its methods raise a retryable `SyncError` if the text was forgotten or erased while they ran."""
+
+    def __init__(self, adapters: Adapters, person: Person, model: ChatModel | None) -> None:
+        self._adapters, self._has_llm, self._extractor = adapters, model is not None, build_extractor(model)
+        self._author = Author.model_validate(dict(person), extra="ignore")
+        self._queue, self._stream = TextQueue(adapters.postgres, person.uid), twin_address(person.uid)
+
+    async def read(self, batch: Sequence[QueuedText]) -> None:
+        """Extract texts together. The upload of the newest shows the cost. Raises LlmError."""
+        fold, texts = await self._load(batch)
+        if not texts:
+            return
+        is_bulk = any(text.is_bulk for text in texts)
+        if is_bulk:  # It takes long, and another worker can find its named entities meanwhile.
+            await self._adapters.names.schedule(self._author.uid)
+        newest = max(text.source.written_at for text in texts)
+        is_ahead = is_bulk or await self._queue.has_older([each.id for each in batch], newest)
+        sources = [source.replace(ahead_of_history=is_ahead) for source in self._list_sources(texts)]
+        index = StatementIndex(fold.statements)
+        read_before = {id for text in texts for id in text.select_own(index)}
+        known = fold.build_profile_without(read_before).current
+        with bind_scope(transaction=texts[-1].episode.transaction_id):
+            extraction = await self._extractor.extract(sources, self._author, known)
+        for queued in group_by_file(batch):
+            await self._commit(queued, texts, extraction, None if self._has_llm else "offline")
+
+    async def set_aside(self, failed: Sequence[QueuedText]) -> None:
+        """Put texts of one file on the person's list of unread text."""
+        _, texts = await self._load(failed)
+        extraction = await self._extractor.mark_unread([text.source for text in texts], self._author)
+        await self._commit(failed, texts, extraction, "failed")
+
+    async def _load(self, batch: Sequence[QueuedText]) -> tuple[ProfileFold, list[StoredText]]:
+        ids = {each.id for each in batch}
+        events = await self._adapters.journal.read_selection(
+            self._stream, PROFILE_KINDS, await self._queue.list_keys(ids)
+        )
+        fold = self._fold(events)
+        texts = rebuild_texts(events, ids, fold.silenced)
+        if gone := ids.difference(text.id for text in texts):
+            await self._queue.mark(gone, "replaced")
+        return fold, texts
+
+    def _list_sources(self, texts: Sequence[StoredText]) -> Iterator[SourceText]:
+        numbers = dict[str, int]()
+        for text in texts:
+            source = trim_context(text.source) if text.is_bulk and self._has_llm else text.source
+            yield source.replace(file=numbers.setdefault(text.sha256, len(numbers)))
+
+    def _fold(self, events: Sequence[Episode]) -> ProfileFold:
+        fold = ProfileFold(self._author.uid, self._author.name, self._author.timezone)
+        fold.read(select(events, *PROFILE_KINDS))
+        return fold
+
+    async def _commit(
+        self, queued: Sequence[QueuedText], texts: Sequence[StoredText], extraction: Extraction, state: TextState | None
+    ) -> None:
+        """Journal one file's part of a result, merged with what the person has changed meanwhile."""
+        adapters, uid, now = self._adapters, self._author.uid, self._adapters.clock.now()
+        found = {text: list[Statement]() for text in texts if text.sha256 == queued[0].sha256}
+        for each in extraction.statements:
+            text = texts[each.source]
+            if text in found and text.may_state(each.statement):
+                found[text].append(text.locate(each))
+        ids = {text.id for text in found}
+        file = await self._queue.find_file(min(ids)) if ids else None
+        if file is None:
+            return
+        may_share = state != "failed" and file.project in await adapters.registry.get_memberships(uid)
+        fields = {"person": self._author, "size": 0, "project": file.project if may_share else None}
+        upload = UploadContext.model_validate(dict(file) | fields, extra="ignore")
+
+        def plan(events: Sequence[Episode]) -> list[Draft]:
+            fold = self._fold(events)
+            current = rebuild_texts(events, ids, fold.silenced)
+            if [text.source.own_text for text in current] != [text.source.own_text for text in found]:
+                raise SyncError("part of the text was forgotten or erased while it was being read", retryable=True)
+            update = _ProfileUpdate(fold, events, file, upload, now)
+            if state == "failed":
+                return list(update.add_unread(found))
+            return list(update.merge(found, is_rereading=queued[0].state == "again"))
+
+        keys, finish = await self._queue.list_keys(ids), partial(self._queue.finish, file, ids, state)
+        await adapters.journal.revise(self._stream, PROFILE_KINDS, keys, plan, file.transaction_id, finish)
+        if any(text.is_calendar_note for text in found):  # An earlier export keeps the entries that this one repeats.
+            replacements = ReplacementStore(adapters.journal, uid, ZoneInfo(upload.timezone), now)
+            await replacements.link_file(file.sha256, file.transaction_id)
+
+
+class _ProfileUpdate:
+    """Builds the events for what was found in one file. What the person has decided always wins."""
+
+    def __init__(
+        self, fold: ProfileFold, events: Sequence[Episode], file: QueuedFile, upload: UploadContext, now: datetime
+    ) -> None:
+        self._fold, self._events, self._file, self._upload, self._now = fold, events, file, upload, now
+        self._index = StatementIndex(fold.statements)
+
+    def add_unread(self, found: Mapping[StoredText, Sequence[Statement]]) -> Iterator[Draft]:
+        for text, statements in found.items():
+            known = {each.value.key for each in text.select_own(self._index).values()}
+            for statement in statements:
+                if statement.value.key not in known | self._removed_keys:
+                    yield self._build_draft(statement, text)
+
+    def merge(self, found: Mapping[StoredText, Sequence[Statement]], *, is_rereading: bool) -> Iterator[Draft]:
+        fold, merger = self._fold, StatementMerger(self._fold, self._events)
+        for text, statements in found.items():
+            marked = [apply_private_marks(each, fold) for each in statements]
+            old = text.select_own(self._index)
+            added, retracted = [each for each in marked if each.value.key not in self._removed_keys], list[str]()
+            if old or is_rereading:
+                added, retracted = merger.merge(old, added)
+            if any(each.private for each in marked):
+                yield from hide_successors(marked, fold, self._now)
+            for statement in added:
+                draft = self._build_draft(statement, text)
+                yield draft
+                if statement.private and self._file.project and (old or is_rereading):
+                    yield self._withhold(draft, self._file.project)
+            if retracted:
+                key = f"retracted:reread:{hash_parts(*retracted)}"
+                yield build_draft(self._upload.person, key, self._now, Retracted(ids=tuple(retracted)))
+            stated = [*marked, *(each for each in old.values() if not each.is_unread)]
+            withheld = [each for each in stated if each.private or each.value.key in self._removed_keys]
+            if not is_rereading:
+                yield from text.build_project_copies(self._upload, withheld)
+
+    @cached_property
+    def _removed_keys(self) -> set[str]:
+        """What the person has removed since the upload must not come back from an older message."""
+        requests = [each for each in select(self._events, Forgotten) if each.recorded_at >= self._file.uploaded_at]
+        ids = collect_retracted_ids(requests)
+        stated = select(self._events, PreferenceStated) if ids else ()
+        return {each.event.statement.value.key for each in stated if str(each.id) in ids}
+
+    def _build_draft(self, statement: Statement, text: StoredText) -> Draft[PreferenceStated]:
+        assert statement.span is not None
+        place = f"{text.sha256}:{statement.origin}:{statement.span.start}"
+        upload = self._upload.replace(project=None) if text.is_calendar_note else self._upload
+        return build_preference_draft(upload, statement, statement.span, place, text.revision)
+
+    def _withhold(self, stated: Draft[PreferenceStated], project: str) -> Draft:
+        """The project has had a copy of the sentence since it was read offline."""
+        fingerprints = tuple(sorted(fingerprint_statements([stated.event.statement])))
+        event = SentencesWithheld(person=self._fold.person, cause=str(stated.id), fingerprints=fingerprints)
+        return Draft(stream=project_address(project), key=f"correction:{stated.id}", occurred_at=self._now, event=event)

@@ -1,0 +1,179 @@
+"""Rebuild the input of extraction from journal events, without what the person has forgotten."""
+
+from bisect import bisect_left, bisect_right
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence, Set
+from dataclasses import dataclass
+
+from ingestion.events.drafts import UploadContext
+from ingestion.events.items import add_origin
+from ingestion.events.normalise import mark_private
+from ingestion.events.replies import EarlierMessage, add_context
+from ingestion.events.shared_context import build_shared_drafts
+from ingestion.events.statements import build_note_source, outlasts_event
+from ingestion.events.versions import collect_retracted_ids, get_revision
+from parley.events.imports import ChunkImported, ItemImported, Revision, TextImported
+from parley.events.twin import ConsentChanged, Corrected, Forgotten, PreferenceStated, Retracted
+from parley.extraction import ExtractedStatement, SourceText
+from parley.journal import Draft, Episode, select
+from parley.profile.entries import Statement
+from parley.profile.withheld import remove_withheld
+from parley.records import Span
+from parley.text.quotation import split_quotable
+
+PROFILE_KINDS = (PreferenceStated, Corrected, Retracted, Forgotten, ConsentChanged)
+
+
+@dataclass(frozen=True, eq=False)
+class StoredText:
+    """An item, a calendar note or a chunk of a document. `source.text` begins at the byte `start` of its file."""
+
+    source: SourceText
+    start: int
+    episode: Episode[TextImported]
+
+    @property
+    def id(self) -> str:
+        """Its ID in the journal and in the queue. The notes in one chunk of a calendar share it."""
+        return str(self.episode.id)
+
+    @property
+    def sha256(self) -> str:
+        """The hash of its file."""
+        return self.episode.event.sha256
+
+    @property
+    def is_bulk(self) -> bool:
+        """Whether it is a message of a bulk import."""
+        return isinstance(self.episode.event, ItemImported) and self.episode.event.is_bulk
+
+    @property
+    def revision(self) -> Revision | None:
+        """What ties a statement to an item, so that an edit of the item retracts it. None for a document."""
+        return get_revision(self.episode.event)
+
+    @property
+    def is_calendar_note(self) -> bool:
+        """Whether it is a note on an event. Those are shared with nobody, and neither is what they state."""
+        stored = self.episode.event
+        return isinstance(stored, ChunkImported) and stored.is_calendar
+
+    def may_state(self, statement: Statement) -> bool:
+        """Return whether a statement from this text belongs in the profile."""
+        return not self.is_calendar_note or outlasts_event(statement)
+
+    def select_own(self, index: "StatementIndex") -> dict[str, Statement]:
+        """Return the statements, by ID, that come from a part of this text that is still there."""
+        data, start = self.source.own_text.encode(), self.start + self.source.own_bytes[0]
+        quotes = index.list_between(self.sha256, start, start + len(data))
+        return {id: each for span, id, each in quotes if data[span.start - start : span.end - start].strip()}
+
+    def build_project_copies(self, upload: UploadContext, withheld: Sequence[Statement]) -> list[Draft]:
+        """Share what was held back until it was read. A message is shared whole or not at all."""
+        stored, text = self.episode.event, self.source.own_text
+        if not (upload.project and stored.deferred):
+            return []
+        if isinstance(stored, ChunkImported):
+            quotes = [(each.span.start, each.span.end) for each in withheld if each.span]
+            chunk = self.episode.narrow(ChunkImported).replace(event=stored.replace(text=text))
+            return build_shared_drafts(upload.project, upload.person.uid, [mark_private(chunk, quotes)])
+        if withheld or stored.text != text:
+            return []
+        return build_shared_drafts(upload.project, upload.person.uid, [self.episode])
+
+    def locate(self, extracted: ExtractedStatement) -> Statement:
+        """Give a statement its place in the file, and the privacy of its item."""
+        start, end = self.start + extracted.start, self.start + extracted.end
+        stored = self.episode.event
+        statement = extracted.statement.make_private() if self.is_calendar_note else extracted.statement
+        if isinstance(stored, ChunkImported):
+            page = stored.page and stored.page + bisect_right(stored.page_breaks, start)
+            return statement.replace(span=Span(document=stored.sha256, start=start, end=end, page=page))
+        return statement.replace(
+            span=Span(document=stored.sha256, start=start, end=end),
+            private=statement.private or stored.private,
+            confidential=statement.confidential or (stored.confidential and statement.origin != "llm"),
+        )
+
+
+class StatementIndex:
+    """Finds statements by the place of their quote. A batch may have thousands of texts."""
+
+    def __init__(self, statements: Mapping[str, Statement]) -> None:
+        located = [(each.span, id, each) for id, each in statements.items() if each.span]
+        self._located = sorted(located, key=lambda each: (each[0].document, each[0].start))
+        self._places = [(span.document, span.start) for span, _, _ in self._located]
+
+    def list_between(self, sha256: str, start: int, end: int) -> list[tuple[Span, str, Statement]]:
+        """List the span, ID and statement of the quotes that begin in the bytes [start, end) of a file."""
+        return self._located[bisect_left(self._places, (sha256, start)) : bisect_left(self._places, (sha256, end))]
+
+
+def rebuild_texts(events: Sequence[Episode], ids: Set[str], silenced: Set[str]) -> list[StoredText]:
+    """Rebuild the texts with these IDs from journal `events`, file by file and oldest first, unless they are retracted.
+
+    Args:
+        silenced: The fingerprints of forgotten sentences.
+    """
+    retracted = collect_retracted_ids(events)
+    active = [each for each in events if not (retracted and str(each.id) in retracted)]
+    items = [each for each in select(active, ItemImported) if not each.event.revision.arrived_late]
+    texts = list(_rebuild_items(items, ids, silenced))
+    documents = defaultdict[str, list[Episode[ChunkImported]]](list)
+    for chunk in select(active, ChunkImported):
+        documents[chunk.event.sha256].append(chunk)
+    for chunks in documents.values():
+        texts += _rebuild_document(chunks, ids, silenced)
+    files = defaultdict[str, list[StoredText]](list)
+    for text in sorted(texts, key=lambda text: (text.source.written_at, text.episode.event.name)):
+        files[text.sha256].append(text)
+    return [text for file in files.values() for text in file]
+
+
+def _rebuild_document(
+    chunks: Sequence[Episode[ChunkImported]], ids: Set[str], silenced: Set[str]
+) -> Iterator[StoredText]:
+    """Each chunk is read as a part of the whole, which tells whose words it holds."""
+    data = bytearray(b"\n" * max(chunk.event.end for chunk in chunks))
+    for chunk in chunks:
+        data[chunk.event.start : chunk.event.end] = chunk.event.text.encode()
+    wanted = [chunk for chunk in chunks if str(chunk.id) in ids]
+    if chunks[0].event.is_calendar:
+        yield from _rebuild_notes(bytes(data), wanted, silenced)
+        return
+    text = _blank_silenced(data.decode(), silenced)
+    blanked = text.encode()
+    for chunk in wanted:
+        part = len(blanked[: chunk.event.start].decode()), len(blanked[: chunk.event.end].decode())
+        source = SourceText(text=text, part=part, written_at=chunk.occurred_at, dated_by=chunk.event.dated_by)
+        yield StoredText(source, 0, chunk)
+
+
+def _rebuild_notes(data: bytes, chunks: Sequence[Episode[ChunkImported]], silenced: Set[str]) -> Iterator[StoredText]:
+    notes = {note: chunk for chunk in chunks for note in chunk.event.notes}
+    for note in sorted(notes, key=lambda note: note.written_at):
+        text = _blank_silenced(data[note.start : note.end].decode(errors="ignore"), silenced)
+        yield StoredText(build_note_source(text, note.written_at), note.start, notes[note])
+
+
+def _rebuild_items(events: Sequence[Episode[ItemImported]], ids: Set[str], silenced: Set[str]) -> Iterator[StoredText]:
+    messages: dict[str, EarlierMessage] = {}
+    for episode in events:
+        item = episode.event
+        messages[item.revision.item] = EarlierMessage(item.author, _blank_silenced(item.text, silenced), item.own)
+    for episode in events:
+        item = episode.event
+        if str(episode.id) in ids:
+            text = messages[item.revision.item].text
+            source = SourceText(text=text, written_at=episode.occurred_at, dated_by=item.dated_by, hearsay=not item.own)
+            source = add_origin(source, item.source, item.thread)
+            links = item.links.replace(quote=_blank_silenced(item.links.quote, silenced))
+            yield StoredText(add_context(source, links, messages), item.start, episode)
+
+
+def _blank_silenced(text: str, silenced: Set[str]) -> str:
+    """Overwrite forgotten sentences with spaces, so that byte offsets stay valid."""
+    for sentence in split_quotable(text) if silenced else ():
+        if remove_withheld(sentence, silenced) != sentence:
+            text = text.replace(sentence, " " * len(sentence.encode()))
+    return text

@@ -1,0 +1,53 @@
+"""Checking rooms for recounts and conflicts may ask the LLM. The projector then leaves it to a job."""
+
+from collections.abc import Sequence
+
+from actors.directory import Directory
+from memory.jobs import NewJob, enqueue
+from memory.notifications.conflicts import ConflictStore
+from memory.text_queue.store import TextQueue
+from parley.identity import parse_owner
+from parley.journal import Episode
+from serving.composition import Adapters
+from serving.projection.conflicts import ConflictNotifier
+from serving.projection.recounts import RecountScheduler
+
+RECOUNT_TASK = "check_rooms"
+_CONFLICT_MAIL_DELAY_S = 60.0  # A chat reply that is still being written may tell the person first.
+
+
+class RoomChecks:
+    """Implements the projector's `RoomFollower`. Its methods raise transient errors for the caller to retry."""
+
+    def __init__(self, adapters: Adapters, twins: Directory) -> None:
+        store = ConflictStore(adapters.postgres, _CONFLICT_MAIL_DELAY_S * adapters.settings.pause_scale)
+        conflicts = ConflictNotifier(store, adapters.clock, twins.twin)
+        self._adapters = adapters
+        self._recounts = RecountScheduler(adapters.journal, adapters.clock, twins.twin, conflicts)
+
+    async def follow_events(self, events: Sequence[Episode]) -> None:
+        """Check the rooms after new events of one twin or room: at once offline, and otherwise in a job."""
+        await self._adapters.llm.refresh()
+        if self._adapters.model is None:
+            await self._recounts.handle_events(events)
+            return
+        stream = events[0].stream
+        args = {"stream": stream, "first": events[0].version, "last": events[-1].version}
+        if stream.startswith("twin/"):  # The job is erased with its person.
+            args["person"] = parse_owner(stream)
+        job = NewJob(task=RECOUNT_TASK, args=args, lock=f"{RECOUNT_TASK}/{stream}", priority=1)
+        await self._adapters.postgres.run(lambda connection: enqueue(connection, [job]))
+
+    async def run_job(self, stream: str, first: int, last: int) -> None:
+        """Check the rooms after the events of a stream with the versions `first` to `last`."""
+        await self._recounts.handle_events(
+            await self._adapters.journal.read(stream, after=first - 1, limit=last - first + 1)
+        )
+
+    async def follow_queues(self) -> None:
+        """Recount the open rooms that were counted while text was waiting which has now been read."""
+        await self._recounts.follow_imports(self._has_waiting_text)
+
+    async def _has_waiting_text(self, person: str) -> bool:
+        is_importing = await self._adapters.documents.has_unfinished_import(person)
+        return is_importing or await TextQueue(self._adapters.postgres, person).has_waiting()

@@ -1,0 +1,331 @@
+"""The queue of unread text when the LLM fails, and the projector beside it, on real stores."""
+
+import asyncio
+import json
+import re
+from collections.abc import AsyncIterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+from unittest.mock import Mock
+from zoneinfo import ZoneInfo
+
+import pytest
+import pytest_asyncio
+
+from actors.chat.confirmation import MESSAGE_WAITS
+from ingestion.extraction.job import build_extractor
+from ingestion.pipeline import IngestionPipeline
+from ingestion.replacements.store import ReplacementStore
+from memory.journal.uploads import FileKey, FileStatus
+from memory.postgres import Connection
+from memory.text_queue.store import TextQueue
+from parley.errors import LlmRefusal, LlmUnavailable, RetrievalError, SyncError
+from parley.events.project import PassageShared
+from parley.events.twin import Forgotten, WordsPosted
+from parley.extraction import Extraction
+from parley.identity import new_transaction, project_address, twin_address
+from parley.journal import Draft
+from parley.ports import ChatMessage, NewMemory
+from serving.composition import Adapters
+from serving.erasure.receipts import ErasureTarget
+from serving.ingestion_composition import build_ingestion_stores
+from serving.projection.projector import Projector
+from serving.text_queue.job import MAX_FAILURES_IN_A_ROW, QueueReader
+from serving.workers.hosts import build_projector_dependencies
+from serving.workers.recounts import RECOUNT_TASK
+from tests.fakes.extraction import ScriptedExtraction, answer_extraction, claim
+from tests.fakes.twin_handle import make_handle
+from tests.integration.test_eraser import make_eraser
+from tests.integration.test_llm_import import build_file, receive
+from tests.integration.test_rereading import JAZZ, SUSHI, Owner
+from tests.integration.twin_fixtures import TwinHarness, open_harness
+
+FILLER = [f"Look at photo number {number}." for number in range(40)]
+FORMS = ["note", "export", "posts", "chat"]
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def harness(
+    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
+) -> AsyncIterator[TwinHarness]:
+    async with open_harness(tmp_path_factory.mktemp("queue"), fresh_database, falkordb_socket) as harness:
+        yield harness
+
+
+class FlakyModel(ScriptedExtraction):
+    """Finds raw fish and bebop, which offline rules do not. It raises `error` for a text that contains `trigger`."""
+
+    error: Exception | None = None
+    trigger = ""
+
+    async def complete(self, messages: Sequence[ChatMessage], **_: Any) -> str:
+        self.prompts.append(prompt := messages[-1].content)
+        if self.error and re.search(f"<text [^<]*{self.trigger}", prompt):
+            raise self.error
+        return json.dumps(answer_extraction(prompt, [claim("like", SUSHI, "raw fish"), claim("like", JAZZ, "bebop")]))
+
+
+@dataclass
+class Writer(Owner):
+    model: FlakyModel
+    project: str
+
+    async def wake(self, model: FlakyModel | None, **overrides: object) -> None:
+        dependencies = {
+            "model": model,
+            "extractor": build_extractor(model),
+            "is_importing": self.harness.adapters.documents.has_unfinished_import,
+            "queue_messages": lambda _, ids: self.queue.add_messages(ids),
+        }
+        self.twin = await self.harness.wake(self.uid, **dependencies | overrides)
+
+    async def upload(self, form: str, *texts: str, project: str | None = None) -> FileKey:
+        place = await receive(self.harness, self.uid, build_file(form, self.uid, *texts), project or self.project)
+        await self.import_file(place)
+        return place
+
+    async def import_file(self, place: FileKey) -> None:
+        await IngestionPipeline(build_ingestion_stores(self.harness.adapters, has_llm=True)).import_file(place)
+
+    async def append(self, event: WordsPosted | Forgotten) -> str:
+        adapters, key = self.harness.adapters, new_transaction()
+        draft = Draft(stream=twin_address(self.uid), key=key, occurred_at=adapters.clock.now(), event=event)
+        await adapters.journal.append([draft], key)
+        return str(draft.id)
+
+    async def write(self, form: str, *texts: str) -> None:
+        """A chat message must fail at its first reading."""
+        if form == "posts":
+            for text in texts:
+                await self.append(WordsPosted(project=self.project, text=text))
+        elif form == "chat":
+            await self.harness.say(self.uid, " ".join(texts), "s", "m")
+            assert MESSAGE_WAITS in (await self.twin.reply("s", "m")).text
+        else:
+            await self.upload(form, *texts)
+        await self.harness.project_everything()
+
+    async def drain(self, *, has_llm: bool = True) -> None:
+        reader = QueueReader(self.harness.adapters, self.uid, self.model if has_llm else None)
+        while await reader.read_messages(make_handle(self.twin)) or await reader.read_files():
+            pass
+        await self.harness.project_everything()
+        await self.harness.projector().step()
+
+    async def redrive(self) -> None:
+        [letter] = await self.harness.adapters.documents.list_dead_letters(self.uid)
+        self.model.error = None
+        await self.harness.adapters.documents.redrive(letter.id)
+        await self.drain()
+
+    async def undo(self, place: FileKey) -> None:
+        await make_eraser(self.harness, rewrite_after_s=3600).erase(
+            ErasureTarget(what="upload", of=self.uid, name=place.upload)
+        )
+        await self.wake(self.model)
+
+    async def get_status(self, place: FileKey) -> FileStatus:
+        return (await self.harness.adapters.documents.get_upload(place.upload)).files[0]
+
+    async def list_shared(self, project: str | None = None) -> list[str]:
+        shared = await self.harness.adapters.journal.read_kinds(
+            project_address(project or self.project), [PassageShared]
+        )
+        return [each.event.text for each in shared]
+
+    async def list_unread(self) -> list[tuple[str, str | None]]:
+        return [(each.quote, each.failed) for each in (await self.twin.profile()).unread]
+
+
+async def create_writer(harness: TwinHarness, model: FlakyModel) -> Writer:
+    uid = await harness.person(f"p{new_transaction()[-12:]}")
+    queue, project = TextQueue(harness.adapters.postgres, uid), await harness.project(f"club-{uid}", uid)
+    writer = Writer(harness, uid, await harness.wake(uid), queue, model, project)
+    await writer.wake(model)
+    return writer
+
+
+@pytest.fixture
+async def ana(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Writer:
+    monkeypatch.setattr("serving.text_queue.job._MAX_GATHER_S", 0)
+    return await create_writer(harness, FlakyModel())
+
+
+@pytest.mark.parametrize("form", FORMS)
+@pytest.mark.parametrize(("has_llm", "subject"), [(True, "raw fish"), (False, "sushi")])
+async def test_text_waits_until_the_llm_returns_or_is_disconnected(
+    ana: Writer, form: str, has_llm: bool, subject: str
+) -> None:
+    ana.model.error = LlmUnavailable("It is down.")
+    await ana.write(form, SUSHI)
+    with pytest.raises(LlmUnavailable):
+        await ana.drain()
+    assert await ana.twin.has_waiting_text() and not await ana.list_subjects() and not await ana.list_shared()
+    assert SUSHI in [each.text for each in await ana.twin.search_memories("sushi", 5)]
+
+    ana.model.error = None
+    await ana.wake(ana.model if has_llm else None)
+    await ana.drain(has_llm=has_llm)
+    assert await ana.list_subjects() == [subject]
+    assert not await ana.twin.has_waiting_text() and not await ana.queue.has_waiting()
+
+
+async def test_an_upload_says_why_it_waits_and_a_guest_gets_none_of_it(ana: Writer) -> None:
+    ana.model.error, bo = LlmUnavailable("It is down."), await ana.harness.person("bo")
+    place = await ana.upload("note", SUSHI, project=await ana.harness.project("pair", ana.uid, bo))
+    await ana.harness.project_everything()
+
+    async def ask_as_guest(session: str) -> str:
+        await ana.harness.say(ana.uid, "What about sushi?", session, "m", sender=bo)
+        return (await ana.twin.reply(session, "m")).model_dump_json()
+
+    with pytest.raises(LlmUnavailable):
+        await ana.drain()
+    assert "Waiting for the LLM. It is down." in str((await ana.get_status(place)).reason)
+    assert SUSHI not in await ask_as_guest("first")
+    ana.model.error = None
+    await ana.drain()
+    status = await ana.get_status(place)
+    assert (status.state, status.reason) == ("ingested", None) and SUSHI in await ask_as_guest("second")
+
+
+@pytest.mark.parametrize("form", FORMS)
+async def test_refused_text_is_unread_until_it_is_redriven(ana: Writer, form: str) -> None:
+    ana.model.error, text = LlmRefusal("It refused."), f"{SUSHI} I am allergic to celery."
+    await ana.write(form, text)
+    await ana.drain()
+    assert await ana.list_unread() == [(text, "one")] and await ana.list_subjects() == ["celery"]
+    assert not await ana.twin.has_waiting_text() and not await ana.list_shared()
+    await ana.redrive()
+    assert not await ana.list_unread() and set(await ana.list_subjects()) == {"celery", "raw fish"}
+
+
+@pytest.mark.parametrize("form", ["export", "posts"])
+async def test_one_refused_message_fails_alone(ana: Writer, form: str) -> None:
+    ana.model.error, ana.model.trigger = LlmRefusal("It refused."), "jazz"
+    await ana.write(form, *FILLER[:15], JAZZ, SUSHI, *FILLER[15:30])
+    await ana.drain()
+    assert await ana.list_unread() == [(JAZZ, "one")] and await ana.list_subjects() == ["raw fish"]
+    assert len(ana.model.prompts) == 11
+
+
+@pytest.mark.parametrize("form", ["export", "posts"])
+async def test_a_model_that_fails_on_everything_costs_few_calls_and_one_line(
+    ana: Writer, form: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("serving.text_queue.job.MAX_BATCH_CHARS", 2000)
+    ana.model.error = LlmRefusal("It refused.")
+    await ana.write(form, SUSHI, *FILLER)
+    await ana.drain()
+    assert len(ana.model.prompts) == MAX_FAILURES_IN_A_ROW
+    assert [failed for _, failed in await ana.list_unread()] == ["many"]
+    await ana.redrive()
+    assert not await ana.list_unread() and await ana.list_subjects() == ["raw fish"]
+
+
+async def test_small_files_share_a_request(ana: Writer) -> None:
+    await ana.upload("note", SUSHI)
+    await ana.upload("export", JAZZ)
+    await ana.drain()
+    assert len(ana.model.prompts) == 1 and await ana.list_subjects() == ["bebop", "raw fish"]
+
+
+async def test_what_is_withdrawn_or_erased_while_it_waits_is_never_sent(ana: Writer) -> None:
+    post = await ana.append(WordsPosted(project=ana.project, text=SUSHI))
+    place = await ana.upload("note", JAZZ)
+    await ana.harness.project_everything()
+    await ana.append(Forgotten(ids=(post,)))
+    await ana.undo(place)
+    await ana.drain()
+    assert not ana.model.prompts and not await ana.queue.has_waiting()
+
+
+async def test_a_note_that_was_replaced_while_it_waited_is_read_once_it_counts_again(ana: Writer) -> None:
+    adapters, places = ana.harness.adapters, [await ana.upload("note", text) for text in (SUSHI, JAZZ)]
+    earlier, newer = [(await ana.get_status(each)).sha256 for each in places]
+    store = ReplacementStore(adapters.journal, ana.uid, ZoneInfo("UTC"), adapters.clock.now())
+    await store.answer(newer, earlier, new_transaction(), replaces=True)
+    await ana.drain()
+    assert await ana.list_subjects() == ["bebop"]
+    await ana.undo(places[1])
+    await ana.drain()
+    assert await ana.list_subjects() == ["raw fish"]
+
+
+@pytest.mark.parametrize("form", ["note", "export"])
+async def test_a_waiting_file_reaches_a_second_project_once_it_is_read(ana: Writer, form: str) -> None:
+    second = await ana.harness.project(f"second-{ana.uid}", ana.uid)
+    await ana.upload(form, SUSHI)
+    place = await ana.upload(form, SUSHI, project=second)
+    assert not await ana.list_shared(second)
+    await ana.drain()
+    await ana.import_file(place)  # It does nothing unless the file was queued again.
+    assert await ana.list_shared() == await ana.list_shared(second) == [SUSHI]
+
+
+async def test_a_result_that_cannot_be_stored_does_not_block_the_twin(ana: Writer) -> None:
+    offline = build_extractor(None)
+
+    async def extract(*arguments: Any) -> Extraction:
+        found = await offline.extract(*arguments)
+        return Extraction.model_validate_json(found.model_dump_json().replace("sushi", r"su\u0000shi"))
+
+    await ana.wake(ana.model, extractor=Mock(extract=extract, mark_unread=offline.mark_unread))
+    await ana.write("posts", SUSHI)
+    await ana.write("chat", JAZZ)
+    assert await ana.twin.has_waiting_text()
+    await ana.drain()
+    assert await ana.list_unread() == [(SUSHI, "one")] and await ana.list_subjects() == ["jazz"]
+
+
+async def test_an_event_that_a_working_store_refuses_is_left_out(ana: Writer, monkeypatch: pytest.MonkeyPatch) -> None:
+    write, refused = ana.harness.recall.write, ""
+
+    async def refuse(person: str, memories: Sequence[NewMemory]) -> object:
+        if any(refused in each.text for each in memories):
+            raise RetrievalError("refused")
+        return await write(person, memories)
+
+    monkeypatch.setattr(ana.harness.recall, "write", refuse)
+    await ana.upload("export", SUSHI, JAZZ)
+    with pytest.raises(SyncError):  # A store that refuses everything is waited for.
+        await ana.twin.observe([])
+    refused = "sushi"
+    await ana.drain()
+    stored = {each.text for each in await ana.harness.recall.list_memories(ana.uid)}
+    assert stored & {SUSHI, JAZZ, ana.uid.title()} == {JAZZ} and await ana.list_subjects() == ["bebop", "raw fish"]
+
+
+async def test_a_blocked_llm_holds_up_neither_the_projector_nor_a_profile(
+    ana: Writer, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    harness, all_blocked, released = ana.harness, asyncio.Barrier(7), asyncio.Event()
+
+    class BlockedModel(FlakyModel):
+        async def complete(self, messages: Sequence[ChatMessage], **_: Any) -> str:
+            await all_blocked.wait()
+            await released.wait()
+            return await super().complete(messages)
+
+    async def list_tasks(connection: Connection) -> list[str]:
+        query = "SELECT task_name FROM procrastinate_jobs WHERE args ->> 'person' = %s"
+        return [task async for (task,) in await connection.execute(query, [ana.uid])]
+
+    monkeypatch.setattr(Adapters, "model", ana.model)
+    dependencies = build_projector_dependencies(harness.adapters, Mock(twin=harness.twins.get))
+    projector = Projector(replace(dependencies, graph=harness.graph))
+    writers = [await create_writer(harness, BlockedModel()) for _ in range(6)]
+    async with asyncio.TaskGroup() as jobs:
+        for each in writers:
+            await each.write("posts", SUSHI)
+            jobs.create_task(QueueReader(harness.adapters, each.uid, each.model).read_messages(make_handle(each.twin)))
+        await all_blocked.wait()
+        for each in writers:
+            await each.append(WordsPosted(project=each.project, text=JAZZ))
+            assert not await each.list_subjects()
+        await ana.import_offline("note", "I am allergic to celery.")
+        while await projector.step():
+            pass
+        assert not (await harness.adapters.outbox.measure_lag()).rows
+        assert RECOUNT_TASK in await harness.adapters.postgres.run(list_tasks)
+        released.set()
