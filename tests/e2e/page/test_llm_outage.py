@@ -41,7 +41,7 @@ def test_a_room_opens_and_takes_votes_during_an_outage(tmp_path: Path, tab: Tab)
         client.http.put(f"/rooms/{tab.last_segment}/votes/{ben}", json={"option": "Sushi"}).raise_for_status()
         tab.expect_text(f"Sushi leads. {WAITING}")
         tab.check_layout("outage-voted")
-        tab.page.goto("about:blank")
+        tab.page.goto(f"{server.url}/healthz")  # The room would report that its server has stopped.
         tab.errors[:] = [each for each in tab.errors if "status of 503" not in each]
 
         command = [sys.executable, "-m", "serving", "decide", "Lunch?", "--project", "dinner", "--url", server.url]
