@@ -333,7 +333,7 @@ class RoundView:
             summary=summary,
             explanation=explanation,
             changed=self.describe_change(verdict),
-            open_questions=word_open_questions(self._config, result.pending),
+            open_questions=word_open_questions(self._config, result.pending) if result.winner else (),
         )
 
     def explain_verdict(self, verdict: Verdict, published: PublicResult) -> Explanation:

@@ -115,7 +115,7 @@ class ContextOut(Schema):
 class ModelUsage(Schema):
     """The LLM usage that a person caused. The part for rooms and other people's twins is rounded up."""
 
-    tokens_per_day: int = Field(description="The budget. Once it is spent, their requests run offline until 00:00 UTC.")
+    tokens_per_day: int = Field(description="The budget. Once it is spent, they cannot use the LLM until 00:00 UTC.")
     tokens_left: int
     today: Cost
     days: dict[date, Cost] = Field(description="Usage over the last 31 days. Days without any are omitted.")

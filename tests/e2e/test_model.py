@@ -253,18 +253,16 @@ def test_llm_sums_up_a_room_when_it_closes(client: ApiClient) -> None:
     assert "Freshness matters. [1]" in record and "1. Ben: Is the fish fresh?" in record
 
 
-def test_ungrounded_question_parse_falls_back_to_offline(client: ApiClient) -> None:
+def test_ungrounded_question_parse_fails(client: ApiClient) -> None:
     client.api.put_project("undecided", title="Dinner", members=["ana-dinner", "ben-dinner"])
 
-    def preview(question: str) -> tuple[str, str]:
+    def preview(question: str) -> dict[str, Any]:
         asked = {"project": "undecided", "question": question, "participants": ["ana-dinner", "ben-dinner"]}
-        result = client.http.post("/rooms/preview", json=asked).json()["understanding"]
-        return result["read_by"], result["text"]
+        return client.http.post("/rooms/preview", json=asked).json()
 
     chatty = "Some say sushi, others swear by the curry, peanuts and all."
-    assert preview(chatty) == ("model", "dinner: one of sushi; the curry (peanuts)")
-    assumed = "Assumed: the best-liked option wins."
-    assert preview("Dinner: soup or salad?") == ("rules", f"dinner: one of soup; salad\n{assumed}")
+    assert preview(chatty)["understanding"]["text"] == "dinner: one of sushi; the curry (peanuts)"
+    assert preview("Dinner: soup or salad?")["code"] == "LLM_ERROR"
 
 
 def test_answer_cost_is_added_to_daily_usage(client: ApiClient, endpoint: ModelEndpoint) -> None:

@@ -79,10 +79,12 @@ function listLines({ conversation, debate, versions }) {
  * Say why no twin is speaking, and what the reader can do.
  * @param {Room} state
  */
-function explainSilence({ status, phase, secret, config, conversation, project }) {
+function explainSilence({ status, phase, secret, config, conversation, project, verdict }) {
   if (secret) return "Twins give no reasons in this poll, but you can give yours.";
   if (config.mode === "poll") return "Twins only vote in this room, but you can give your reasons.";
   if (status === "open" && phase !== "done") return "The twins are thinking…";
+  if (verdict?.llm_failure === "unavailable")
+    return "Twins cannot debate without the LLM, but you can give your reasons.";
   const closed = status === "closed" && "The room is closed, so twins no longer reply. ";
   if (conversation.some(({ author, is_withdrawn }) => author && !is_withdrawn)) return closed;
   return [

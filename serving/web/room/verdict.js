@@ -26,7 +26,7 @@ const NO_OPINION = 2.5;
 export function renderStanding(state) {
   const { headline, turnout, verdict } = state;
   const earlier = state.history.findLast(({ closed_by }) => closed_by)?.winner;
-  const hasSummary = verdict && (turnout?.answered !== 0 || verdict.outcome === "all_vetoed" || verdict.llm_failure);
+  const hasSummary = verdict && (turnout?.answered !== 0 || verdict.outcome === "all_vetoed");
   return h(
     ".card.stack.turnout",
     h("h2", headline),

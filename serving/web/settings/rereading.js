@@ -28,10 +28,7 @@ export async function renderRereading(me, signal) {
 }
 
 /** @param {Api.RereadingOut} rereading @param {(running: boolean) => unknown} setRunning */
-function renderState(
-  { model, files, running, input_tokens, output_tokens, cost, tokens_left_today },
-  setRunning,
-) {
+function renderState({ model, files, running, input_tokens, output_tokens, cost, tokens_left_today }, setRunning) {
   if (!files)
     return h(
       "p",
@@ -41,7 +38,10 @@ function renderState(
     );
   if (running) {
     return [
-      h("p", `${pluralise(files, "file")} to go. You can leave this page. If the LLM is unavailable, reading waits for it.`),
+      h(
+        "p",
+        `${pluralise(files, "file")} to go. You can leave this page. If the LLM is unavailable, reading waits for it.`,
+      ),
       !tokens_left_today && h("p.fallback", "Reading goes on when your daily LLM budget renews, at 00:00 UTC."),
       h("progress", { "aria-label": "Reading again" }),
       actions(button("Pause", () => setRunning(false))),
@@ -64,9 +64,7 @@ function renderState(
         "p.fallback",
         "That exceeds what is left of your daily budget. Reading will wait there, and go on the next day.",
       ),
-    actions(
-      button("Read again", () => setRunning(true), { class: "primary" }),
-    ),
+    actions(button("Read again", () => setRunning(true), { class: "primary" })),
   ];
 }
 

@@ -171,7 +171,8 @@ def test_fallbacks_are_shown(server: RunningServer, tab: Tab) -> None:
     tab.type("What are you choosing?", "Dessert")
     tab.type("Options", "Rhubarb\nPlums")
     tab.press("Ask for advice")
-    tab.expect_text("Offline mode was used for judging options")
+    tab.expect_text("Try again when the LLM is back.")
+    tab.errors[:] = [each for each in tab.errors if "status of 503" not in each]
 
 
 @pytest.mark.slow

@@ -2,6 +2,7 @@
 
 import json
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
 from typing import Any
@@ -9,6 +10,7 @@ from typing import Any
 import pytest
 
 from actors.matching.job import build_matcher
+from actors.matching.offline.matcher import OfflineMatcher
 from actors.profile.citations import cite_value
 from actors.profile.forms import Form
 from actors.twin import Twin
@@ -16,6 +18,7 @@ from ingestion.extraction.job import build_extractor
 from parley.errors import LlmError, RequestError
 from parley.events.twin import ChoiceMade
 from parley.journal import Draft
+from parley.matching import MatchRequest, MatchResult, Suggestions
 from parley.ports import ChatMessage
 from parley.profile.decisions import Decision
 from parley.profile.entries import Change, Statement
@@ -58,6 +61,23 @@ class ScriptedModel:
         yield "[statement]"
 
 
+class ShownMatcher(OfflineMatcher):
+    """Scores by code, after showing the model the prompts that it would get."""
+
+    def __init__(self, model: ScriptedModel) -> None:
+        self._llm = build_matcher(model)
+
+    async def match(self, request: MatchRequest) -> MatchResult:
+        with suppress(LlmError):
+            await self._llm.match(request)
+        return await super().match(request)
+
+    async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
+        with suppress(LlmError):
+            await self._llm.suggest(request, issue, limit)
+        return await super().suggest(request, issue, limit)
+
+
 class Pair(Group):
     """Ana, who has a diary, and Ben."""
 
@@ -67,7 +87,7 @@ class Pair(Group):
         self.world.dependencies = replace(
             self.world.dependencies,
             extractor=build_extractor(self.model),
-            matcher=build_matcher(self.model),
+            matcher=ShownMatcher(self.model),
             list_open_rooms=self._list_open_rooms,
             schedule_values=self._schedule,
         )
@@ -166,6 +186,8 @@ async def test_a_repetition_keeps_the_reason(pair: Pair, kind: str, private: boo
 
 
 async def test_a_condition_that_nobody_has_judged_is_not_named_in_bulk(pair: Pair) -> None:
+    pair.world.dependencies = replace(pair.world.dependencies, model=None)
+    await pair.restart()
     await pair.enter(Preference(subject="sushi", score=1), reason="it is light")
     await pair.enter(Preference(subject="soup", score=1, condition="my boss zqxname stays away"))
     await pair.allow("ana", mode="speak_for_me")
@@ -291,7 +313,8 @@ async def test_the_account_is_written_in_the_background_and_only_when_due(pair: 
 async def test_a_failing_llm_leaves_the_account_as_it_is(pair: Pair) -> None:
     await pair.ana.refresh_values()
     pair.model.values = [{"text": "Uncited.", "cites": []}]
-    assert await pair.ana.refresh_values(force=True)
+    with pytest.raises(LlmError):
+        await pair.ana.refresh_values(force=True)
     assert await pair.list_values() == [VALUE]
 
 
