@@ -1,7 +1,7 @@
 """Check a policy's moves before they leave the twin."""
 
-from collections import Counter
 from collections.abc import Iterable
+from contextlib import suppress
 
 from actors.moves.citations import add_argument
 from actors.moves.interface import MoveRequest
@@ -13,19 +13,13 @@ from parley.text.words import collect_stems
 
 
 def ground_speech(speech: Speech, request: MoveRequest) -> Speech:
-    """Complete each move from its evidence. Moves that lack evidence or permission are dropped and counted."""
-    moves, rejected = list[Move](), Counter(speech.rejected)
+    """Complete each move from its evidence. Moves that lack evidence or permission are dropped."""
+    moves = list[Move]()
     for move in speech.moves:
-        try:
+        with suppress(MoveRejected):
             grounded = ground_term(move, move.term, request) if move.term else _check_words(move, request)
-            grounded = add_argument(grounded, move.argument, request)
-        except MoveRejected as error:
-            rejected[error.reason] += 1
-            continue
-        if move.argument and grounded.argument and move.argument.text != grounded.argument.text:
-            rejected["prose_not_supported"] += 1
-        moves.append(grounded)
-    return Speech(moves=tuple(moves), cost=speech.cost, llm_failure=speech.llm_failure, rejected=dict(rejected))
+            moves.append(add_argument(grounded, move.argument, request))
+    return Speech(moves=tuple(moves), cost=speech.cost, llm_failure=speech.llm_failure)
 
 
 def _check_words(move: Move, request: MoveRequest) -> Move:

@@ -5,8 +5,8 @@ becomes an unknown constraint, so the audit cannot make a verdict firm. Whether 
 the twin's judgement, which the audit never overrules.
 """
 
-from collections import Counter
 from collections.abc import Awaitable, Callable, Sequence
+from contextlib import suppress
 from datetime import UTC, datetime
 from typing import NamedTuple, Protocol
 from uuid import UUID
@@ -89,13 +89,11 @@ class AuditedParticipant:
     async def speak(self, turn: Turn) -> Speech:
         """Return the twin's moves without the claims, needs and commitments that its journal does not support."""
         speech = await self._participant.speak(turn)
-        moves, rejected = list[Move](), Counter(speech.rejected)
+        moves = list[Move]()
         for move in speech.moves:
-            try:
+            with suppress(MoveRejected):
                 moves.append(await self._audit_move(move, turn.proposal, [*turn.moves, *moves]))
-            except MoveRejected as error:
-                rejected[error.reason] += 1
-        return speech.replace(moves=tuple(moves), rejected=dict(rejected))
+        return speech.replace(moves=tuple(moves))
 
     async def _audit_move(self, move: Move, proposal: Proposal, earlier: Sequence[Move]) -> Move:
         if (term := move.term) is None:

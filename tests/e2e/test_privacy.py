@@ -155,6 +155,8 @@ def repeat_prompt(request: Request) -> ChatReply:
         return ChatReply("", calls=[(request.tool_names[0], {})])
     if answer := echo_answer(request.prompt, request.schema_name, MARKERS):
         return ChatReply(answer, unchecked=True)
+    if request.schema_name == "ContextDraft":
+        return ChatReply({"context": []})
     if request.schema_name == "FullIdeas":
         return ChatReply(
             {"ideas": [{"label": "A picnic", "text": f"Meet at {OWN_EYES} park.", "notes": [1, 99]}]},

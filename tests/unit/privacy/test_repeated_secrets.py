@@ -30,8 +30,7 @@ async def state(pair: Pair, fields: dict[str, Any]) -> None:
 async def find_leaks(pair: Pair) -> set[str]:
     await pair.allow("ana", mode="speak_for_me")
     await pair.ana.refresh_values()
-    listed = [each.words for each in (await pair.ana.get_disclosure(PROJECT)).entries if each.listed]
-    texts = {"list": listed, "values": pair.model.prompts["WrittenValues"][-1]}
+    texts = {"brief": await pair.ana.brief(PROJECT, "sushi"), "values": pair.model.prompts["WrittenValues"][-1]}
     return {name for name, text in texts.items() if "sushi" in str(text).lower()}
 
 
@@ -51,7 +50,7 @@ async def test_a_copy_is_secret_until_the_person_releases_it(pair: Pair, date: d
 
     [entry] = [each for each in (await pair.ana.profile()).current if each.private]
     await pair.ana.correct(entry.id, "not_private", "release")
-    assert await find_leaks(pair) == {"list", "values"}
+    assert await find_leaks(pair) == {"brief", "values"}
 
 
 async def test_values_that_were_written_from_a_copy_are_withdrawn(pair: Pair) -> None:

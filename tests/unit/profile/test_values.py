@@ -37,7 +37,7 @@ VALUE = "I put zqxvalue before speed."
 
 
 class ScriptedModel:
-    """Extracts `claims` once, and writes `values`. It keeps its prompts by schema, and fails other structured jobs."""
+    """Extracts `claims` once, writes `values`, releases no wording, and fails other jobs. It keeps `prompts`."""
 
     def __init__(self) -> None:
         self.claims: list[dict[str, Any]] = []
@@ -50,6 +50,11 @@ class ScriptedModel:
         if schema.__name__ == "ExtractionResponse":
             claims, self.claims = self.claims, []
             return json.dumps({"statements": claims})
+        if schema.__name__ == "UnrelatedItems":
+            return json.dumps({"unrelated": []})
+        if schema.__name__ == "ScreenedItems":
+            numbers = list(range(1, len(json.loads(messages[-1].content)["items"]) + 1))
+            return json.dumps({"sensitive": [], "sensitive_wording": numbers, "harmless": []})
         if self.meanwhile:
             await self.meanwhile()
         if schema.__name__ != "WrittenValues":
@@ -301,7 +306,6 @@ async def test_an_allergy_is_never_read_as_one_off(pair: Pair) -> None:
 
 async def test_the_account_is_written_in_the_background_and_only_when_due(pair: Pair) -> None:
     assert (pair.scheduled, pair.model.prompts) == (["ana"], {})
-    pair.model.values += [{"text": "Uncited.", "cites": []}, {"text": "Invented.", "cites": [1, 99]}]
     for number in range(6):
         await pair.ana.refresh_values()
         await pair.enter(Preference(subject=f"thing {number}", score=1))
