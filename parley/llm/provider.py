@@ -21,7 +21,7 @@ from pydantic_ai.usage import RequestUsage
 from parley.cost import PricedCost, report_cost
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.llm.prices import price_request
-from parley.llm.provider_errors import TOO_LARGE, classify_error, parse_retry_after
+from parley.llm.provider_errors import NO_CREDIT, TOO_LARGE, classify_error, parse_retry_after
 from parley.llm.queued import estimate_tokens
 from parley.ports import ChatMessage
 from parley.settings import ModelSettings
@@ -199,7 +199,7 @@ def _translate_errors() -> Generator[None]:
     except exceptions.ModelContextWindowExceededError as cause:
         raise LlmTooLarge(TOO_LARGE) from cause
     except exceptions.ModelQuotaExceededError as cause:
-        raise LlmError("The LLM's account has no credit or quota left.") from cause
+        raise LlmError(NO_CREDIT) from cause
     except exceptions.ModelAuthenticationError as cause:
         raise LlmError("The LLM's provider refused the API key.") from cause
     except exceptions.ModelHTTPError as cause:

@@ -11,6 +11,7 @@ from typing import Any
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge
 
 TOO_LARGE = "The request is too large for the LLM's context window or plan."
+NO_CREDIT = "The LLM's account has no credit or quota left."
 
 _LASTING_STATUSES = frozenset({401, 402, 403, 404, 405, 410})
 _ECHOED_FIELDS = ("input", "body", "failed_generation")  # of an error; they repeat the request or the output
@@ -67,7 +68,9 @@ def parse_retry_after(headers: Mapping[str, str]) -> float | None:
 def classify_error(status: int, cause: Exception, retry_after_s: float | None) -> LlmError:
     """Build the error for an HTTP response. It leaves out the provider's words, which can repeat a prompt or a key."""
     text, message = read_error_text(cause), f"The LLM's provider answered with HTTP {status}."
-    if status in _LASTING_STATUSES or "insufficient_quota" in text:
+    if "insufficient_quota" in text or "credits are depleted" in text:  # OpenAI and Gemini, both with HTTP 429
+        return LlmError(NO_CREDIT, status=status)
+    if status in _LASTING_STATUSES:
         return LlmError(message, status=status)
     if status == 413 or _OVERSIZE.search(text):
         return LlmTooLarge(TOO_LARGE, status=status)
