@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from parley.llm.provider import Exchange, ProviderClient
 
 _PROBE = (ChatMessage(role="user", content="Reply with the word OK."),)
+_CUT_OFF = "The LLM's answer was cut off at its token limit."
 _PROBE_INTERVAL_S = 15.0
 _MAX_THROTTLED_S = 100.0  # well over the minute after which a request that fits the rate limit is accepted
 _USUAL_OUTPUT_TOKENS = 1_000
@@ -58,7 +59,7 @@ class LlmEndpoint:
             messages = [describe_schema(schema), *messages]  # Providers cache a prefix that does not change.
         exchange = await self._call(messages)
         if exchange.is_cut_off:
-            raise LlmTooLarge("The LLM's answer was cut off at its token limit.")
+            raise LlmTooLarge(_CUT_OFF)
         return exchange.text
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
@@ -69,7 +70,10 @@ class LlmEndpoint:
         try:
             while piece := await pieces.get():
                 yield piece
-            if call.result().is_cut_off and call.result().text:
+            exchange = call.result()
+            if exchange.is_cut_off and not exchange.text:  # Thinking has used up the limit.
+                raise LlmTooLarge(_CUT_OFF)
+            if exchange.is_cut_off:
                 yield " …"
         finally:
             call.cancel()

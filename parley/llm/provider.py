@@ -88,7 +88,7 @@ class ProviderClient:
             exchange.is_cut_off = response.finish_reason == "length"
         if response.finish_reason == "content_filter":
             raise LlmRefusal("The LLM refused to answer.")
-        if response.finish_reason == "error":
+        if response.finish_reason == "error" or response.state == "incomplete":
             raise LlmError("The LLM's answer broke off.", retryable=True)
 
     def describe_shutdown(self) -> str | None:
