@@ -80,11 +80,12 @@ class ProviderClient:
             else:
                 async with direct.model_request_stream(self._model, prompt, model_settings=self._settings) as events:
                     async for event in events:
-                        if piece := _get_new_text(event):
+                        piece = _get_new_text(event) if exchange.text else _get_new_text(event).lstrip()
+                        if piece:
                             exchange.text += piece
                             on_text(piece)
                     response = events.get()
-            exchange.text, exchange.usage = response.text or "", response.usage
+            exchange.text, exchange.usage = _get_answer(response), response.usage
             exchange.is_cut_off = response.finish_reason == "length"
         if response.finish_reason == "content_filter":
             raise LlmRefusal("The LLM refused to answer.")
@@ -178,6 +179,11 @@ def _convert_messages(messages: Sequence[ChatMessage]) -> list[parts.ModelMessag
         else:
             converted.append(parts.ModelResponse([parts.TextPart(text)]))
     return converted
+
+
+def _get_answer(response: parts.ModelResponse) -> str:
+    """Pydantic AI takes thinking for text if the chat template has put its opening tag in the prompt."""
+    return (response.text or "").rpartition("</think>\n")[2].lstrip()
 
 
 def _get_new_text(event: parts.ModelResponseStreamEvent) -> str:
