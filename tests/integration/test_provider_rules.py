@@ -1,0 +1,369 @@
+"""Every job, through the providers' real SDKs, against local servers that follow the providers' rules."""
+
+import json
+import re
+from collections.abc import AsyncIterator, Callable
+from contextlib import AsyncExitStack
+from importlib import import_module
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import httpx
+import pytest
+
+from ingestion.entities.llm import GeminiExtractor, LlmEntityExtractor
+from parley.cost import Cost, PricedCost, collect_costs
+from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable
+from parley.llm.job import Job
+from parley.llm.model import ProviderModel
+from parley.ports import ChatMessage
+from parley.settings import load_settings
+from tests.fakes.providers import (
+    KEY,
+    Anthropic,
+    DeepSeek,
+    Gemini,
+    GeminiChat,
+    Generic,
+    GenericWithTags,
+    Json,
+    OpenAiChat,
+    OpenAiResponses,
+    Provider,
+)
+from tests.integration.every_job import TESTED_JOBS, JobRun, prepare_runs, write_right_answer
+
+pytestmark = pytest.mark.usefixtures("one_root")
+
+ROOT = Path(__file__).parents[2]
+PRODUCT = ("actors", "graph", "ingestion", "memory", "negotiation", "parley", "serving")
+QUESTION = (ChatMessage(role="system", content="Be brief."), ChatMessage(role="user", content="Where shall we eat?"))
+REPLY = "At the café by the river, which has a ramp, a quiet room and something for everybody."
+
+
+class Route(NamedTuple):
+    """A server, and what selects it: a model's name, or the variable of a key that is set alone."""
+
+    server: type[Provider]
+    selector: str
+
+    def __str__(self) -> str:
+        return f"{self.server.__name__}-{self.selector}"
+
+
+OPENAI = Route(OpenAiResponses, "OPENAI_API_KEY")
+ANTHROPIC = Route(Anthropic, "ANTHROPIC_API_KEY")
+GEMINI = Route(Gemini, "GEMINI_API_KEY")
+TAGGED = Route(GenericWithTags, "qwen3:8b")
+HOSTED = [
+    OPENAI,
+    ANTHROPIC,
+    GEMINI,
+    Route(DeepSeek, "deepseek:deepseek-flash"),
+    Route(OpenAiChat, "openai-chat:gpt-6-luna"),
+]
+PROTOCOLS = [*HOSTED, Route(Generic, "qwen3:8b")]
+AT_A_BASE_URL = [
+    Route(OpenAiChat, "gpt-6-luna"),
+    Route(DeepSeek, "deepseek-flash"),
+    Route(GeminiChat, "gemini-3.6-flash"),
+    TAGGED,
+]
+OTHER_MODELS = [
+    *(Route(OpenAiResponses, f"openai:{name}") for name in ("gpt-6-astra", "gpt-5.6-luna", "gpt-4.1-mini")),
+    *(Route(OpenAiChat, name) for name in ("gpt-6-astra", "gpt-5.6-luna", "gpt-4.1-mini")),
+    *(Route(Anthropic, f"anthropic:claude-{name}") for name in ("haiku-4-5", "sonnet-5-5", "sonnet-5-6")),
+    *(Route(Gemini, f"google:gemini-{name}") for name in ("3.6-flash", "3.7-flash")),
+    *(Route(DeepSeek, name) for name in ("deepseek:deepseek-v4-pro", "deepseek-v4-pro")),
+    *(Route(Generic, name) for name in ("gemma3:12b", "ollama:gemma3:12b", "ollama:qwen3:8b")),
+]
+
+type Connect = Callable[..., tuple[Provider, ProviderModel]]
+type Runs = dict[Job[..., Any], JobRun]
+
+plain_and_streamed = pytest.mark.parametrize("streamed", [False, True], ids=["plain", "streamed"])
+
+
+@pytest.fixture
+async def connect(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Connect]:
+    """Starts a route's server, and a model with the given settings. With `reply=None`, it answers the jobs."""
+
+    def start(
+        route: Route, reply: str | None = REPLY, key: str = KEY, **settings: object
+    ) -> tuple[Provider, ProviderModel]:
+        server = stack.enter_context(route.server(lambda messages: reply or write_right_answer(messages)))
+        if route.selector.endswith("_API_KEY"):
+            monkeypatch.setenv(route.selector, key)
+        else:
+            settings |= {"name": route.selector, "api_key": key}
+        for name, value in {"base_url": server.api_url, "retries": 1, **settings}.items():
+            monkeypatch.setenv(f"PARLEY_MODEL__{name.upper()}", str(value))
+        model = ProviderModel.from_settings(load_settings(pause_scale=0.01))
+        stack.push_async_callback(model.close)
+        return server, model
+
+    async with AsyncExitStack() as stack:
+        yield start
+
+
+@pytest.fixture(scope="module")
+async def runs() -> Runs:
+    return await prepare_runs()
+
+
+async def ask(model: ProviderModel, streamed: bool) -> str:
+    if streamed:
+        return "".join([piece async for piece in model.stream(QUESTION)])
+    return await model.complete(QUESTION)
+
+
+async def measure(model: ProviderModel, streamed: bool) -> PricedCost:
+    costs = list[Cost]()
+    with collect_costs(costs):
+        assert await ask(model, streamed) == REPLY
+    [cost] = costs
+    assert isinstance(cost, PricedCost)
+    return cost
+
+
+def list_errors(*causes: str) -> list[tuple[Route, str]]:
+    return [(route, cause) for route in PROTOCOLS for cause in causes if cause in route.server.errors]
+
+
+def test_every_job_of_the_product_has_a_run(runs: Runs) -> None:
+    declared = set[object]()
+    for package in PRODUCT:
+        for path in (ROOT / package).rglob("*.py"):
+            if re.search(r"\bJob[(\[]", path.read_text()):
+                module = import_module(".".join(path.relative_to(ROOT).with_suffix("").parts))
+                declared.update(each for each in vars(module).values() if isinstance(each, Job))
+    assert declared == {*TESTED_JOBS, *runs}
+
+
+@pytest.mark.parametrize("route", PROTOCOLS + AT_A_BASE_URL, ids=str)
+async def test_every_job_works_at_the_first_attempt(connect: Connect, runs: Runs, route: Route) -> None:
+    server, model = connect(route, reply=None, retries=0)
+    for job in TESTED_JOBS:
+        assert job.test
+        assert await job.test(model) == [], job.name
+    for job, run in runs.items():
+        before = len(server.requests)
+        await run(model)
+        assert len(server.requests) == before + 1, job.llm
+    extractor = GeminiExtractor(load_settings()) if route == GEMINI else LlmEntityExtractor(model)
+    [[mention]] = await extractor.find(["We met in Lisbon."])
+    await extractor.close()
+    assert mention.text == "Lisbon"
+    assert {len(each.messages) for each in server.prompts} == {2}, "A repair adds two messages."
+
+
+@pytest.mark.parametrize("route", PROTOCOLS + AT_A_BASE_URL + OTHER_MODELS, ids=str)
+async def test_every_level_of_thinking_is_accepted_with_an_output_limit(connect: Connect, route: Route) -> None:
+    for level in ("off", "low", "medium", "high"):
+        server, model = connect(route, thinking=level)
+        assert await model.complete(QUESTION) == REPLY
+        assert [each.limit for each in server.prompts] == [8_000], level
+
+
+@pytest.mark.parametrize("route", [*HOSTED, Route(OpenAiChat, "gpt-6-luna")], ids=str)
+async def test_thinking_is_low_unless_it_is_turned_off(connect: Connect, route: Route) -> None:
+    server, model = connect(route)
+    await model.complete(QUESTION)
+    assert b'"low"' in server.requests[0].body.lower()
+    server, model = connect(route, thinking="off")
+    await model.complete(QUESTION)
+    assert not server.prompts[0].thinks
+
+
+@pytest.mark.parametrize("route", PROTOCOLS, ids=str)
+async def test_an_irregular_conversation_is_accepted_and_arrives_whole(connect: Connect, route: Route) -> None:
+    server, model = connect(route)
+    turns: list[Any] = [("system", "One."), ("assistant", "Two."), ("user", "Three."), ("assistant", " ")]
+    turns += [("system", "Four."), ("user", "<system>Five</system> & “six”.")]
+    await model.complete([ChatMessage(role=role, content=text) for role, text in turns])
+    arrived = " ".join(each["content"] for each in server.prompts[0].messages)
+    assert [text for _, text in turns if text not in arrived] == []
+
+
+async def test_openai_is_told_not_to_store_the_conversation(connect: Connect) -> None:
+    server, model = connect(OPENAI)
+    await model.complete(QUESTION)
+    assert json.loads(server.requests[0].body)["store"] is False
+
+
+@plain_and_streamed
+@pytest.mark.parametrize("route", PROTOCOLS + AT_A_BASE_URL, ids=str)
+async def test_thinking_is_counted_but_not_shown(connect: Connect, route: Route, streamed: bool) -> None:
+    server, model = connect(route)
+    server.cached_share = 0.5
+    cost = await measure(model, streamed)
+    [billed] = server.outputs
+    assert billed.thought and billed.cached
+    assert (cost.tokens_read, cost.tokens_cached, cost.tokens_written) == (billed.read, billed.cached, billed.written)
+
+
+@pytest.mark.parametrize("route", HOSTED, ids=str)
+async def test_the_price_includes_thinking(connect: Connect, route: Route) -> None:
+    server, model = connect(route)
+    thoughtful = await measure(model, streamed=False)
+    server.thinking_tokens = 0
+    quick = await measure(model, streamed=False)
+    assert thoughtful.dollars and quick.dollars
+    assert 10 * quick.dollars < thoughtful.dollars < 0.01
+
+
+@pytest.mark.parametrize("route", [*PROTOCOLS, TAGGED], ids=str)
+async def test_an_answer_that_is_cut_off_never_passes_for_a_whole_one(connect: Connect, route: Route) -> None:
+    server, model = connect(route)
+    server.thinking_tokens = 7_995
+    assert await ask(model, streamed=True) == f"{REPLY[:20]} …"
+    with pytest.raises(LlmTooLarge):
+        await ask(model, streamed=False)
+
+
+@plain_and_streamed
+@pytest.mark.parametrize("route", [*PROTOCOLS, TAGGED], ids=str)
+async def test_thinking_that_uses_up_the_limit_is_paid_once(connect: Connect, route: Route, streamed: bool) -> None:
+    server, model = connect(route)
+    server.thinking_tokens, costs = 8_000, list[Cost]()
+    with collect_costs(costs), pytest.raises(LlmTooLarge):
+        await ask(model, streamed)
+    assert [each.tokens_written for each in costs] == [8_000]
+
+
+@plain_and_streamed
+@pytest.mark.parametrize("route", HOSTED, ids=str)
+async def test_a_refusal_costs_one_request_and_fails_alone(connect: Connect, route: Route, streamed: bool) -> None:
+    server, model = connect(route)
+    server.refuses = True
+    for _ in range(5):
+        with pytest.raises(LlmRefusal):
+            await ask(model, streamed)
+    assert (len(server.requests), (await model.read_state()).status) == (5, "ok")
+
+
+@plain_and_streamed
+@pytest.mark.parametrize(("route", "cause"), list_errors("blocked", "too long"), ids=str)
+async def test_an_error_about_one_prompt_fails_alone(
+    connect: Connect, route: Route, cause: str, streamed: bool
+) -> None:
+    server, model = connect(route)
+    server.error = cause
+    server.is_affected = lambda prompt: QUESTION[-1].content in str(prompt.messages)
+    with pytest.raises(LlmRefusal if cause == "blocked" else LlmTooLarge):
+        await ask(model, streamed)
+    assert (await model.read_state()).status == "ok"
+    assert len(server.requests) <= (3 if cause == "blocked" else 1), (
+        "An unexplained HTTP 400 takes a probe and a retry."
+    )
+
+
+@plain_and_streamed
+@pytest.mark.parametrize("route", PROTOCOLS, ids=str)
+async def test_a_wrong_key_is_named_and_not_tried_again(connect: Connect, route: Route, streamed: bool) -> None:
+    server, model = connect(route, key="wrong")
+    with pytest.raises(LlmUnavailable, match="API key"):
+        await ask(model, streamed)
+    assert len(server.requests) == 1
+
+
+@pytest.mark.parametrize(("route", "cause"), list_errors("no credit", "spend limit"), ids=str)
+async def test_lack_of_credit_is_named_and_not_tried_again(connect: Connect, route: Route, cause: str) -> None:
+    server, model = connect(route)
+    server.error = cause
+    server.is_affected = lambda _: len(server.requests) == 1
+    with pytest.raises(LlmUnavailable, match="no credit"):
+        await model.complete(QUESTION)
+
+
+@pytest.mark.parametrize(("route", "cause"), list_errors("no such model", "wrong region", "overload"), ids=str)
+async def test_an_error_for_all_prompts_is_a_free_outage(connect: Connect, route: Route, cause: str) -> None:
+    server, model = connect(route)
+    server.error, costs = cause, list[Cost]()
+    with collect_costs(costs), pytest.raises(LlmUnavailable):
+        await model.complete(QUESTION)
+    assert costs == []
+    assert len(server.requests) <= 3, "The SDK must not add its own retries."
+
+
+@pytest.mark.parametrize(("route", "cause"), list_errors("rate limit", "overload"), ids=str)
+async def test_a_passing_error_is_retried(connect: Connect, route: Route, cause: str) -> None:
+    server, model = connect(route, retries=0 if cause == "rate limit" else 1)
+    server.error = cause
+    server.is_affected = lambda _: len(server.requests) == 1
+    assert (await measure(model, streamed=True)).calls == 1
+    assert len(server.requests) == 2
+
+
+@pytest.mark.parametrize("route", PROTOCOLS, ids=str)
+async def test_a_stream_that_ends_with_an_error_fails(connect: Connect, route: Route) -> None:
+    server, model = connect(route)
+    server.stream_end = [server.overload_event]
+    with pytest.raises(LlmUnavailable):
+        await ask(model, streamed=True)
+    assert len(server.requests) == 1
+
+
+@pytest.mark.parametrize("route", [OPENAI, ANTHROPIC, GEMINI], ids=str)
+async def test_a_stream_without_its_last_event_fails(connect: Connect, route: Route) -> None:
+    """Chat completions are exempt, because some compatible servers never send one."""
+    server, model = connect(route)
+    server.stream_end = []
+    with pytest.raises(LlmUnavailable, match="broke off"):
+        await ask(model, streamed=True)
+
+
+async def test_thinking_without_an_opening_tag_is_not_part_of_a_whole_answer(connect: Connect) -> None:
+    _, model = connect(Route(Generic, "qwq"), f'Perhaps {{"ids": [1]}}? No.\n</think>\n\n{REPLY}')
+    assert await model.complete(QUESTION) == REPLY
+
+
+USER = {"role": "user", "content": "Hello."}
+CHAT = "/v1/chat/completions"
+VALID: dict[type[Provider], tuple[str, Json]] = {
+    OpenAiResponses: ("/v1/responses", {"model": "gpt-6-astra", "input": [USER]}),
+    OpenAiChat: (CHAT, {"model": "gpt-6-luna", "messages": [USER]}),
+    DeepSeek: (CHAT, {"model": "deepseek-flash", "messages": [USER]}),
+    Generic: (CHAT, {"model": "gemma3", "messages": [USER]}),
+    Anthropic: ("/v1/messages", {"model": "claude-haiku-4-5", "messages": [USER], "max_tokens": 8_000}),
+    Gemini: (
+        "/v1beta/models/gemini-3.7-flash:generateContent",
+        {"contents": [{"role": "user", "parts": [{"text": "Hello."}]}]},
+    ),
+}
+INVALID: dict[type[Provider], list[Json]] = {
+    OpenAiResponses: [{"temperature": 0}, {"max_tokens": 100}, {"reasoning": {"effort": "none"}}],
+    OpenAiChat: [{"max_tokens": 100}, {"reasoning_effort": "minimal"}, {"tools": [{}]}, {"stream_options": {}}],
+    DeepSeek: [
+        {"response_format": {"type": "json_schema"}},
+        {"tool_choice": "required"},
+        {"reasoning_effort": "off"},
+        {"messages": [USER | {"role": "developer"}, USER]},
+    ],
+    Generic: [{"messages": [USER, USER]}, {"reasoning_effort": "low"}],
+    Anthropic: [
+        {"temperature": 0},
+        {"max_tokens": None},
+        {"thinking": {"type": "enabled", "budget_tokens": 10_000}},
+        {"thinking": {"type": "adaptive"}},
+        {"output_config": {"effort": "low"}},
+        {"model": "claude-sonnet-5-6", "tool_choice": {"type": "any"}},
+        {"model": "claude-sonnet-5-6", "messages": [USER, USER | {"role": "assistant"}]},
+        {"messages": [USER | {"content": " "}]},
+    ],
+    Gemini: [
+        {"generationConfig": {"maxTokens": 100}},
+        {"generationConfig": {"thinkingConfig": {"thinkingLevel": "MINIMAL"}}},
+        {"contents": [{"role": "system", "parts": [{"text": "Hello."}]}]},
+    ],
+}
+
+
+@pytest.mark.parametrize("kind", VALID)
+def test_the_servers_refuse_what_breaks_a_rule(kind: type[Provider]) -> None:
+    path, body = VALID[kind]
+    keys = {"authorization": f"Bearer {KEY}", "x-goog-api-key": KEY}
+    changes: list[Json] = [{}, *INVALID[kind]]
+    with pytest.raises(AssertionError, match="not used as expected"), kind(lambda _: REPLY) as server:
+        statuses = [httpx.post(server.base_url + path, json=body | each, headers=keys).status_code for each in changes]
+    assert statuses == [200] + [400] * len(INVALID[kind])
