@@ -71,6 +71,7 @@ nav:
       - reference/privacy.md
       - reference/roles.md
       - reference/offline.md
+      - reference/text-queue.md
       - reference/formats.md
       - reference/integrations.md
       - reference/studies.md
