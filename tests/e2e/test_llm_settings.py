@@ -36,7 +36,7 @@ def test_every_process_follows_the_connection(client: ApiClient, endpoint: Model
     dollars = (0.1 * estimate["input_tokens"] + 0.5 * estimate["output_tokens"]) / 1e6
     assert (estimate["files"], estimate["cost"]) == (1, pytest.approx(dollars))
     assert_accepted(client.http.put(url, json={"running": True}))
-    wait_for(lambda: client.http.get(url).json()["progress"] == 1, "the file is read again")
+    wait_for(lambda: client.http.get(url).json()["files"] == 0, "the file is read again")
     [prompt] = [each.prompt for each in endpoint.requests if OPERA in each.prompt]
     assert "liquorice" not in prompt and 0.7 < estimate["input_tokens"] / (len(prompt) / 4) < 1.5
     assert [each["value"]["subject"] for each in client.profile(ada)["entries"]] == ["opera"]
@@ -52,21 +52,23 @@ def test_every_process_follows_the_connection(client: ApiClient, endpoint: Model
     assert not [each for each in endpoint.requests if "trombones" in each.prompt]
 
 
-def test_an_upload_and_a_chat_are_read_again_after_an_outage(
+def test_an_upload_and_a_chat_wait_until_an_outage_ends(
     server: RunningServer, client: ApiClient, endpoint: ModelEndpoint
 ) -> None:
     uploader, chatter = client.create_group("outage", {"ada": {}, "bo": {}})
     client.http.put("/settings/llm", json={"base_url": endpoint.base_url, "name": "flaky"}).raise_for_status()
     endpoint.script = lambda _: ErrorReply(503)
-    [file] = client.upload(uploader, {"a.md": OPERA})
-    assert "will read it again" in file["warning"] and client.ask(chatter, OPERA)["fallbacks"]
+    sent = client.http.post("/upload", data={"person": uploader}, files={"files": ("a.md", OPERA.encode())})
+    url = f"/uploads/{sent.json()['upload_id']}"
+    wait_for(lambda: "Waiting for the LLM" in client.http.get(url).text, "the upload says that it waits")
+    assert "waits in the queue" in client.ask(chatter, OPERA)["answer"]
     endpoint.script = reply
 
-    def is_healed(task: str, person: str) -> bool:
-        expedite_job(server, f"{task}/{person}")
+    def is_healed(person: str) -> bool:
+        expedite_job(server, f"read_text/{person}")
         return [each["value"].get("subject") for each in client.profile(person)["entries"]] == ["opera"]
 
-    wait_for(lambda: is_healed("reread", uploader) and is_healed("write_values", chatter), "both are read again")
+    wait_for(lambda: is_healed(uploader) and is_healed(chatter), "both are read")
 
 
 def test_the_key_goes_only_to_its_url(server: RunningServer, client: ApiClient, endpoint: ModelEndpoint) -> None:

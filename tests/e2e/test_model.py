@@ -302,13 +302,6 @@ def test_a_chat_message_reaches_the_llm_extractor(client: ApiClient) -> None:
     assert [entry["value"]["text"] for entry in client.profile(uid)["entries"]] == ["No ladders"]
 
 
-def test_the_upload_report_shows_a_fallback(client: ApiClient, model: Model, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(model, "down", True)
-    (file,) = client.upload(client.create_person("unlucky"), {"me.md": LIKES_SUSHI})
-    assert ([each["job"] for each in file["fallbacks"]], file["rejected"]) == (["extract"], {})
-    assert "without the LLM" in file["warning"]
-
-
 def test_exhausted_budget_falls_back_to_offline(client: ApiClient, endpoint: ModelEndpoint) -> None:
     client.create_group("thrift", {"ida": {"a.md": f"{LIKES_SUSHI}I ramble.\n"}})
     asked = len(endpoint.requests)

@@ -10,14 +10,11 @@ import pytest
 from actors.twin import Twin
 from ingestion.events.normalise import ChatTurnInput, build_message_draft
 from parley.extraction import Author, ExtractedStatement, Extraction, ProfileUpdate, SourceText
-from parley.fallback import Fallback
 from parley.journal import Draft
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.food import Allergy
 from tests.fakes.events import make_chat_turn
 from tests.unit.actors.world import TwinWorld
-
-FALLBACK = Fallback(job="extract", reason="The model is unavailable.")
 
 
 class ScriptedExtractor:
@@ -36,7 +33,7 @@ class ScriptedExtractor:
         if self.crashes:
             raise RuntimeError("crash")
         if source.text == "Hello":
-            return Extraction(rejected={"quote_not_found": 1}, fallback=FALLBACK)
+            return Extraction()
         allergen, _, replaced = source.text.partition(" not ")
         statement = Statement(
             value=Allergy(allergen=allergen),
@@ -86,14 +83,13 @@ async def test_a_message_is_extracted_once_even_if_it_states_nothing(
     await asyncio.gather(twin.profile(), twin.profile(), twin.observe([]))
     recorded = await report(await world.twin("ana"), greeting)
     assert [source.text for source in extractor.texts] == ["Hello", "egg"]
-    assert (recorded.entries, recorded.rejected, recorded.fallback) == ((), {"quote_not_found": 1}, FALLBACK)
+    assert recorded == ProfileUpdate()
 
 
 async def test_extraction_resumes_after_crash(world: TwinWorld, extractor: ScriptedExtractor) -> None:
     await send(world, "egg")
     extractor.crashes = True
-    with pytest.raises(RuntimeError):
-        await world.twin("ana")
+    assert await (await world.twin("ana")).has_waiting_text()
     extractor.crashes = False
     assert [entry.quote for entry in (await (await world.twin("ana")).profile()).entries] == ["egg"]
 

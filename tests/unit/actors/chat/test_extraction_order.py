@@ -86,7 +86,10 @@ async def test_a_statement_survives_a_crash_after_the_answer() -> None:
     owner.cancel()
     await asyncio.wait([owner])
     extractor.released.set()
+    world.dependencies = replace(world.dependencies, queue_messages=(queue := AsyncMock()))
     successor = await world.twin("ana")
+    await successor.profile()
+    await successor.read_messages(queue.call_args.args[1])
     assert len((await successor.profile()).constraints) == 1
     assert "Recorded: Allergic to sesame" in (await successor.reply("of ana", "m1")).text
     assert len(extractor.prompts) == 1
