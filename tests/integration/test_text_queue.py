@@ -19,6 +19,8 @@ from ingestion.replacements.store import ReplacementStore
 from memory.journal.uploads import FileKey, FileStatus
 from memory.postgres import Connection
 from memory.text_queue.store import TextQueue
+from negotiation.journal import RoomJournal
+from negotiation.room import Room
 from parley.errors import LlmRefusal, LlmUnavailable, RetrievalError, SyncError
 from parley.events.project import PassageShared
 from parley.events.twin import Forgotten, WordsPosted
@@ -32,8 +34,9 @@ from serving.ingestion_composition import build_ingestion_stores
 from serving.projection.projector import Projector
 from serving.text_queue.job import MAX_FAILURES_IN_A_ROW, QueueReader
 from serving.workers.hosts import build_projector_dependencies
-from serving.workers.recounts import RECOUNT_TASK
+from serving.workers.recounts import RECOUNT_TASK, RoomChecks
 from tests.fakes.extraction import ScriptedExtraction, answer_extraction, claim
+from tests.fakes.room_people import ScriptedTwin, issue, make_config
 from tests.fakes.twin_handle import make_handle
 from tests.integration.test_eraser import make_eraser
 from tests.integration.test_llm_import import build_file, receive
@@ -221,6 +224,28 @@ async def test_a_model_that_fails_on_everything_costs_few_calls_and_one_line(
     assert [failed for _, failed in await ana.list_unread()] == ["many"]
     await ana.redrive()
     assert not await ana.list_unread() and await ana.list_subjects() == ["raw fish"]
+
+
+@pytest.mark.parametrize("is_down", [False, True])
+async def test_no_result_is_firm_against_an_allergy_that_was_just_posted(ana: Writer, is_down: bool) -> None:
+    adapters, twins = ana.harness.adapters, {ana.uid: ana.twin, "ben": ScriptedTwin("ben", {"peanuts": 5})}
+    config = make_config(tuple(twins), {"wait_for_people": True, "issues": [issue("snack", "peanuts", "apples")]})
+    config = config.replace(proposal=config.proposal.replace(room=ana.uid, project=ana.project))
+
+    async def count() -> tuple[int, bool, bool]:
+        await RoomChecks(adapters, Mock()).follow_queues()
+        journal = RoomJournal(ana.uid, adapters.journal, adapters.leases, adapters.clock, "test")
+        verdict = await Room(config, twins, journal).run()
+        assert verdict.winner
+        return journal.history.current.number, ("snack", "peanuts") in verdict.winner.parts, verdict.provisional
+
+    await ana.append(WordsPosted(project=ana.project, text="I am allergic to peanuts."))
+    if is_down:
+        ana.model.error = LlmUnavailable("It is down.")
+        assert await count() == await count() == (1, True, True)
+        ana.model.error = None
+        await ana.drain()
+    assert (await count())[:2] == (2 if is_down else 1, False)
 
 
 async def test_small_files_share_a_request(ana: Writer) -> None:
