@@ -223,7 +223,6 @@ async def test_unreleased_reasons_and_values_reach_only_their_person_and_the_jud
     public.append((await pair.ana.brief(PROJECT, "dinner")).model_dump_json())
     public.append(str(await pair.world.journal.read(f"room/{await pair.decide()}")))
     private.append(str(pair.model.prompts.pop("Judgements")))
-    del pair.model.prompts["ScreenedItems"], pair.model.prompts["UnrelatedItems"]  # These return only numbers.
 
     assert all(marker in text for marker in ("zqxreason", "zqxown", "zqxvalue") for text in private)
     assert all("sushi" in text for text in public[1:])
