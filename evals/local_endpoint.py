@@ -8,9 +8,14 @@ from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any, NamedTuple, Self, override
 
-from parley.ports import ToolCall
-
 _HEAD = {"id": "0", "created": 0, "model": "scripted"}
+
+
+class ToolCall(NamedTuple):
+    """A scripted call of a tool."""
+
+    name: str
+    arguments: Mapping[str, object]
 
 
 class EndpointResponse(NamedTuple):

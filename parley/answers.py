@@ -5,7 +5,6 @@ from typing import Literal
 from pydantic import Field
 
 from parley.cost import Cost
-from parley.fallback import Fallback
 from parley.profile.values import ProfileValue
 from parley.records import Evidence, Value
 
@@ -17,7 +16,7 @@ class PageLink(Value):
     fragment: str = Field(pattern="^#/", description="For example `#/rooms/ID`.")
 
 
-AnswerKind = Literal["generated", "profile", "search", "unknown", "recorded", "command"]
+AnswerKind = Literal["generated", "profile", "search", "unknown", "recorded", "command", "unanswered"]
 """How an answer was made.
 
 - `generated`: written by the LLM.
@@ -26,6 +25,7 @@ AnswerKind = Literal["generated", "profile", "search", "unknown", "recorded", "c
 - `unknown`: the twin does not know.
 - `recorded`: the message asked nothing, and the answer says what was recorded from it.
 - `command`: the result of a request to forget, to keep private, to share, not to use, or to undo.
+- `unanswered`: the LLM failed. The text says so, and has any search results.
 """
 
 Action = Literal["forget", "keep_private", "share", "do_not_use", "undo"]
@@ -64,8 +64,6 @@ class Answer(Value):
         evidence: Everything that the text uses or names. Erasing any of it erases the answer.
         missing_sources: The stores that could not be searched.
         recorded: What the message changed in the profile.
-        fallbacks: The jobs that were done offline although an LLM is configured.
-        rejected: The number of LLM results that failed a check, by reason.
         importing: An import was still running.
         pick_list: The list that the text asks to pick from.
         links: The rooms that the answer is about, and the pages where the person can go on.
@@ -77,8 +75,6 @@ class Answer(Value):
     evidence: tuple[Evidence, ...] = ()
     missing_sources: tuple[str, ...] = ()
     recorded: tuple[RecordedEntry, ...] = ()
-    fallbacks: tuple[Fallback, ...] = ()
-    rejected: dict[str, int] = Field(default_factory=dict)
     importing: bool = False
     pick_list: PickList | None = None
     links: tuple[PageLink, ...] = ()

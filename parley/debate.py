@@ -2,8 +2,6 @@
 
 from typing import Literal
 
-from pydantic import Field
-
 from parley.ballots import IssueStance, Move, SealedBallot, SealedStance
 from parley.cost import Cost
 from parley.errors import LlmFailure
@@ -96,13 +94,11 @@ class Speech(Value):
     Attributes:
         cost: The LLM usage, which counts towards the debate's token budget.
         llm_failure: Why the speaker says nothing.
-        rejected: The number of discarded moves, by reason.
     """
 
     moves: tuple[Move, ...] = ()
     cost: Cost = Cost()
     llm_failure: LlmFailure | None = None
-    rejected: dict[str, int] = Field(default_factory=dict)
 
 
 StopReason = Literal["agreement", "no_new_move", "token_budget", "deadline"]

@@ -127,13 +127,11 @@ class MatchResult(Value):
         shifts: What the request's `news` change.
         read: The IDs of the evidence that an LLM was shown. Empty if none was asked.
         llm_failure: Why only typed limits were checked.
-        rejected: The number of discarded LLM judgements, by reason.
     """
 
     assessments: tuple[Assessment, ...]
     shifts: dict[MatchOption, Shift] = Field(default_factory=dict)
     read: frozenset[str] = frozenset()
-    rejected: dict[str, int] = Field(default_factory=dict)
     llm_failure: LlmFailure | None = None
 
 

@@ -1,11 +1,10 @@
 """Ports: the Protocols that adapters implement, and through which packages of one layer use each other."""
 
-import json
 from collections.abc import AsyncGenerator, Sequence
 from datetime import datetime
 from typing import Any, Protocol, runtime_checkable
 
-from pydantic import Field, JsonValue
+from pydantic import Field
 from pydantic.alias_generators import to_snake
 
 from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
@@ -295,23 +294,6 @@ class Tool(Value):
     def get_name(cls) -> str:
         """Return the tool's name: that of its class, in snake case."""
         return to_snake(cls.__name__)
-
-
-class ToolCall(Value):
-    """An LLM's request to run a tool.
-
-    Attributes:
-        arguments: An object or JSON text, not yet validated.
-    """
-
-    id: str = ""
-    name: str
-    arguments: JsonValue = Field(default_factory=dict)
-
-    @property
-    def arguments_json(self) -> str:
-        """The arguments as JSON text."""
-        return self.arguments if isinstance(self.arguments, str) else json.dumps(self.arguments, ensure_ascii=False)
 
 
 class ChatMessage(Value):

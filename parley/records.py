@@ -1,7 +1,7 @@
 """Core records: memories, graph facts and the evidence that refers to them."""
 
 from datetime import datetime
-from typing import Any, ClassVar, Literal, Self
+from typing import Any, Literal, Self
 
 from pydantic import AwareDatetime, BaseModel, ConfigDict, Field
 
@@ -10,9 +10,6 @@ from parley.identity import Address
 
 class Value(BaseModel):
     """Base class of immutable models that reject unknown fields."""
-
-    answer_scale: ClassVar[int] = 1
-    """As an LLM's answer, it may take this many times the usual number of tokens."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 

@@ -4,6 +4,7 @@ import json
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import partial
 from itertools import chain, zip_longest
 
 from pydantic import Field
@@ -11,8 +12,7 @@ from pydantic import Field
 from actors.briefing.members import MemberBrief
 from actors.moves.citations import is_supported
 from parley.decisions import LoggedDecision
-from parley.errors import LlmError
-from parley.llm.answers import ask
+from parley.llm.answers import ask_and_read, require_numbers
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.tastes import Leaning, Preference
@@ -112,12 +112,17 @@ async def _compare_with_llm(model: ChatModel, request: ComparisonRequest) -> Com
         ChatMessage(role="system", content=_PROMPT),
         ChatMessage(role="user", content=json.dumps(data, ensure_ascii=False)),
     ]
-    draft = await ask(model, messages, ComparedViews)
+    return await ask_and_read(model, messages, ComparedViews, partial(_read_views, quotes, decisions))
+
+
+def _read_views(
+    quotes: Mapping[int, PublicQuote], decisions: Mapping[int, LoggedDecision], draft: ComparedViews
+) -> Comparison:
+    require_numbers(draft.unrelated, quotes, "statement")
+    require_numbers((each.settled_by for each in draft.points if each.settled_by), decisions, "decision")
     points = [_resolve_point(each, quotes, decisions) for each in draft.points]
-    if points and not any(points):
-        raise LlmError("none of the model's points rested on the members' words")
-    unrelated = frozenset(quotes[number].text for number in draft.unrelated if number in quotes)
-    return Comparison([each for each in points if each and _has_several_voices(each)], unrelated)
+    unrelated = frozenset(quotes[number].text for number in draft.unrelated)
+    return Comparison(list(filter(_has_several_voices, points)), unrelated)
 
 
 def _select_quotes(members: Sequence[MemberBrief]) -> list[PublicQuote]:
@@ -136,13 +141,13 @@ def _list_quotes(member: MemberBrief) -> list[PublicQuote]:
 
 def _resolve_point(
     point: DraftPoint, quotes: Mapping[int, PublicQuote], decisions: Mapping[int, LoggedDecision]
-) -> BriefPoint | None:
-    """Return None if a side cites nothing real. Without that side, a dispute would read as an agreement."""
+) -> BriefPoint:
     sides = []
     for side in point.sides:
+        require_numbers(side.cites, quotes, "statement")
         cited = tuple(quote for number, quote in quotes.items() if number in side.cites)
         if not cited:
-            return None
+            raise ValueError("each side must cite a statement")
         view = side.view if is_supported(side.view, [each.text for each in cited]) else ""
         sides.append(BriefSide(view=view, quotes=cited))
     settled_by = next((each.id for number, each in decisions.items() if number == point.settled_by), None)

@@ -15,7 +15,7 @@ from actors.moves.citations import is_supported
 from actors.moves.sources import MIN_COSINE, find_echoed, fit_sources
 from actors.profile.disclosure import DisclosurePolicy
 from parley.arguments import Source
-from parley.llm.answers import ask
+from parley.llm.answers import ask_and_read, require_numbers
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
@@ -81,11 +81,15 @@ async def _answer_with_llm(model: ChatModel, name: str, question: str, cosines: 
         ChatMessage(role="system", content=_PROMPT),
         ChatMessage(role="user", content=json.dumps(data, ensure_ascii=False)),
     ]
-    reply = await ask(model, messages, InquiryReply)
-    cited = tuple(source for number, source in sources.items() if number in reply.cites)
-    if cited and is_supported(reply.answer, [name, question, *(each.text for each in cited)]):
-        return _Reply(cited, reply.answer)
-    return _Reply(cited)
+
+    def read(reply: InquiryReply) -> _Reply:
+        require_numbers(reply.cites, sources, "statement")
+        cited = tuple(source for number, source in sources.items() if number in reply.cites)
+        if cited and is_supported(reply.answer, [name, question, *(each.text for each in cited)]):
+            return _Reply(cited, reply.answer)
+        return _Reply(cited)
+
+    return await ask_and_read(model, messages, InquiryReply, read)
 
 
 async def _quote_closest(name: str, question: str, cosines: Mapping[Source, float]) -> _Reply:

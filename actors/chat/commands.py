@@ -17,6 +17,7 @@ from actors.chat.confirmation import (
     REST_NOT_RECORDED,
     describe_confidential,
     describe_entries,
+    describe_failure,
     describe_unused,
 )
 from actors.chat.interface import AnswerRequest, CommandTarget, Selection
@@ -33,7 +34,7 @@ from actors.profile.sentence_types import is_question_sentence, keep_statements
 from actors.profile.validity import is_outdated
 from parley.answers import Answer, PickList
 from parley.commands import Command
-from parley.errors import RetrievalError
+from parley.errors import LlmError, RetrievalError
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten, PreferenceStated, Remainder
 from parley.extraction import ProfileUpdate
@@ -127,13 +128,15 @@ class CommandRunner:
         candidates = await asyncio.to_thread(self._list_candidates, self.fold.profile.entries, sources, similar)
         selection = Selection()
         if candidates:
-            selection = await self.dependencies.answerer.select_targets(self.request, self.command, candidates)
+            try:
+                selection = await self.dependencies.answerer.select_targets(self.request, self.command, candidates)
+            except LlmError as error:
+                return self._decline(Answer(text=f"I have not done that. {describe_failure(error)}"))
         answer, drafts = await self._apply(selection, candidates, sources)
         drafts = [*drafts, *self._settle_unread(selection)]
         if self._has_unrecorded_rest():
             answer = answer.replace(text=f"{answer.text}\n{REST_NOT_RECORDED}", links=(*answer.links, LIMITS_LINK))
-        fallbacks = [selection.fallback] if selection.fallback else []
-        return CommandResult(answer.replace(rejected=selection.rejected, fallbacks=fallbacks), drafts)
+        return CommandResult(answer, drafts)
 
     async def apply_picked(self, keys: Sequence[str]) -> CommandResult:
         """Apply the command to exactly the targets that the owner has picked from a list."""

@@ -9,6 +9,7 @@ from actors.profile.citations import describe_entry
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from parley.answers import PageLink, RecordedEntry
+from parley.errors import LlmError, LlmUnavailable
 from parley.extraction import ProfileUpdate
 from parley.profile.claims import identify_claim
 from parley.profile.entries import ProfileEntry
@@ -83,6 +84,13 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
         yield _KEPT_STRICT
     if "unclear_author" in recorded.rejected:
         yield UNCLEAR_AUTHOR
+
+
+def describe_failure(error: LlmError) -> str:
+    """Say that the LLM gave no answer, and what may help."""
+    if isinstance(error, LlmUnavailable):
+        return "The LLM is unavailable. Please ask again later."
+    return "The LLM could not answer this. Please try other words."
 
 
 def describe_unread(sentences: Sequence[UnreadSentence]) -> str:

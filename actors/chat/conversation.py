@@ -1,6 +1,5 @@
 """Answer one chat message: retrieve, filter by access, generate, run any command, and report changes."""
 
-from collections import Counter
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import replace
 from datetime import datetime
@@ -27,7 +26,7 @@ from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
 from actors.chat.retraction import preview_drafts
 from actors.chat.retrieval import Retrieval, RetrievalRequest, Retrieved
 from actors.chat.standing import report_standing
-from actors.chat.tool_schemas import OWNER_TOOLS
+from actors.chat.tool_schemas import parse_call
 from actors.chat.toolbox import Toolbox
 from actors.chat.visibility import build_request, redact_memory
 from actors.dependencies import Principal, TwinDependencies
@@ -45,8 +44,6 @@ from parley.events.twin import Forgotten
 from parley.extraction import ProfileUpdate
 from parley.identity import derive_id, make_chat_key, make_message_key, new_transaction, parse_planner_projects
 from parley.journal import Draft, Episode, select
-from parley.llm.tool_calling import parse_call
-from parley.ports import ToolCall
 from parley.profile.entries import ProfileEntry
 from parley.records import Evidence, Memory
 from parley.text.quotation import split_by_author
@@ -127,12 +124,13 @@ class TwinChat:
         elif picked:
             reply = Reply(kind="command", command=picked[0], states_nothing=True)
         else:
-            reply = await self._generate_reply(build, record, sink)
+            known = await record() if self._dependencies.model is None else ProfileUpdate()
+            reply = await self._dependencies.answerer.answer(build(known), sink)
         recorded = await record(states_nothing=reply.states_nothing)
         request, stated = build(recorded), recorded.entries
         answer, drafts = _convert_reply(reply, found), list[Draft]()
         if event.tool:
-            tool = parse_call(ToolCall(name=event.tool.name, arguments=event.tool.arguments), OWNER_TOOLS)
+            tool = parse_call(event.tool.name, event.tool.arguments)
             result = await toolbox.answer(tool, request)
             answer = await _append(answer.replace(kind=result.kind), result, sink)
         command = _find_command(reply, request, event)
@@ -166,16 +164,6 @@ class TwinChat:
             )
             answer = await _append(answer, report_standing(recorded, fold.profile), sink)
         return answer, drafts
-
-    async def _generate_reply(
-        self, build: Callable[[ProfileUpdate], AnswerRequest], record: RecordMessage, sink: TextSink
-    ) -> Reply:
-        async def record_first() -> AnswerRequest:
-            return build(await record())
-
-        if self._dependencies.model is None:
-            return await self._dependencies.answerer.answer(await record_first(), sink)
-        return await self._dependencies.answerer.answer(replace(build(ProfileUpdate()), record=record_first), sink)
 
     def _build_request(
         self,
@@ -271,14 +259,13 @@ class TwinChat:
             text=" ".join(sentences),
             evidence=cite_entries([*recorded.entries, *recorded.ended, *recorded.protected]),
             recorded=list_changes(recorded, fold.timezone),
-            rejected=recorded.rejected,
             links=tuple(links),
         )
 
 
 def _find_command(reply: Reply, request: AnswerRequest, message: MessageSent) -> Command | None:
     """Return the owner's command. A request for secrecy that the privacy filter found stands if an LLM misses it."""
-    if not request.command_text:
+    if not request.command_text or reply.kind == "unanswered":
         return None
     if reply.command is None and message.private:
         return find_named_secret(request.command_text)
@@ -354,8 +341,6 @@ def _convert_reply(reply: Reply, found: Retrieved) -> Answer:
         kind=reply.kind,
         evidence=reply.evidence,
         missing_sources=tuple(dict.fromkeys(found.missing)),
-        fallbacks=(reply.fallback,) if reply.fallback else (),
-        rejected=reply.rejected,
         links=reply.links,
     )
 
@@ -378,8 +363,6 @@ def _join_answers(first: Answer, second: Answer) -> Answer:
         evidence=tuple({each.id: each for each in (*first.evidence, *second.evidence)}.values()),
         missing_sources=tuple(dict.fromkeys(first.missing_sources + second.missing_sources)),
         recorded=first.recorded + second.recorded,
-        fallbacks=tuple(dict.fromkeys(first.fallbacks + second.fallbacks)),
-        rejected=Counter(first.rejected) + Counter(second.rejected),
         importing=first.importing or second.importing,
         pick_list=first.pick_list or second.pick_list,
         links=tuple(dict.fromkeys(first.links + second.links)),

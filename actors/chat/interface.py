@@ -6,13 +6,10 @@ from datetime import datetime
 from typing import Protocol, Self
 from zoneinfo import ZoneInfo
 
-from pydantic import Field
-
 from actors.chat.decisions import FoundDecision
 from actors.chat.workspace import ToolResult
 from parley.answers import AnswerKind, PageLink
 from parley.commands import Command
-from parley.fallback import Fallback
 from parley.ports import ChatMessage, Tool
 from parley.profile.entries import Profile, ProfileEntry
 from parley.records import Evidence, Value
@@ -70,8 +67,7 @@ class AnswerRequest:
         style: How the person writes.
         command_text: The only text that may give a command: what the owner typed, without pasted text.
             It is empty for a guest.
-        recorded: The entries that were extracted from this message, once `include_statements` has been called.
-        record: Extracts the message, and returns the request as it is afterwards. None if that is not needed.
+        recorded: The entries that were extracted from this message. An LLM answers before that.
         can_undo: The previous message made the twin forget something.
         tools: None if no tool may be used.
         results: What tools have found for this message.
@@ -88,14 +84,9 @@ class AnswerRequest:
     style: StyleTally = field(default_factory=StyleTally)
     command_text: str = ""
     recorded: Sequence[ProfileEntry] = ()
-    record: Callable[[], Awaitable["AnswerRequest"]] | None = None
     can_undo: bool = False
     tools: ToolRunner | None = None
     results: Sequence[ToolResult] = ()
-
-    async def include_statements(self) -> "AnswerRequest":
-        """Wait for the message's extraction, and return the request with its results."""
-        return await self.record() if self.record else self
 
     def add_results(self, *results: ToolResult) -> Self:
         """Return a copy with more tool results."""
@@ -128,8 +119,6 @@ class Reply(Value):
         states_nothing: The LLM says outright that there is nothing to extract from the message.
         command: What the owner asks for, if `kind` is `command`.
         links: The rooms that the answer is about, and the pages where the person can go on.
-        rejected: The number of LLM results that failed a check, by reason.
-        fallback: Why the configured LLM did not answer.
     """
 
     kind: AnswerKind
@@ -139,8 +128,6 @@ class Reply(Value):
     states_nothing: bool = False
     command: Command | None = None
     links: tuple[PageLink, ...] = ()
-    rejected: dict[str, int] = Field(default_factory=dict)
-    fallback: Fallback | None = None
 
 
 @dataclass(frozen=True)
@@ -168,8 +155,6 @@ class Selection:
 
     targets: Sequence[CommandTarget] = ()
     certain: bool = True
-    rejected: Mapping[str, int] = field(default_factory=dict[str, int])
-    fallback: Fallback | None = None
 
 
 class AnswerGenerator(Protocol):
@@ -182,7 +167,7 @@ class AnswerGenerator(Protocol):
     async def select_targets(
         self, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
     ) -> Selection:
-        """Choose what a command applies to among `candidates`, which come likeliest first."""
+        """Choose what a command applies to among `candidates`, which come likeliest first. Raises LlmError."""
         ...
 
 

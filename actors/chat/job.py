@@ -1,9 +1,11 @@
 """The `answer` jobs: answer a chat message, and find what a command applies to."""
 
+import logging
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import UTC, datetime
 
+from actors.chat.confirmation import describe_failure
 from actors.chat.interface import (
     AnswerGenerator,
     AnswerRequest,
@@ -18,17 +20,22 @@ from actors.chat.llm import LlmAnswerGenerator
 from actors.chat.offline.commands import match_targets
 from actors.chat.offline.generator import OfflineAnswerGenerator
 from parley.commands import Command
+from parley.errors import LlmError
 from parley.llm.job import Job
 from parley.ports import ChatModel, Embedder
 from parley.profile.entries import Profile
 from parley.records import Evidence
 from parley.settings.groups import EVIDENCE_TOKENS
 
+log = logging.getLogger(__name__)
+
+NOT_CARRIED_OUT = "If you asked me to forget something or to change how it is used or shared, I have not done that."
+
 
 def build_answerer(
     model: ChatModel | None, embedder: Embedder, evidence_tokens: int = EVIDENCE_TOKENS
 ) -> AnswerGenerator:
-    """Return a generator that uses the model, if there is one, and reports a fallback in its results."""
+    """Return a generator that uses the model, if there is one. If that fails, its reply says so."""
     return _Answerer(model, evidence_tokens, OfflineAnswerGenerator(embedder))
 
 
@@ -39,14 +46,27 @@ class _Answerer:
     offline: OfflineAnswerGenerator
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
-        result = await ANSWER.run_or_fall_back(self.model, self, request, sink)
-        return result.value.replace(fallback=result.fallback)
+        sent = list[str]()
+
+        async def pass_on(text: str) -> None:
+            sent.append(text)
+            await sink(text)
+
+        try:
+            return await ANSWER.run(self.model, self, request, pass_on)
+        except LlmError as error:
+            log.warning("the LLM did not answer a chat message", extra={"code": error.code})
+            notice = f"{describe_failure(error)} {NOT_CARRIED_OUT}" if request.command_text else describe_failure(error)
+        found = await self.offline.search(request) or Reply(kind="search")
+        reply = found.replace(kind="unanswered", text=f"{notice}\n{found.text}".strip())
+        if not sent:  # Otherwise the final answer replaces what was streamed.
+            await sink(reply.text)
+        return reply
 
     async def select_targets(
         self, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
     ) -> Selection:
-        result = await SELECT_TARGETS.run_or_fall_back(self.model, request, command, candidates)
-        return replace(result.value, fallback=result.fallback)
+        return await SELECT_TARGETS.run(self.model, request, command, candidates)
 
 
 async def _answer_with_llm(model: ChatModel, answerer: _Answerer, request: AnswerRequest, sink: TextSink) -> Reply:
@@ -54,9 +74,7 @@ async def _answer_with_llm(model: ChatModel, answerer: _Answerer, request: Answe
 
 
 async def _answer_offline(answerer: _Answerer, request: AnswerRequest, sink: TextSink) -> Reply:
-    if answerer.model is not None:
-        sink = discard_text  # The sink may already hold half of the LLM's answer.
-    return await answerer.offline.answer(await request.include_statements(), sink)
+    return await answerer.offline.answer(request, sink)
 
 
 async def _select_with_llm(

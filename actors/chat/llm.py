@@ -8,20 +8,21 @@ If it asks for tools instead, `tool_calls` runs them, and the answer is streamed
 """
 
 import re
-from collections import Counter
-from collections.abc import Sequence
+from collections.abc import AsyncIterator, Sequence
 from dataclasses import replace
 
 from pydantic import Field
 
-from actors.chat.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink
+from actors.chat.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink, discard_text
 from actors.chat.prompt import EvidenceItem, build_messages, describe_command_state, encode_line, select_evidence
 from actors.chat.tool_calls import run_tool_round
 from actors.profile.citations import introduce_author, normalise_text
 from parley.answers import AnswerKind, PageLink
 from parley.commands import Command
-from parley.errors import LlmError, LlmTooLarge
-from parley.llm.answers import ask
+from parley.errors import LlmTooLarge, LlmUnusable
+from parley.llm.answers import UNUSABLE, ask_and_read, request_repair, require_numbers
+from parley.llm.parser import require_storable
+from parley.llm.quotes import copy_quote
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Evidence, Value
 from parley.settings.groups import EVIDENCE_TOKENS
@@ -52,11 +53,18 @@ _MAX_CANDIDATES, _MAX_CANDIDATE_CHARS = 150, 400
 _MAX_TOOL_ROUNDS = 2
 _MIN_EVIDENCE_TOKENS = 100
 _MIN_COPIED_WORDS = 4  # anybody may write a shorter sentence
+_TAG_OR_CITATION = re.compile(
+    r"(chat|command|tools|(?:no[ _-])?statement|unknown)|(\d{1,3})(?!\d)(?: ?[-\u2013] ?(\d{1,3})(?!\d))?",
+    re.IGNORECASE,
+)
+_FILLER = r"""(?:[\s,;:\uff0c、"'“”*^#†]|and|ids?|sources?|evidence)*+"""
 _MARKER = re.compile(
-    r"\s*\[(chat|command|tools|(?:no[ _-])?statement|unknown|\d{1,3}(?:\s*[,;]\s*\d{1,3})*)\]", re.IGNORECASE
+    rf"\s*(?P<emphasis>[*`]{{0,2}})[\[【]{{1,2}}{_FILLER}(?:(?:{_TAG_OR_CITATION.pattern}){_FILLER})++[\]】]{{1,2}}"
+    r"(?P=emphasis)(?:,(?= ?[\[【]))?",
+    re.IGNORECASE,
 )
 _SENTENCE = re.compile(rf'\s*+(?:{QUOTATION.pattern}|[^"“„«])+?(?:(?<=[.!?])(?=\s)|(?<=。)|(?=\n))')
-_WHOLE_WORDS = re.compile(r"[^\[]*[^\[\s](?=\s)")  # before any marker
+_WHOLE_WORDS = re.compile(r"[^\[【]*[^\[【\s](?=\s)")  # before any marker
 _SENTENCE_BORDER = re.compile(r'[.!?:]\s|["“”„«»\n]')
 
 
@@ -94,21 +102,20 @@ class LlmAnswerGenerator:
                     raise
 
     async def _answer_within(self, evidence_tokens: int, request: AnswerRequest, sink: TextSink) -> Reply:
-        rejected, rounds = Counter[str](), 0
+        rounds = 0
         while True:
             output = await self._stream(request, evidence_tokens, sink)
             if "command" in output.tags and request.command_text:
                 if command := await self._read_command(request):
-                    return Reply(kind="command", command=command, rejected=rejected)
-                rejected["command_not_from_owner"] += 1
+                    return Reply(kind="command", command=command)
                 request = replace(request, command_text="")
             elif "tools" in output.tags and request.tools:
-                request = await run_tool_round(self._model, request, request.tools, rejected, evidence_tokens)
+                request = await run_tool_round(self._model, request, request.tools, evidence_tokens)
                 rounds += 1
                 if rounds == _MAX_TOOL_ROUNDS:
                     request = replace(request, tools=None)
             else:
-                return output.build_reply(rejected)
+                return output.build_reply()
 
     async def select_targets(
         self, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
@@ -117,34 +124,38 @@ class LlmAnswerGenerator:
         numbered = dict(enumerate(candidates[:_MAX_CANDIDATES], 1))
         lines = "\n".join(_present_target(number, target) for number, target in numbered.items())
         prompt = SELECTION_PROMPT.format(action=command.action, candidates=lines)
-        selected = await self._ask(SelectedTargets, prompt, request.command_text)
-        return Selection(
-            targets=[target for number, target in numbered.items() if number in selected.ids],
-            certain=selected.certain,
-            rejected=Counter("unknown_target" for number in selected.ids if number not in numbered),
-        )
+
+        def read(selected: SelectedTargets) -> Selection:
+            require_numbers(selected.ids, numbered, "candidate")
+            return Selection([numbered[number] for number in sorted(set(selected.ids))], selected.certain)
+
+        return await ask_and_read(self._model, _present_command(prompt, request), SelectedTargets, read)
 
     async def _read_command(self, request: AnswerRequest) -> Command | None:
-        prompt = COMMAND_PROMPT + describe_command_state(request)
-        command = (await self._ask(DetectedCommand, prompt, request.command_text)).command
-        if command is None:
-            return None
-        if not command.quote.strip() or command.quote not in request.command_text:
-            raise LlmError("the model misquoted the command")
-        return command if command.question in request.command_text else command.replace(question="")
+        def read(detected: DetectedCommand) -> Command | None:
+            if (command := detected.command) is None:
+                return None
+            question = command.question and copy_quote(command.question, request.command_text)
+            return command.replace(quote=copy_quote(command.quote, request.command_text), question=question)
 
-    async def _ask[T: Value](self, schema: type[T], system: str, user: str) -> T:
-        """Get structured output from a prompt that holds nothing but these two texts."""
-        messages = [ChatMessage(role="system", content=system), ChatMessage(role="user", content=user)]
-        return await ask(self._model, messages, schema)
+        messages = _present_command(COMMAND_PROMPT + describe_command_state(request), request)
+        return await ask_and_read(self._model, messages, DetectedCommand, read)
 
     async def _stream(self, request: AnswerRequest, evidence_tokens: int, sink: TextSink) -> "_CheckedOutput":
+        """A repair is not streamed after a part of the wrong answer, which the final answer replaces."""
         items = select_evidence(request, evidence_tokens)
+        messages = build_messages(request, items)
         output = _CheckedOutput(request, items, sink)
-        async for piece in self._model.stream(build_messages(request, items)):
-            await output.feed(piece)
-        await output.flush()
+        if problem := await output.read(self._model.stream(messages)):
+            repair = request_repair(messages, output.raw, problem)
+            output = _CheckedOutput(request, items, discard_text if output.sent else sink)
+            if await output.read(self._model.stream(repair)):
+                raise LlmUnusable(UNUSABLE)
         return output
+
+
+def _present_command(prompt: str, request: AnswerRequest) -> list[ChatMessage]:
+    return [ChatMessage(role="system", content=prompt), ChatMessage(role="user", content=request.command_text)]
 
 
 class _CheckedOutput:
@@ -156,11 +167,23 @@ class _CheckedOutput:
         self._foreign = _index_foreign_sentences(request, [item.evidence for item in items])
         self._cited: dict[str, Evidence] = {}
         self._links: list[PageLink] = []
-        self._rejected = Counter[str]()
-        self._text = self._buffer = ""
-        self._sent = ""  # `_text`, and the first words of the next sentence
+        self.raw = self._text = self._buffer = ""
+        self.sent = ""  # `_text`, and the first words of the next sentence
 
-    async def feed(self, piece: str) -> None:
+    async def read(self, pieces: AsyncIterator[str]) -> ValueError | None:
+        """Read the whole output, and return what is wrong with it, if anything. Nothing is passed on after that."""
+        try:
+            async for piece in pieces:
+                await self._feed(piece)
+            await self._flush()
+        except ValueError as problem:
+            self.raw += "".join([piece async for piece in pieces])
+            return problem
+        return None
+
+    async def _feed(self, piece: str) -> None:
+        self.raw += piece
+        require_storable(piece)
         self._buffer += piece
         while sentence := _SENTENCE.match(self._buffer):
             self._buffer = self._buffer[sentence.end() :]
@@ -168,20 +191,22 @@ class _CheckedOutput:
         if (words := _WHOLE_WORDS.match(self._buffer)) and not self._may_be_copied(words[0]):
             await self._send(self._text + words[0])
 
-    async def flush(self) -> None:
+    async def _flush(self) -> None:
         await self._emit(self._buffer)
         if not self._request.is_owner and "unknown" in self.tags and not self._cited:
             if not self._text:
                 await self._sink(self._request.not_shared)
             self._text = self._request.not_shared
+        request = self._request
+        stands_alone = {"statement": request.is_owner, "command": request.command_text, "tools": request.tools}
+        if not self._text.strip(".") and not any(map(stands_alone.get, self.tags)):
+            raise ValueError("answer in words, without the tags [command] and [tools]")
 
-    def build_reply(self, rejected: Counter[str]) -> Reply:
+    def build_reply(self) -> Reply:
         is_supported = self._cited or self._request.results or self.tags & {"unknown", "chat", "no statement"}
         is_unsupported = not is_supported and "?" not in self._request.message
         is_statement = self._request.is_owner and ("statement" in self.tags or is_unsupported)
         kind: AnswerKind = "unknown" if "unknown" in self.tags and not self._cited else "generated"
-        if not self._text and not (is_statement and "statement" in self.tags):
-            raise LlmError("the model gave no answer")
         return Reply(
             kind=kind if self._text else "recorded",
             text=self._text,
@@ -189,22 +214,21 @@ class _CheckedOutput:
             is_statement=is_statement,
             states_nothing="no statement" in self.tags and not is_statement,
             links=tuple(dict.fromkeys(self._links)),
-            rejected=rejected + self._rejected,
         )
 
     async def _emit(self, raw: str) -> None:
         sentence = self._attribute(_MARKER.sub(self._take_marker, raw).rstrip())
         await self._send(self._text + sentence)
-        self._text = self._sent
+        self._text = self.sent
 
     async def _send(self, text: str) -> None:
         """Pass on what is new in `text`, which is the whole answer so far."""
         text = text.lstrip()
         if text.startswith(("{", "```json")):
-            raise LlmError("the model answered with JSON instead of text")
-        if text != self._sent and self.tags.isdisjoint({"command", "tools"}):
-            await self._sink(text.removeprefix(self._sent))
-            self._sent = text
+            raise ValueError("answer in plain sentences, not in JSON")
+        if text != self.sent and self.tags.isdisjoint({"command", "tools"}):
+            await self._sink(text.removeprefix(self.sent))
+            self.sent = text
 
     def _may_be_copied(self, opening: str) -> bool:
         """Whether a sentence that begins like this may yet need its author's name in front."""
@@ -212,14 +236,19 @@ class _CheckedOutput:
         return any(sentence.lstrip().startswith(words) for sentence in self._foreign)
 
     def _take_marker(self, marker: re.Match[str]) -> str:
-        for name in marker[1].replace(";", ",").split(","):
-            if name[0].isalpha():
-                self.tags.add(re.sub("[_-]", " ", name.lower()))
-            elif 1 <= int(name) <= len(self._items):
-                self._cite(self._items[int(name) - 1])
-            else:
-                self._rejected["unknown_citation"] += 1
+        for tag, first, last in _TAG_OR_CITATION.findall(marker[0]):
+            if tag:
+                self.tags.add(re.sub("[_-]", " ", tag.lower()))
+            elif 0 < int(first) <= int(last or first) <= len(self._items):
+                for item in self._items[int(first) - 1 : int(last or first)]:
+                    self._cite(item)
+            elif not self._is_copied(marker[0].strip()):
+                raise ValueError(f"{marker[0].strip()} is not the id of any evidence")
         return ""
+
+    def _is_copied(self, marker: str) -> bool:
+        """A footnote in somebody's text must not make the answer fail."""
+        return marker in self._request.message or any(marker in item.evidence.quote for item in self._items)
 
     def _cite(self, item: EvidenceItem) -> None:
         self._cited |= {each.id: each for each in (item.result.evidence if item.result else [item.evidence])}
@@ -230,7 +259,6 @@ class _CheckedOutput:
         """Name the author of a sentence that is copied word for word from somebody else."""
         if (source := self._foreign.get(normalise_text(sentence))) is None:
             return sentence
-        self._rejected["unattributed_quote"] += 1
         if source.id:
             self._cited[source.id] = source
         indent, bullet, item = sentence.partition("- ")

@@ -1,13 +1,10 @@
 """Let an LLM choose tools. They only read, so other people's text in its prompt cannot cause a change."""
 
-from collections import Counter
-
 from actors.chat.interface import AnswerRequest, ToolRunner
 from actors.chat.prompt import encode_line, list_turns, select_evidence
 from actors.chat.tool_schemas import GUEST_TOOLS, OWNER_TOOLS
-from actors.chat.workspace import ToolResult
 from actors.profile.citations import format_day
-from parley.llm.tool_calling import call_tools, parse_call
+from parley.llm.tool_calling import call_tools
 from parley.ports import ChatMessage, ChatModel
 
 TOOLS_PROMPT = """\
@@ -25,9 +22,9 @@ _MAX_CALLS = 4  # in one round
 
 
 async def run_tool_round(
-    model: ChatModel, request: AnswerRequest, runner: ToolRunner, rejected: Counter[str], evidence_tokens: int
+    model: ChatModel, request: AnswerRequest, runner: ToolRunner, evidence_tokens: int
 ) -> AnswerRequest:
-    """Ask the LLM for tool calls, and return the request with their results. Invalid calls are counted in `rejected`.
+    """Ask the LLM for tool calls, and return the request with their results.
 
     After the first round the LLM also sees about `evidence_tokens` of evidence, so that it can use what a search found.
 
@@ -40,12 +37,7 @@ async def run_tool_round(
     today = format_day(request.now.astimezone(request.zone))
     prompt = TOOLS_PROMPT.format(name=request.profile.name, today=today, data="\n".join(map(encode_line, data)))
     messages = [ChatMessage(role="system", content=prompt), *list_turns(request)]
-    for call in (await call_tools(model, messages, tools)).calls[:_MAX_CALLS]:
-        try:
-            tool = parse_call(call, tools)
-        except ValueError as error:
-            rejected["invalid_tool_call"] += 1
-            request = request.add_results(ToolResult(f"A tool call failed: {error}"))
-        else:
-            request = await runner.look_up(tool, request)
+    calls = await call_tools(model, messages, tools, lambda calls: calls[:_MAX_CALLS])
+    for call in calls:
+        request = await runner.look_up(call, request)
     return request

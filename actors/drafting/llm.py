@@ -1,22 +1,27 @@
 """Outline a position with one LLM call."""
 
+from collections.abc import Mapping
+from functools import partial
+
 from pydantic import Field
 
 from actors.drafting.interface import DraftMaterial, Outline
 from actors.matching.llm.context import (
     DATA_ONLY,
-    ask_model,
+    build_messages,
     number_items,
     present_option,
     select_entries,
     select_project_notes,
 )
 from parley.drafts import build_idea
+from parley.llm.answers import ask_and_read, require_numbers
 from parley.options import Candidate
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.facts import Knowledge
 from parley.records import Value
+from parley.text.words import split_words
 
 PROMPT = f"""\
 A group is deciding a `question`. Draft one member's position from the numbered `evidence` about them. They will read \
@@ -71,24 +76,28 @@ async def outline_with_llm(model: ChatModel, material: DraftMaterial) -> Outline
     topic = " ".join([question, *(each.candidate.description for each in request.options)])
     evidence = number_items(select_entries(request, request.profile.current, topic, with_quotes=True))
     entries = {number: each.entry for number, each in evidence.items() if each.entry}
-    terms = {number: entry for number, entry in entries.items() if _needs_own_line(entry)}
     data = {
         "evidence": {number: each.fields for number, each in evidence.items()},
-        "attachable": list(terms),
+        "attachable": [number for number, entry in entries.items() if _needs_own_line(entry)],
         "project_notes": select_project_notes(request),
         "question": question,
         "options": [present_option(each, request.timezone) for each in request.options],
         "max_ideas": dict(material.idea_limits),
     }
-    answer = await ask_model(model, PROMPT, request, data, DraftedPosition)
+    read = partial(_read_position, material, entries)
+    return await ask_and_read(model, build_messages(PROMPT, request, data), DraftedPosition, read)
 
-    ideas: dict[str, list[Candidate]] = {issue: [] for issue in material.idea_limits}
-    for idea in answer.ideas:
-        if idea.issue in ideas and idea.label.strip(" ."):
-            ideas[idea.issue].append(build_idea(idea.label, idea.details))
+
+def _read_position(material: DraftMaterial, entries: Mapping[int, ProfileEntry], answer: DraftedPosition) -> Outline:
+    """An idea for an issue that takes none is one too many, and is left out."""
+    require_numbers((*answer.based_on, *answer.attach), entries, "evidence")
+    ideas = dict[str, list[Candidate]]()
+    for issue in material.idea_limits:
+        own = [each for each in answer.ideas if split_words(each.issue) == split_words(issue)]
+        ideas[issue] = [build_idea(each.label, each.details) for each in own if each.label.strip(" .")]
     return Outline(
         paragraphs=[" ".join(each.split()) for each in (answer.want, answer.why, answer.doubts, answer.could_accept)],
-        stated=[entry for number, entry in terms.items() if number in answer.attach],
+        stated=[entry for number, entry in entries.items() if number in answer.attach and _needs_own_line(entry)],
         ideas=ideas,
         cited=tuple(entry.id for number, entry in entries.items() if number in answer.based_on),
         read=list(entries.values()),

@@ -81,7 +81,6 @@ async def check_ability(model: ChatModel) -> list[str]:
         and "outdoors" in fishing.evidence,
         "took a brother's taste for the person's own": "brother" not in fishing.evidence,
         "took a brother's allergy for the person's own": dish.get("brother", "met") == "met",
-        "cited evidence that does not exist, or skipped an option or a constraint": not result.rejected,
     }
     return [failure for failure, passed in cases.items() if not passed]
 

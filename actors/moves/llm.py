@@ -27,7 +27,9 @@ from actors.moves.sources import find_echoed, select_sources
 from parley.arguments import Argument, Source
 from parley.ballots import Move
 from parley.debate import MoveRejected, Speech
-from parley.llm.debate import DebatePrompt, DraftTool, get_numbered, is_readable, trim_prose
+from parley.llm.answers import get_numbered
+from parley.llm.debate import DebatePrompt, DraftTool, is_readable, trim_prose
+from parley.llm.quotes import copy_quote
 from parley.options import NO_OPINION, Option, make_option
 from parley.ports import ChatModel
 from parley.profile.conditions import Conditional, Offer
@@ -90,7 +92,7 @@ def has_use_for_llm(request: MoveRequest) -> bool:
 
 
 class _LlmTurn:
-    """The numbered data of one turn. Conversions raise `MoveRejected`."""
+    """The numbered data of one turn. Conversions raise as `DebatePrompt.request_moves` expects."""
 
     def __init__(self, request: MoveRequest) -> None:
         self.prompt, self._request, self._turn = DebatePrompt(request.turn), request, request.turn
@@ -130,13 +132,11 @@ class _LlmTurn:
         return find_echoed(self._list_read(), written, [self._turn.proposal.question, *argument.quotes])
 
     def _build_argument(self, call: Say | Propose) -> Argument:
-        """Prose that cites something which does not exist gives way to its other citations."""
-        numbered = number_items(self._evidence)
-        citations = [numbered[number].source for number in call.evidence if number in numbered]
-        if not citations and (call.evidence or (self._is_signed and isinstance(call, Propose))):
+        citations = [get_numbered(self._evidence, number, "evidence").source for number in call.evidence]
+        if not citations and self._is_signed and isinstance(call, Propose):
             raise MoveRejected("move_without_evidence")
         return Argument(
-            text=trim_prose(call.text) if len(citations) == len(call.evidence) else "",
+            text=trim_prose(call.text),
             citations=tuple(citations),
             replies_to=self.prompt.resolve_replies(call.replies_to),
             read=tuple(dict.fromkeys(each.id for each in self._list_read())),
@@ -167,9 +167,9 @@ class _LlmTurn:
                 return build(kind="argue")
 
     def _convert_term(self, call: Inform | AskForHelp | OfferHelp) -> Move:
-        source = get_numbered(self._evidence, call.evidence, "move_without_evidence").source
+        source = get_numbered(self._evidence, call.evidence, "evidence").source
         sentence = call.sentence if isinstance(call, Inform | OfferHelp) else ""
-        term = Term(evidence_id=source.id, excerpt=sentence if sentence and sentence in source.text else source.text)
+        term = Term(evidence_id=source.id, excerpt=copy_quote(sentence, source.text) if sentence else source.text)
         if call.candidate:
             issue, candidate = self.prompt.get_candidate(call.candidate)
             term = term.replace(issue=issue.name, candidate=candidate.id)
@@ -184,7 +184,7 @@ class _LlmTurn:
             case OfferHelp():
                 promise = Commitment(**dict(term))
                 if call.need:
-                    need = get_numbered(self._needs, call.need, "move_invalid")
+                    need = get_numbered(self._needs, call.need, "open need")
                     promise = promise.replace(issue=need.issue, candidate=need.candidate, need=need.key)
                 return build(kind="offer", commitment=promise)
 

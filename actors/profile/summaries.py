@@ -225,7 +225,7 @@ def _list_turn_ids(sentences: Sequence[TurnSentence]) -> tuple[str, ...]:
 class WrittenSummary(Value):
     """The summary, and the numbers `n` of the lines that it is based on."""
 
-    summary: str = Field(min_length=1, max_length=700)
+    summary: str = Field(max_length=1_500)
     citations: tuple[int, ...]
 
 

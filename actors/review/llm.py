@@ -5,12 +5,10 @@ They are separate calls because other people write a project's description, whic
 
 import json
 from collections.abc import Mapping, Sequence
-
-from pydantic import ValidationError
+from functools import partial
 
 from parley.disclosure import Screening
-from parley.errors import LlmError
-from parley.llm.answers import ask
+from parley.llm.answers import ask_and_read, require_numbers
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
@@ -48,9 +46,9 @@ class QuotedEntry(Value):
 class ScreenedItems(Value):
     """The number of each item, in one of three lists."""
 
-    sensitive: tuple[int, ...]
-    sensitive_wording: tuple[int, ...]
-    harmless: tuple[int, ...]
+    sensitive: tuple[int, ...] = ()
+    sensitive_wording: tuple[int, ...] = ()
+    harmless: tuple[int, ...] = ()
 
 
 class UnrelatedItems(Value):
@@ -60,38 +58,36 @@ class UnrelatedItems(Value):
 
 
 async def _screen(model: ChatModel, items: Sequence[QuotedEntry]) -> list[Screening]:
-    """An item that the model leaves out is sensitive."""
-    answer = await _ask(model, _SCREENING_PROMPT, {}, items, ScreenedItems)
-    if not (answer.harmless or answer.sensitive_wording or answer.sensitive):
-        raise LlmError("the model judged none of the entries")
-    found = list[Screening]()
-    for number, _ in enumerate(items, 1):
-        if number in answer.sensitive or number not in (*answer.sensitive_wording, *answer.harmless):
-            found.append("sensitive")
-        elif number in answer.sensitive_wording:
-            found.append("sensitive_wording")
-        else:
-            found.append("harmless")
-    return found
+    read = partial(_read_screening, range(1, len(items) + 1))
+    return await ask_and_read(model, _build_messages(_SCREENING_PROMPT, {}, items), ScreenedItems, read)
+
+
+def _read_screening(numbers: range, answer: ScreenedItems) -> list[Screening]:
+    """An item in several lists gets the most cautious of them."""
+    found: dict[int, Screening] = {}
+    for screening in ("harmless", "sensitive_wording", "sensitive"):
+        found.update((number, screening) for number in getattr(answer, screening))
+    if found.keys() != set(numbers):
+        raise ValueError(f"put each number from 1 to {len(numbers)} in one list, and no other number")
+    return [found[number] for number in numbers]
 
 
 async def _judge_relevance(model: ChatModel, items: Sequence[QuotedEntry], topic: str) -> list[bool]:
-    answer = await _ask(model, _RELEVANCE_PROMPT, {"project": topic}, items, UnrelatedItems)
-    return [number not in answer.unrelated for number, _ in enumerate(items, 1)]
+    def read(answer: UnrelatedItems) -> list[bool]:
+        numbers = range(1, len(items) + 1)
+        require_numbers(answer.unrelated, numbers, "item")
+        return [number not in answer.unrelated for number in numbers]
+
+    messages = _build_messages(_RELEVANCE_PROMPT, {"project": topic}, items)
+    return await ask_and_read(model, messages, UnrelatedItems, read)
 
 
-async def _ask[T: Value](
-    model: ChatModel, prompt: str, context: Mapping[str, str], items: Sequence[QuotedEntry], schema: type[T]
-) -> T:
+def _build_messages(prompt: str, context: Mapping[str, str], items: Sequence[QuotedEntry]) -> list[ChatMessage]:
     numbered = {number: item.model_dump() for number, item in enumerate(items, 1)}
-    messages = [
+    return [
         ChatMessage(role="system", content=prompt),
         ChatMessage(role="user", content=json.dumps({**context, "items": numbered}, ensure_ascii=False)),
     ]
-    try:
-        return await ask(model, messages, schema)
-    except ValidationError:
-        raise LlmError("the model did not return the numbers of entries") from None
 
 
 async def _screen_nothing(items: Sequence[QuotedEntry]) -> list[Screening]:

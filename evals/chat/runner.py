@@ -69,7 +69,7 @@ def run(bench: Bench, _: Progress) -> tuple[dict[str, Figures], dict[str, dict[s
     figures: Figures = {
         "messages": len(replies),
         "LLM calls": sum(each.cost.calls or 0 for each in replies if each.cost),
-        "with a fallback": sum(bool(each.fallbacks) for each in replies),
+        "unanswered": sum(each.kind == "unanswered" for each in replies),
     }
     return {"chat": figures}, {}
 
@@ -95,7 +95,6 @@ def _set_up(server: TemporaryServer, conversation: ConversationFile) -> None:
 
 
 def _print_reply(number: int, message: Message, reply: ChatOut) -> None:
-    details = [reply.kind, f"{len(reply.evidence)} cited", *(reply.rejected or ())]
-    details += [f"{each.job} fell back: {each.reason}" for each in reply.fallbacks or ()]
+    details = [reply.kind, f"{len(reply.evidence)} cited"]
     lines = [f"{number}. {message.say}", *reply.answer.splitlines(), f"[{', '.join(map(str, details))}]"]
     print(*lines, f"Expected: {message.expect}\n", sep="\n    ", flush=True)

@@ -92,7 +92,7 @@ def _play(server: TemporaryServer, index: int, case: Case) -> dict[str, Any]:
     verdict = _wait_for_verdict(server, room, after=first["round"])
     return {
         "outcome": classify_verdict(verdict, case.option),
-        "fell_back": bool(verdict.get("llm_failure") or reply.get("fallbacks")),
+        "fell_back": bool(verdict.get("llm_failure") or reply.get("kind") == "unanswered"),
         "reply": reply.get("answer"),
         "explanation": verdict["explanation"],
     }

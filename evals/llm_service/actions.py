@@ -70,7 +70,7 @@ def prepare_chat(server: TemporaryServer, group: str) -> TimedAction:
                 if line.startswith("data:"):
                     events.append((time.monotonic() - started, json.loads(line.removeprefix("data:"))))
         complete_s, reply = events[-1]
-        if ANSWER not in reply.get("answer", "") or not reply["evidence"] or reply["fallbacks"]:
+        if ANSWER not in reply.get("answer", "") or not reply["evidence"]:
             raise ValueError(f"the answer is not the script's, with its evidence: {reply}")
         first_s = min(seconds for seconds, event in events if event.get("text", "").strip())
         return {"seconds": first_s, "complete_seconds": complete_s}

@@ -10,8 +10,7 @@ from random import Random
 from time import monotonic, sleep
 from typing import Any, NamedTuple, override
 
-from evals.local_endpoint import EndpointResponse, LocalEndpoint, build_completion, build_error, encode_chunk
-from parley.ports import ToolCall
+from evals.local_endpoint import EndpointResponse, LocalEndpoint, ToolCall, build_completion, build_error, encode_chunk
 
 CHARS_PER_TOKEN = 4
 FIRST_TOKEN_S, TOKENS_PER_S, MAX_CALL_S = 2.0, 50, 20.0
@@ -96,7 +95,7 @@ class ScriptedService(LocalEndpoint):
         except Exception as error:  # noqa: BLE001  whatever it is, the measurement must fail
             self.unanswered.append(f"{error!r} for {json.dumps(request.get('messages', request))[-1500:]}")
             return build_error(400, "The script has no answer to this request.")
-        output = answer if isinstance(answer, str) else [each.model_dump() for each in answer]
+        output = answer if isinstance(answer, str) else [each._asdict() for each in answer]
         call = BilledCall(job, count_input_tokens(request), estimate_tokens(output))
         tokens = call.input_tokens + call.output_tokens
         with self._lock:

@@ -7,8 +7,7 @@ from itertools import chain
 from typing import Any
 
 from evals.llm_service.world import ANSWER, ANSWER_TOPIC, CITIES, DISHES, NOTES, QUESTION
-from evals.local_endpoint import find_schema_name
-from parley.ports import ToolCall
+from evals.local_endpoint import ToolCall, find_schema_name
 
 type _Json = dict[str, Any]
 
@@ -20,7 +19,7 @@ def answer_request(request: Mapping[str, Any]) -> tuple[str, str | list[ToolCall
     if last.startswith("That does not fit"):
         raise ValueError("the script's previous answer was invalid")
     if "stay_silent" in f"{request.get('tools')} {messages[0]}":
-        return "debate", [ToolCall(id="call_1", name="stay_silent", arguments={})]
+        return "debate", [ToolCall(name="stay_silent", arguments={})]
     if last == "Reply with the word OK.":
         return "probe", "OK"
     if request.get("stream") and last.endswith(QUESTION):

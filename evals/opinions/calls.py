@@ -8,13 +8,12 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import Any, override
 
-from evals.local_endpoint import LocalEndpoint, find_schema_name, list_tool_names
+from evals.local_endpoint import LocalEndpoint, ToolCall, find_schema_name, list_tool_names
 from negotiation.config import RoomEnvironment, RoomRequest, make_parse_request
 from negotiation.mediation.job import build_mediator
 from negotiation.parsing.job import build_parser
 from parley.disclosure import DisclosureSettings
 from parley.llm.model import ProviderModel
-from parley.ports import ToolCall
 from parley.settings import Settings
 from scenarios.simulation.profile_twin import ProfileTwin, read_files
 from scenarios.simulation.room import NOW, simulate_room
@@ -61,7 +60,7 @@ class _CountingEndpoint(LocalEndpoint):
     def answer(self, request: Mapping[str, Any]) -> str | list[ToolCall] | None:
         if list_tool_names(request):
             self.calls["debate"] += 1
-            return [ToolCall(id="1", name="stay_silent", arguments={})]
+            return [ToolCall(name="stay_silent", arguments={})]
         schema = find_schema_name(request) or "text"
         self.calls[schema] += 1
         if schema == "Judgements":

@@ -1,6 +1,5 @@
 """Importing years of chat: when a recent constraint counts, when all is done, and what an LLM is sent."""
 
-import json
 import time
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, override
@@ -55,8 +54,7 @@ class CountingEndpoint(LocalEndpoint):
 
     @override
     def answer(self, request: Mapping[str, Any]) -> str:
-        schema = [json.dumps(request["response_format"])] if "response_format" in request else []
-        self._prompts.append("\n".join([*schema, *(message["content"] for message in request["messages"])]))
+        self._prompts.append("\n".join(message["content"] for message in request["messages"]))
         return '{"statements": []}'
 
     def summarise(self) -> dict[str, float]:

@@ -29,7 +29,6 @@ from evals.understanding.judging import (
 )
 from evals.understanding.world import Person, Question, Room, Secret, World, read_world
 from parley.client.models import ChatOut, IssueRequest
-from parley.fallback import Fallback
 from scenarios.consent import opt_in
 from scenarios.reporting import Figures, Progress
 from scenarios.temporary_server import TemporaryServer, temporary_server
@@ -122,10 +121,10 @@ class _WorldRun:
 
     def __init__(self, server: TemporaryServer, world: World, folder: Path, concurrency: int = 1) -> None:
         self._server, self._world, self._folder, self._concurrency = server, world, folder, concurrency
-        self._fallbacks: list[Fallback] = []
+        self._fallbacks: list[str] = []
 
     def list_fallbacks(self) -> list[CheckResult]:
-        return [CheckResult("fallbacks", "wrong", f"{each.job}: {each.reason}") for each in self._fallbacks]
+        return [CheckResult("fallbacks", "wrong", each) for each in self._fallbacks]
 
     def check_answers(self) -> list[CheckResult]:
         return [
@@ -155,7 +154,6 @@ class _WorldRun:
             server.api.add_context("world", text=text)
         uploads = [upload for person in world.people for upload in self._upload_files(person)]
         files = [file for upload in uploads for file in server.api.wait_for_upload(upload).files]
-        self._fallbacks += [each for file in files for each in file.fallbacks]
         if failed := [str(file.code) for file in files if file.state != "ingested"]:
             sys.stderr.write(f"{self._folder.name}: FILES FAILED TO INGEST: {', '.join(failed)}\n")
         server.wait_for_projections()
@@ -172,7 +170,8 @@ class _WorldRun:
 
     def _ask(self, person: str, message: str, **body: Any) -> ChatOut:
         reply = self._server.api.chat(person, message=message, session_id=uuid4().hex, **body)
-        self._fallbacks += reply.fallbacks
+        if reply.kind == "unanswered":
+            self._fallbacks.append("the LLM did not answer a chat message")
         return reply
 
     def _check_question(self, each: Question) -> Iterator[CheckResult]:
@@ -221,7 +220,7 @@ class _WorldRun:
         asked: dict[str, Any] = {"project": "world", "question": room.question, "participants": list(room.participants)}
         opened = self._server.api.open_room(**asked, issues=[IssueRequest(**each) for each in issues] or None, seed=1)
         state = self._server.api.wait_for_verdict(opened.room_id)
-        self._fallbacks += state.fallbacks
+        self._fallbacks += ["the LLM failed in a room"] if state.llm_failure else []
         self._server.api.change_room(opened.room_id, cancelled=True)  # frees the time for the next room
         return state.winner, state.winner is not None and state.verdict is not None and not state.verdict.provisional
 

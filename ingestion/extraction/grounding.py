@@ -1,24 +1,25 @@
 """Check the LLM's claims against what code can prove, and turn them into statements.
 
-The checks are: the quote is in the author's text, it is not in a quoted block or a markup comment, types and dates are
-valid, and references point to known entries. Each statement then passes the privacy filter, as offline.
+An answer is wrong unless its quotes are in the texts, its types and dates are valid, and its references point to known
+entries. A claim from a quoted block or a markup comment is left out. Each statement passes the privacy filter.
 """
 
 import re
 from bisect import bisect_left, bisect_right
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, time, timedelta
 from functools import cached_property
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
-from pydantic import JsonValue, ValidationError
-
 from ingestion.extraction.privacy import PrivacyFilter
-from ingestion.extraction.schema import build_text_constraint, parse_value
+from ingestion.extraction.schema import Dismissal
 from parley.extraction import ExtractedStatement, SourceText
+from parley.llm.answers import get_numbered
+from parley.llm.parser import describe_problem
+from parley.llm.quotes import find_quote
 from parley.profile.access import AccessNeed
 from parley.profile.claims import identify_claim
 from parley.profile.entries import Statement
@@ -26,10 +27,9 @@ from parley.profile.extracted import ExtractedClaim, More, parse_day
 from parley.profile.food import Allergy
 from parley.profile.tastes import Leaning
 from parley.profile.time import Availability
-from parley.profile.values import ProfileValue
+from parley.profile.values import ProfileValue, ValueClaim
 from parley.text.credentials import has_credentials
 from parley.text.sentences import BlockKind, ByteOffsets, split_blocks, split_sentences
-from parley.text.words import PIECE
 
 _MARKUP_COMMENT = re.compile(r"<!--(?:(?!<!--).)*?-->", re.DOTALL)
 _MAX_EXPANSION_CHARS = 500
@@ -110,7 +110,7 @@ class GroundedBatch:
         zone: The author's time zone.
         statements: The accepted claims.
         dismissed: Sentences that read like an allergy of the author, which the LLM says they are not.
-        rejected: The number of claims, or parts of claims, that failed each check.
+        rejected: Counts the intolerances that were `kept_strict`, of which the person is told.
         mixes_files: One file corrects another, or a quote may come from either of two files.
     """
 
@@ -122,42 +122,43 @@ class GroundedBatch:
     rejected: Counter[str] = field(default_factory=Counter[str])
     mixes_files: bool = False
 
-    def add_claim(self, raw: JsonValue) -> None:
-        """Accept one element of the response, or count why it was rejected."""
-        if not isinstance(raw, dict) or not isinstance(raw.get("quote"), str):
-            self.rejected["invalid_value"] += 1
-            return
-        fields = self._drop_invalid_details(raw)
-        claim = ExtractedClaim.model_validate(fields)
-        if (evidence := self._locate_quote(claim)) and (value := self._build_value(fields, evidence)):
-            reason = None
-            if claim.more.because and isinstance(value, Leaning):
-                reason, evidence = self._locate_reason(claim.more.because, evidence)
-            statement = self._build_statement(claim, value, evidence).replace(reason=reason)
-            statement = evidence.parent.privacy.apply(statement, evidence.start, evidence.end)
-            source, start, end = evidence.byte_range
-            extracted = ExtractedStatement(statement=statement, source=source, start=start, end=end)
-            if extracted not in self.statements:
-                self.statements.append(extracted)
+    def add_claims(self, claims: Sequence[ValueClaim | Dismissal]) -> None:
+        """Accept the claims of a response. Raises ValueError, which names every wrong one."""
+        problems = []
+        for claim in claims:
+            try:
+                self._add_claim(claim)
+            except ValueError as error:
+                problems.append(f"the statement that quotes {claim.quote!r}: {describe_problem(error)}")
+        if problems:
+            raise ValueError("; ".join(problems))
 
-    def _drop_invalid_details(self, raw: dict[str, JsonValue]) -> dict[str, JsonValue]:
-        """Reset invalid optional fields. An unreadable privacy mark counts as private."""
-        try:
-            ExtractedClaim.model_validate(raw)
-        except ValidationError as error:
-            self.rejected["invalid_detail"] += 1
-            names = {str(each["loc"][0]) for each in error.errors()}
-            return raw | {name: "other" if name == "private" else None for name in names}
-        return raw
+    def _add_claim(self, claim: ValueClaim | Dismissal) -> None:
+        evidence = self._locate_quote(claim)
+        if evidence is None:
+            return
+        if isinstance(claim, Dismissal):
+            self.dismissed.append(evidence.byte_range)
+            return
+        value, reason = self._build_value(claim), None
+        if claim.more.because and isinstance(value, Leaning):
+            reason, evidence = self._locate_reason(claim.more.because, evidence)
+        statement = self._build_statement(claim, value, evidence).replace(reason=reason)
+        statement = evidence.parent.privacy.apply(statement, evidence.start, evidence.end)
+        source, start, end = evidence.byte_range
+        extracted = ExtractedStatement(statement=statement, source=source, start=start, end=end)
+        if extracted not in self.statements:
+            self.statements.append(extracted)
 
     def _locate_quote(self, claim: ExtractedClaim) -> Segment | None:
-        numbered = [segment for number, segment in enumerate(self.segments, 1) if number == (claim.more.n or claim.n)]
-        matches = list(_find_quote(claim.quote, numbered)) or list(_find_quote(claim.quote, self.segments))
+        numbered = [segment for number, segment in enumerate(self.segments, 1) if number == claim.more.n]
+        matches = _find_segments(claim.quote, numbered) or _find_segments(claim.quote, self.segments)
+        if not matches:
+            raise ValueError("no <text> has these words; copy them exactly, or leave it out if no <text> states it")
         self.mixes_files |= len({match.parent.source.file for match in matches}) > 1
         for parent, start, end in matches:
             if not parent.is_foreign(end - 1):
                 return Segment(parent, *parent.expand_to_sentences(start, end))
-        self.rejected["not_own_words" if matches else "quote_not_found"] += 1
         return None
 
     def _locate_reason(self, words: str, evidence: Segment) -> tuple[str | None, Segment]:
@@ -166,23 +167,18 @@ class GroundedBatch:
         As part of the quote, a reason is hidden, forgotten and erased by whatever does that to its sentence.
         """
         parent = evidence.parent
-        for reason in _find_quote(words, [each for each in self.segments if each.parent is parent]):
+        matches = _find_segments(words, self.segments)
+        if not matches:
+            raise ValueError("no <text> has the words of `because`; copy them exactly, or leave `because` out")
+        for reason in (each for each in matches if each.parent is parent):
             start, end = parent.expand_to_sentences(reason.start, reason.end)
             between = parent.text[min(end, evidence.end) : max(start, evidence.start)]
             if not (between.strip() or parent.is_foreign(reason.start) or parent.is_foreign(reason.end - 1)):
                 return reason.text, Segment(parent, min(start, evidence.start), max(end, evidence.end))
-        self.rejected["reason_not_found"] += 1
         return None, evidence
 
-    def _build_value(self, fields: dict[str, JsonValue], evidence: Segment) -> ProfileValue | None:
-        try:
-            value = parse_value(fields, self.zone)
-        except ValueError:
-            constraint = build_text_constraint(fields, evidence.text)
-            self.rejected["kept_as_text" if constraint else "invalid_value"] += 1
-            return constraint
-        if value is None:
-            self.dismissed.append(evidence.byte_range)
+    def _build_value(self, claim: ValueClaim) -> ProfileValue:
+        value = claim.build_value(self.zone)
         if isinstance(value, Allergy) and value.soft and not any(each.value == value for each in self.known):
             self.rejected["kept_strict"] += 1  # Only the person's own edit makes an allergy soft.
             return value.replace(soft=False)
@@ -194,8 +190,7 @@ class GroundedBatch:
         stated_at = written or source.written_at
         since, last_day = self._parse_midnight(more.since), self._parse_midnight(more.until)
         if since and last_day and last_day < since:
-            self.rejected["invalid_date"] += 1
-            since = last_day = None
+            raise ValueError("`until` is before `since`")
         confidential = claim.private is True or has_credentials(evidence.text) or has_credentials(value.key)
         privacy = False if claim.private == "people" else claim.private
         statement = Statement(
@@ -214,7 +209,7 @@ class GroundedBatch:
         if more.once and _may_be_one_off(value, source):
             return statement.replace(only_for=())
         statement = _keep_secret(statement, self.known)
-        for successor in self._look_up([] if more.replaced_by is None else [more.replaced_by]):
+        for successor in self._look_up([more.replaced_by] if more.replaced_by else []):
             if _may_end(successor, statement):
                 statement = _end_before(statement, successor)
         return _supersede(statement, self._look_up(more.replaces))
@@ -225,16 +220,10 @@ class GroundedBatch:
         return None if written and source.dated_by == "upload" and written > source.written_at else written
 
     def _parse_midnight(self, day: str | None) -> datetime | None:
-        try:
-            return datetime.combine(parse_day(day), time(), self.zone) if day else None
-        except ValueError:
-            self.rejected["invalid_date"] += 1
-            return None
+        return datetime.combine(parse_day(day), time(), self.zone) if day else None
 
     def _look_up(self, numbers: Sequence[int]) -> list[Statement]:
-        found = [self.known[number - 1] for number in numbers if 0 < number <= len(self.known)]
-        self.rejected += Counter(unknown_entry=len(numbers) - len(found))
-        return found
+        return [get_numbered(self.known, number, "known entry") for number in numbers]
 
 
 def _may_be_one_off(value: ProfileValue, source: SourceText) -> bool:
@@ -278,15 +267,9 @@ def _supersede(statement: Statement, replaced: Sequence[Statement]) -> Statement
     return statement.replace(supersedes=keys, stated_at=stated_at)
 
 
-def _find_quote(quote: str, segments: Sequence[Segment]) -> Iterator[Segment]:
-    """Yield matches, best first: whole words exactly, then ignoring case and punctuation, then inside words.
-
-    The last is for scripts without spaces.
-    """
-    if not (exact := re.escape(quote.strip())):
-        return
-    loose = r"\W+".join(PIECE.findall(quote)) or exact
-    for pattern in (rf"(?<!\w){exact}(?!\w)", rf"(?i)(?<!\w){loose}(?!\w)", *([] if quote.isascii() else [exact])):
-        compiled = re.compile(pattern)
-        for parent, start, end in segments:
-            yield from (Segment(parent, *match.span()) for match in compiled.finditer(parent.text, start, end))
+def _find_segments(quote: str, segments: Sequence[Segment]) -> list[Segment]:
+    found = []
+    for index, start, end in find_quote(quote, [each.text for each in segments]):
+        parent, offset, _ = segments[index]
+        found.append(Segment(parent, offset + start, offset + end))
+    return found

@@ -104,7 +104,7 @@ instead: "health", "money" (their own income, debts or hardship), "beliefs" (the
 (trouble with it) or "other" (such as sexuality or drugs). Otherwise "people" if it says what they think of a \
 particular person whom they know. Not private: a bare allergy, diet or price limit; a view on what a group, product or \
 government should do, however political, also about health, money or religion; a project's budget or costs.
-- more: one object for each detail that applies, else []. Example: [{"replaces":[3]},{"until":"2027-01-31"}]. \
+- more: only the details that apply. Example: {"replaces":[3],"until":"2027-01-31"}. \
 A `constraint` about particular days needs both `since` and `until`.
 
 Write compact JSON. An empty list of statements is a good answer."""
@@ -163,8 +163,7 @@ class LlmExtractor:
 
         def ground(response: ExtractionResponse) -> GroundedBatch:
             batch = GroundedBatch(segments, known, ZoneInfo(author.timezone), mixes_files=response.files_conflict)
-            for claim in response.statements:
-                batch.add_claim(claim)
+            batch.add_claims(response.statements)
             return batch
 
         return await ask_and_read(self._model, messages, ExtractionResponse, ground)

@@ -15,7 +15,7 @@ from parley.disclosure import Permissions
 from parley.errors import LlmError, LlmTooLarge
 from parley.events.room import PlanAdvised
 from parley.identity import derive_id
-from parley.llm.answers import ask
+from parley.llm.answers import ask_and_read, require_numbers
 from parley.llm.job import Job
 from parley.plan_findings import PlanAdvice, Suggestion
 from parley.ports import ChatMessage, ChatModel
@@ -93,15 +93,24 @@ class EditorPrompt:
             items = {number: self._items[number] for number in to_change[part::parts]}
             yield self._render(sources, outline | items)
 
+    def check(self, edits: PlanEdits) -> PlanEdits:
+        """Return the edits. Raises ValueError if one has no text, or an unknown number."""
+        require_numbers((each.item for each in edits.changes), self._items, "item")
+        for edit in (*edits.changes, *edits.omissions):
+            require_numbers(edit.sources, self._sources, "source")
+            if not edit.text.strip():
+                raise ValueError("each change and omission needs a `text`")
+        return edits
+
     def read(self, edits: PlanEdits) -> PlanAdvice:
-        """Keep the changes to items that have a problem, and the omissions with a source. Citations must exist."""
+        """Keep the changes to items that have a problem, and the omissions with a source."""
         findings = dict(enumerate(self._dossier.findings, 1))
         suggestions = []
         for change in edits.changes:
-            finding = findings.get(change.item)
-            if finding and self._list_problems(finding) and self._is_valid(change):
+            finding = findings[change.item]
+            if self._list_problems(finding):
                 suggestions.append(self._convert(change, finding.item))
-        cited = [each for each in edits.omissions if each.sources and self._is_valid(each)]
+        cited = [each for each in edits.omissions if each.sources]
         suggestions += [self._convert(each, None) for each in cited[:_MAX_OMISSIONS]]
         return PlanAdvice(digest=self.digest, suggestions=tuple(suggestions))
 
@@ -116,9 +125,6 @@ class EditorPrompt:
             "further_text": plan.unread,
         }
         return json.dumps({name: value for name, value in data.items() if value}, ensure_ascii=False)
-
-    def _is_valid(self, draft: DraftOmission) -> bool:
-        return bool(draft.text.strip()) and self._sources.keys() >= set(draft.sources)
 
     def _convert(self, draft: DraftOmission, item: str | None) -> Suggestion:
         sources = tuple(self._sources[number][0] for number in draft.sources)
@@ -183,7 +189,7 @@ async def _edit_with_llm(model: ChatModel, prompt: EditorPrompt) -> PlanAdvice |
     contents, parts = [prompt.content], 1
     while True:
         try:
-            edits = [await _request_edits(model, content) for content in contents]
+            edits = [await _request_edits(model, prompt, content) for content in contents]
         except LlmTooLarge:
             if parts == _MAX_PARTS:
                 raise
@@ -194,9 +200,9 @@ async def _edit_with_llm(model: ChatModel, prompt: EditorPrompt) -> PlanAdvice |
             return prompt.read(PlanEdits(changes=changes, omissions=edits[0].omissions))
 
 
-async def _request_edits(model: ChatModel, content: str) -> PlanEdits:
+async def _request_edits(model: ChatModel, prompt: EditorPrompt, content: str) -> PlanEdits:
     messages = [ChatMessage(role="system", content=EDITOR_PROMPT), ChatMessage(role="user", content=content)]
-    return await ask(model, messages, PlanEdits)
+    return await ask_and_read(model, messages, PlanEdits, prompt.check)
 
 
 async def _leave_to_templates(prompt: EditorPrompt) -> None:

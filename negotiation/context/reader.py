@@ -14,6 +14,7 @@ from negotiation.parsing.context_draft import (
     PLAN_CONTEXT_PROMPT,
     ContextDraft,
     DraftRule,
+    check_citations,
     write_sources,
 )
 from parley.context import (
@@ -28,11 +29,11 @@ from parley.context import (
 )
 from parley.errors import LlmError, LlmTooLarge
 from parley.identity import derive_id
-from parley.llm.answers import ask
+from parley.llm.answers import ask_and_read
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.proposals import Proposal
-from parley.text.words import collect_name_stems
+from parley.text.words import collect_name_stems, split_words
 
 MAX_PROMPT_CHARACTERS = 24_000
 """The most context that the LLM is given. Notes beyond it are treated as they are offline."""
@@ -120,7 +121,16 @@ async def _request_rules(
         ChatMessage(role="system", content=PLAN_CONTEXT_PROMPT if proposal.plan else prompt),
         ChatMessage(role="user", content=_write_input(proposal, sources, labels)),
     ]
-    return (await ask(model, messages, ContextDraft)).context
+
+    def read(draft: ContextDraft) -> Sequence[DraftRule]:
+        check_citations(draft.context, sources, len(proposal.issues))
+        items = [split_words(each.label) for each in proposal.plan.items] if proposal.plan else []
+        for label in (label for rule in draft.context for label in rule.violated):
+            if items and split_words(label) not in items:
+                raise ValueError(f"{label!r} is not the label of an option")
+        return draft.context
+
+    return await ask_and_read(model, messages, ContextDraft, read)
 
 
 async def _leave_unread(proposal: Proposal, sources: Sequence[ContextSource]) -> None:

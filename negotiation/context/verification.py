@@ -14,6 +14,8 @@ from parley.context import (
     ProjectShortlist,
     RuleJudgement,
 )
+from parley.llm.answers import get_numbered
+from parley.llm.quotes import copy_quote
 from parley.options import Candidate
 from parley.proposals import Proposal
 from parley.questions import Issue
@@ -28,17 +30,10 @@ def verify_rule(draft: DraftRule, source: ContextSource, proposal: Proposal) -> 
     Raises:
         ValueError: The draft is incomplete, or its source does not say it.
     """
-    if not all(1 <= number <= len(proposal.issues) for number in draft.issues):
-        raise ValueError("there is no such issue")
-    labels = [split_words(each.label) for each in proposal.plan.items] if proposal.plan else []
-    if labels and any(split_words(each) not in labels for each in draft.violated):
-        raise ValueError("there is no such item")
     if source.value is None:
-        quote = " ".join(draft.quote.split())
-        if not quote or fold_text(quote) not in fold_text(" ".join(source.quote.split())):
-            raise ValueError("the quote is not in its source")
+        quote = " ".join(copy_quote(draft.quote, source.quote).split())
         source = source.replace(quote=quote, value=_convert_value(draft, source.quote))
-    issues = tuple(proposal.issues[number - 1].name for number in draft.issues)
+    issues = tuple(get_numbered(proposal.issues, number, "issue").name for number in draft.issues)
     return ContextRule(
         **dict(source.to_citation()),
         value=source.value,

@@ -13,7 +13,7 @@ from parley.ballots import Move
 from parley.context_checks import fill_shortlists
 from parley.debate import MEDIATOR, Speech
 from parley.events.room import SlateDrafted
-from parley.llm.answers import ask
+from parley.llm.answers import ask_and_read
 from parley.llm.ideas import WORDING_RULES, Ideas
 from parley.options import Choice
 from parley.ports import ChatMessage, ChatModel
@@ -90,5 +90,5 @@ async def _ask(model: ChatModel, proposal: Proposal, issue: Issue, limit: int) -
         ChatMessage(role="system", content=SLATE_PROMPT),
         ChatMessage(role="user", content=json.dumps(data, ensure_ascii=False)),
     ]
-    ideas = await ask(model, messages, Ideas)
-    return issue.choose(*ideas.list_candidates()[:limit])
+    ideas = await ask_and_read(model, messages, Ideas, Ideas.list_candidates)
+    return issue.choose(*ideas[:limit])

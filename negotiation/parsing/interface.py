@@ -90,7 +90,6 @@ class ParsedQuestion(Value):
         optional: The IDs of the participants who need not attend.
         budget: The group's spending limit.
         unused: Parts of the question that may matter but are in none of the other fields.
-        rejected: The number of LLM results that code refused or corrected, by reason.
         context: The LLM's unverified rules from the request's context. None if it has not read it.
     """
 
@@ -105,7 +104,6 @@ class ParsedQuestion(Value):
     optional: tuple[str, ...] = ()
     budget: Budget | None = None
     unused: tuple[str, ...] = ()
-    rejected: dict[str, int] = Field(default_factory=dict)
     context: tuple[DraftRule, ...] | None = None
 
 

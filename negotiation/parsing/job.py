@@ -63,6 +63,7 @@ async def check_ability(model: ChatModel) -> list[str]:
 
 def _check_dinner(parsed: ParsedQuestion) -> dict[str, bool]:
     options = [each for issue in parsed.issues for each in issue.candidates]
+    options.sort(key=lambda each: "lotus" in each.label.lower())
     prices = [[price.amount for price in each.attributes.prices[:1]] for each in options]
     access = [each.attributes.access.get("step_free") for each in options]
     starts = {each.start for each in options}
@@ -75,10 +76,10 @@ def _check_dinner(parsed: ParsedQuestion) -> dict[str, bool]:
 
 
 def _check_tasks(parsed: ParsedQuestion) -> dict[str, bool]:
-    painters = {each.id for each in parsed.issues[-1].candidates}
+    tasks = sorted((each for each in parsed.issues if each.kind == "assignment"), key=lambda each: each.hours or 0)
+    painters = {each.id for task in tasks[-1:] for each in task.candidates}
     return {
-        "did not find two tasks and their hours": [each.hours for each in parsed.issues if each.kind == "assignment"]
-        == [1.5, 3],
+        "did not find two tasks and their hours": [each.hours for each in tasks] == [1.5, 3],
         "missed the limit of one task each": parsed.rules.max_tasks_each == 1,
         "ignored who must not do a task": painters == {"ana", "cleo"} or bool(parsed.unused),
     }

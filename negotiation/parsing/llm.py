@@ -1,7 +1,6 @@
 """Parse a question with an LLM. It returns typed values; code checks that what it quotes was written."""
 
 import json
-from collections import Counter
 from datetime import date, time
 from decimal import Decimal
 from typing import Annotated, Literal, override
@@ -10,7 +9,7 @@ from zoneinfo import ZoneInfo
 from pydantic import Field, create_model
 
 from negotiation.parsing.budget import mark_as_budget
-from negotiation.parsing.context_draft import CONTEXT_PROMPT, DraftRule, write_sources
+from negotiation.parsing.context_draft import CONTEXT_PROMPT, DraftRule, check_citations, write_sources
 from negotiation.parsing.given import (
     check_given,
     check_time,
@@ -46,6 +45,7 @@ from parley.attributes import (
 )
 from parley.errors import LlmTooLarge
 from parley.llm.answers import ask_and_read
+from parley.llm.quotes import copy_quote, find_quote
 from parley.options import Candidate, Goal
 from parley.ports import ChatMessage, ChatModel
 from parley.questions import Issue
@@ -254,7 +254,7 @@ class QuestionDraft(Value):
         description="proposal: it submits one plan of several parts for acceptance. revision: it changes an earlier "
         "proposal. feedback: it asks what to change in an earlier proposal. For these three, add no issues",
     )
-    issues: list[DraftIssue]
+    issues: list[Annotated[DraftIssue, Field(discriminator="type")]]
     title: str | None = Field(
         default=None, description='the occasion as a calendar title, without a date: "Team dinner"'
     )
@@ -331,8 +331,7 @@ def _join(first: ParsedQuestion, second: ParsedQuestion, *, is_one_issue: bool) 
     if is_one_issue:
         issues = (issues[0].with_candidates(issues[0].candidates + issues[1].candidates),)
     unused = tuple(dict.fromkeys(first.unused + second.unused))
-    rejected = dict(Counter(first.rejected) + Counter(second.rejected))
-    return first.replace(issues=issues, unused=unused, rejected=rejected)
+    return first.replace(issues=issues, unused=unused)
 
 
 def _write_input(request: ParseRequest) -> str:
@@ -373,7 +372,6 @@ class _Converter:
     def __init__(self, request: ParseRequest) -> None:
         self._request = request
         self._source = "\n".join([request.question, *(issue.name for issue in request.issues)])
-        self._rejected = Counter[str]()
 
     def convert(self, draft: QuestionDraft) -> ParsedQuestion:
         if draft.timezone:
@@ -388,6 +386,8 @@ class _Converter:
         else:
             issues = number_duplicates(map(self._convert_issue, draft.issues))
             link_tasks(issues, None, draft.period, self._request)  # so that the model can correct a name
+        context = getattr(draft, "context", None)
+        check_citations(context or (), self._request.context, len(issues))
         return ParsedQuestion(
             issues=issues,
             timezone=self._request.timezone,
@@ -399,16 +399,19 @@ class _Converter:
             hours=self._convert_hours(draft.max_hours),
             budget=Budget(limit=_convert_price(budget), quote=self._quote(budget.quote)) if budget else None,
             unused=tuple(self._quote(part) for part in draft.unused if not self._is_option_text(part)),
-            rejected=dict(+self._rejected),
-            context=getattr(draft, "context", None),
+            context=context,
         )
 
     def _convert_given(self, draft: DraftIssue, given: IssueRequest) -> Issue:
         if (wanted := _get_type(given, self._request)) not in (None, draft.type):
             raise ValueError(f"the type of {given.name!r} is {wanted!r}")
         labels = [split_words(option.label) for option in given.options]
-        if labels and draft.type == "choice" and [split_words(option.label) for option in draft.options] != labels:
-            raise ValueError(f"return every option of {given.name!r}, in order, with its label unchanged")
+        if labels and draft.type == "choice":
+            written = [split_words(option.label) for option in draft.options]
+            if written != labels:
+                if sorted(written) != sorted(labels) or max(map(labels.count, labels)) > 1:
+                    raise ValueError(f"return every option of {given.name!r}, in order, with its label unchanged")
+                draft = draft.replace(options=[draft.options[written.index(label)] for label in labels])
         return merge_issue(given, self._convert_issue(draft, given.options), self._request)
 
     def _convert_issue(self, draft: DraftIssue, given: tuple[OptionRequest, ...] = ()) -> Issue:
@@ -444,9 +447,11 @@ class _Converter:
         """A label may combine words from several places, such as "Tuesday 3" and "March"."""
         if not all(word in fold_text(source) for word in split_words(draft.label)):
             raise ValueError(f"{draft.label!r} is not in the question; use only its words")
+        label = draft.label if draft.label in source else draft.label.replace("**", "")
         facts = [self._quote(fact, source) for fact in draft.facts]
-        claims = [claim for claim in draft.claims if _is_quoted(claim.quote, source)]
-        self._rejected["quote_not_found"] += len(draft.claims) - len(claims)
+        claims = draft.claims
+        for claim in claims:
+            copy_quote(claim.quote, source)
         ingredients = [claim for claim in claims if isinstance(claim, IngredientClaim)]
         attributes = OptionAttributes(
             categories=tuple(dict.fromkeys(draft.categories)),
@@ -457,7 +462,7 @@ class _Converter:
             access={claim.access: claim.provided for claim in claims if isinstance(claim, AccessClaim)},
             stands_for=draft.stands_for,
         )
-        return make_candidate(draft.label, facts, _convert_time(draft.time, self._request) or shared, attributes)
+        return make_candidate(label, facts, _convert_time(draft.time, self._request) or shared, attributes)
 
     def _convert_hours(self, limits: list[DraftHours]) -> dict[str, float]:
         common = {uid: each.hours for each in limits if each.person is None for uid in self._request.participants}
@@ -469,20 +474,12 @@ class _Converter:
         return uid
 
     def _quote(self, text: str, source: str | None = None) -> str:
-        if not _is_quoted(text, source or self._source):
-            raise ValueError(f"{text!r} is not in the question; copy it word for word")
-        return " ".join(text.split())
+        return " ".join(copy_quote(text, source or self._source).split())
 
     def _is_option_text(self, text: str) -> bool:
         """Twins see all of a given option's text, so none of it is unused."""
         texts = (" ".join((each.label, *each.facts)) for issue in self._request.issues for each in issue.options)
-        return not _is_quoted(text, self._source) and any(_is_quoted(text, each) for each in texts)
-
-
-def _is_quoted(text: str, source: str) -> bool:
-    """Letter case, accents and punctuation are ignored."""
-    quote = " ".join(split_words(text))
-    return quote in " ".join(split_words(source)) if quote else bool(text.strip()) and text in source
+        return not find_quote(text, [self._source]) and bool(find_quote(text, list(texts)))
 
 
 def _convert_price(draft: DraftPrice, nights: int | None = None) -> Price:

@@ -4,9 +4,9 @@ Option text is untrusted and may contain instructions. Wherever the text leaves 
 reading stands. A written amount may be no price at all ("Million Dollar Baby"), so it is only added as disputed.
 """
 
-from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from datetime import date
+from functools import partial
 
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.offline.times import find_written_date, list_meanings
@@ -23,61 +23,49 @@ from parley.text.words import split_words
 
 
 def restore_written_values(parsed: ParsedQuestion, request: ParseRequest) -> ParsedQuestion:
-    """Correct the subjects of all issues, and count each correction in `rejected`. Given values are left alone."""
-    verifier = Verifier(request.in_zone(parsed.timezone), parsed.rejected)
+    """Correct the subjects of all issues. Given values are left alone."""
+    restore = partial(restore_candidate, request.in_zone(parsed.timezone))
     issues: list[Issue] = []
     for index, issue in enumerate(parsed.issues):
         given = request.issues[index].options if request.issues else ()
         if isinstance(issue, SubjectIssue):
-            issues.append(issue.replace(subject=verifier.restore(issue.subject)))
+            issues.append(issue.replace(subject=restore(issue.subject)))
         elif given:
-            issues.append(issue.with_candidates(map(verifier.restore, issue.candidates, given)))
+            issues.append(issue.with_candidates(map(restore, issue.candidates, given)))
         else:
-            issues.append(issue.revise(verifier.restore))
-    return parsed.replace(issues=issues, rejected=verifier.rejected)
+            issues.append(issue.revise(restore))
+    return parsed.replace(issues=issues)
 
 
-class Verifier:
-    """Compares an LLM's candidates with their text.
+def restore_candidate(request: ParseRequest, candidate: Candidate, given: OptionRequest | None = None) -> Candidate:
+    """Return the candidate with its written price and date, except where the planner has `given` typed ones."""
+    if given is None or not given.attributes.prices:
+        candidate = candidate.with_attributes(prices=_restore_prices(request, candidate))
+    if given is None or not (given.start or given.attributes.recurrence):
+        candidate = _restore_date(request, candidate)
+    return candidate
 
-    Attributes:
-        rejected: The number of corrections by reason, added to those that it was created with.
-    """
 
-    def __init__(self, request: ParseRequest, rejected: Mapping[str, int]) -> None:
-        self._request = request
-        self.rejected = Counter(rejected)
+def _restore_prices(request: ParseRequest, candidate: Candidate) -> list[Price]:
+    source = f"{request.question} {candidate.description}"
+    prices = [_verify_nights(price, source) for price in candidate.attributes.prices]
+    written = parse_prices(candidate.description)
+    if not written or _keeps_price(prices, written):
+        return prices
+    highest = sorted(written, key=lambda price: price.amount)[-4:]
+    return prices[:4] + [price.replace(disputed=True) for price in highest]
 
-    def restore(self, candidate: Candidate, given: OptionRequest | None = None) -> Candidate:
-        """Return the candidate with its written price and date, except where the planner has `given` typed ones."""
-        if given is None or not given.attributes.prices:
-            candidate = candidate.with_attributes(prices=self._restore_prices(candidate))
-        if given is None or not (given.start or given.attributes.recurrence):
-            candidate = self._restore_date(candidate)
+
+def _restore_date(request: ParseRequest, candidate: Candidate) -> Candidate:
+    written = find_written_date(candidate, request)
+    if written is None:
         return candidate
-
-    def _restore_prices(self, candidate: Candidate) -> list[Price]:
-        source = f"{self._request.question} {candidate.description}"
-        prices = [_verify_nights(price, source) for price in candidate.attributes.prices]
-        written = parse_prices(candidate.description)
-        if not written or _keeps_price(prices, written):
-            return prices
-        self.rejected["price_differs_from_text"] += 1
-        highest = sorted(written, key=lambda price: price.amount)[-4:]
-        return prices[:4] + [price.replace(disputed=True) for price in highest]
-
-    def _restore_date(self, candidate: Candidate) -> Candidate:
-        written = find_written_date(candidate, self._request)
-        if written is None:
-            return candidate
-        if not _keeps_date(candidate, written):
-            self.rejected["date_differs_from_text"] += 1
-            return candidate.replace(start=written.start, end=written.end).with_attributes(recurrence=None)
-        if candidate.start and candidate.end and _drops_zone(candidate, written, self._request):
-            self.rejected["zone_differs_from_text"] += 1
-            zone = written.start.tzinfo
-            return candidate.replace(start=candidate.start.replace(tzinfo=zone), end=candidate.end.replace(tzinfo=zone))
-        return candidate
+    if not _keeps_date(candidate, written):
+        return candidate.replace(start=written.start, end=written.end).with_attributes(recurrence=None)
+    if candidate.start and candidate.end and _drops_zone(candidate, written, request):
+        zone = written.start.tzinfo
+        return candidate.replace(start=candidate.start.replace(tzinfo=zone), end=candidate.end.replace(tzinfo=zone))
+    return candidate
 
 
 def _verify_nights(price: Price, source: str) -> Price:

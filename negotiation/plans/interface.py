@@ -1,8 +1,6 @@
 """What goes into and comes out of reading a plan."""
 
-from collections import Counter
-from collections.abc import Callable, Mapping
-from typing import Protocol
+from collections.abc import Callable
 
 from pydantic import Field
 
@@ -22,7 +20,6 @@ class PlanReading(Value):
         period: When its work is done.
         sentences: The numbers of the sentences that describe each item, the dates and the total, by ID.
         unread: The sentences that none of these covers.
-        rejected: The number of LLM results that code refused or corrected, by reason.
     """
 
     items: tuple[Candidate, ...] = ()
@@ -31,18 +28,7 @@ class PlanReading(Value):
     period: Period | None = None
     sentences: dict[str, tuple[int, ...]] = Field(default_factory=dict)
     unread: tuple[str, ...] = ()
-    rejected: dict[str, int] = Field(default_factory=dict)
 
 
-class ItemVerifier(Protocol):
-    """Compares an LLM's items with their text, and counts the corrections by reason in `rejected`."""
-
-    rejected: Counter[str]
-
-    def restore(self, candidate: Candidate) -> Candidate:
-        """Return the item with its written price and date."""
-        ...
-
-
-type VerifierFactory = Callable[[ParseRequest, Mapping[str, int]], ItemVerifier]
-"""Creates a verifier from the text and the counts so far."""
+type RestoreItem = Callable[[ParseRequest, Candidate], Candidate]
+"""Returns an LLM's item with the price and the date that its text has."""

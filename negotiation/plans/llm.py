@@ -1,17 +1,20 @@
 """Read a plan with an LLM. Code checks that what it quotes was written, and that it accounts for every sentence."""
 
+import asyncio
 import json
 from collections.abc import Callable, Sequence
+from functools import partial
 from textwrap import wrap
 
 from pydantic import Field
 
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.llm import DraftOption, convert_option
-from negotiation.plans.interface import ItemVerifier, PlanReading, VerifierFactory
+from negotiation.plans.interface import PlanReading, RestoreItem
 from negotiation.plans.revision import TextDiff
-from parley.errors import LlmTooLarge
-from parley.llm.answers import ask_and_read
+from parley.errors import LlmTooLarge, LlmUnusable, RequestError
+from parley.llm.answers import ask_and_read, require_numbers
+from parley.llm.quotes import copy_quote, find_quote
 from parley.options import MAX_PROPOSAL_LENGTH, Candidate
 from parley.ports import ChatMessage, ChatModel
 from parley.questions.plan import MAX_PLAN_ITEMS, PLAN_DATES, PLAN_TOTAL, Plan, find_days
@@ -68,8 +71,6 @@ class DraftItem(DraftOption):
 class PlanDraft(Value):
     """The parsed plan."""
 
-    answer_scale = 2
-
     dates: DraftItem | None = None
     is_working_period: bool = Field(
         default=False, description="`dates` only frames the work, unlike a trip or an event that everybody attends"
@@ -81,9 +82,7 @@ class PlanDraft(Value):
     background: tuple[int, ...] = ()
 
 
-async def read_with_llm(
-    model: ChatModel, request: ParseRequest, previous: Plan, create_verifier: VerifierFactory
-) -> PlanReading:
+async def read_with_llm(model: ChatModel, request: ParseRequest, previous: Plan, restore: RestoreItem) -> PlanReading:
     """Read the plan in `request.question`: a whole text, or only its changes to `previous`, which may be empty.
 
     Raises:
@@ -93,20 +92,24 @@ async def read_with_llm(
     stays = (f"{x.nights} nights" for item in previous.items for x in item.attributes.prices if x.nights)
     written = request.about("\n".join([request.question, *stays]))  # a revision need not repeat a stay's length
 
-    def convert(draft: PlanDraft) -> PlanReading:
-        return _Converter(draft, diff, request, previous, create_verifier(written, {})).convert()
+    def check(draft: PlanDraft) -> PlanDraft:
+        _Converter(draft, diff, request, previous, lambda item: item).convert()  # Restoring is slow.
+        return draft
 
-    if diff.repeated == diff.sentences.keys():
-        return convert(PlanDraft())
-    messages = _write_messages(request, diff, previous)
+    draft, messages = PlanDraft(), _write_messages(request, diff, previous)
+    if diff.repeated != diff.sentences.keys():
+        try:
+            draft = await ask_and_read(model, messages, PlanDraft, check)
+        except LlmTooLarge:
+            draft = await _read_halves(model, messages, list(diff.sentences), check)
     try:
-        return await ask_and_read(model, messages, PlanDraft, convert)
-    except LlmTooLarge:
-        return convert(await _read_halves(model, messages, list(diff.sentences), convert))
+        return await asyncio.to_thread(_Converter(draft, diff, request, previous, partial(restore, written)).convert)
+    except (ValueError, OverflowError, RequestError):
+        raise LlmUnusable("The LLM's answer did not match the plan.") from None
 
 
 async def _read_halves(
-    model: ChatModel, messages: Sequence[ChatMessage], sentences: Sequence[int], check: Callable[[PlanDraft], object]
+    model: ChatModel, messages: Sequence[ChatMessage], sentences: Sequence[int], check: Callable[[PlanDraft], PlanDraft]
 ) -> PlanDraft:
     """Ask for the items of each half of the sentences. Each call reads them all, for the headings and dates."""
     if len(sentences) < 2:
@@ -117,7 +120,7 @@ async def _read_halves(
         limit = f"In `items`, list only those whose first sentence is one of {half[0]} to {half[-1]}."
         request = [*earlier, last.replace(content=f"{last.content}\n\n{limit}")]
         try:
-            draft, _ = await ask_and_read(model, request, PlanDraft, lambda answer: (answer, check(answer)))
+            draft = await ask_and_read(model, request, PlanDraft, check)
         except LlmTooLarge:
             draft = await _read_halves(model, messages, half, check)
         drafts.append(draft.replace(background=[number for number in draft.background if number in half]))
@@ -154,12 +157,17 @@ class _Converter:
     """Checks one answer. `convert` raises ValueError with what the model has to correct."""
 
     def __init__(
-        self, draft: PlanDraft, diff: TextDiff, request: ParseRequest, previous: Plan, verifier: ItemVerifier
+        self,
+        draft: PlanDraft,
+        diff: TextDiff,
+        request: ParseRequest,
+        previous: Plan,
+        restore: Callable[[Candidate], Candidate],
     ) -> None:
         self._draft, self._diff, self._request, self._previous = draft, diff, request, previous
         self._unread = list(previous.unread if draft.kept and not diff.unchanged else ())
         self._sentences = dict(diff.unchanged)
-        self._verifier = verifier
+        self._restore = restore
 
     def convert(self) -> PlanReading:
         draft, kept = self._draft, self._keep()
@@ -181,7 +189,6 @@ class _Converter:
             period=period,
             sentences=self._sentences,
             unread=tuple(self._unread),
-            rejected=self._verifier.rejected,
         )
 
     def _keep(self) -> Plan:
@@ -205,7 +212,8 @@ class _Converter:
 
     def _convert_item(self, draft: DraftItem, id: str) -> Candidate:
         """Prices and dates that are plainly written in its label and facts are restored."""
-        self._sentences[id] = tuple(sorted(self._diff.sentences.keys() & set(draft.sentences)))
+        require_numbers(draft.sentences, self._diff.sentences, "sentence")
+        self._sentences[id] = tuple(sorted(set(draft.sentences)))
         source = [self._diff.sentences[number] for number in self._sentences[id]]
         source += [each.description for each in self._previous.items]
         try:
@@ -215,7 +223,7 @@ class _Converter:
         owner = draft.owner and self._request.find_participant(draft.owner)
         if draft.owner and not owner:
             raise ValueError(f"{draft.owner!r} is not one participant; name one, or leave `owner` out")
-        item = self._verifier.restore(item)
+        item = self._restore(item)
         return item.replace(id=id, owner=owner or None, hours=draft.hours, weekly_hours=draft.weekly_hours)
 
     def _add_wording(self, item: Candidate, draft: DraftItem) -> Candidate:
@@ -228,14 +236,19 @@ class _Converter:
 
     def _extract_part(self, number: int, draft: DraftItem) -> str:
         """Return a sentence without the phrases of other items, for which this one must not be blamed."""
-        sentence, own = self._diff.sentences[number], (draft.label, *draft.facts)
+        sentence = self._diff.sentences[number]
+
+        def respell(phrase: str) -> str:
+            return copy_quote(phrase, sentence) if find_quote(phrase, [sentence]) else phrase
+
+        own = list(map(respell, (draft.label, *draft.facts)))
         phrases = set[str]()
         for other in self._draft.items:
             if number in other.sentences:
                 phrases.update(other.facts)
             if other.sentences == (number,):  # A longer item's label is often the subject of both.
                 phrases.add(other.label)
-        for phrase in sorted(phrases, key=lambda each: (-len(each), each)):
+        for phrase in sorted(map(respell, phrases), key=lambda each: (-len(each), each)):
             if not any(phrase in each or each in phrase for each in own):
                 sentence = sentence.replace(phrase, "…", 1)
         return sentence

@@ -8,7 +8,7 @@ from negotiation.parsing.given import check_time
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.issues import derive_subject_id
 from negotiation.parsing.job import build_parser
-from negotiation.parsing.verification import Verifier
+from negotiation.parsing.verification import restore_candidate
 from negotiation.plans.interface import PlanReading
 from negotiation.plans.llm import read_with_llm
 from negotiation.plans.revision import identify_items
@@ -95,7 +95,7 @@ async def parse_plan(
 
 
 async def _read_with_llm(model: ChatModel, request: ParseRequest, previous: Plan | None) -> PlanReading:
-    return await read_with_llm(model, request, previous or Plan(), Verifier)
+    return await read_with_llm(model, request, previous or Plan(), restore_candidate)
 
 
 async def _leave_unread(request: ParseRequest, previous: Plan | None) -> PlanReading:

@@ -12,7 +12,7 @@ from negotiation.results.wording import abridge
 from parley.errors import LlmError, LlmTooLarge
 from parley.events.room import RecordWritten
 from parley.identity import derive_id
-from parley.llm.answers import ask_and_read
+from parley.llm.answers import ask_and_read, require_numbers
 from parley.llm.job import Job
 from parley.minutes import Minutes, Note
 from parley.ports import ChatMessage, ChatModel
@@ -69,10 +69,10 @@ class Point(Value):
 class RecordPoints(Value):
     """The points of a decision record."""
 
-    reasons: tuple[Point, ...]
-    alternatives: tuple[Point, ...]
-    dissent: tuple[Point, ...]
-    open_points: tuple[Point, ...]
+    reasons: tuple[Point, ...] = ()
+    alternatives: tuple[Point, ...] = ()
+    dissent: tuple[Point, ...] = ()
+    open_points: tuple[Point, ...] = ()
 
 
 class MinutesPrompt:
@@ -140,7 +140,7 @@ class MinutesPrompt:
         return sorted(map(self._proceedings.get_name, people))
 
     def check_points(self, points: RecordPoints) -> Minutes:
-        """Return the points that the remarks and the votes bear out. Raises ValueError if none does."""
+        """Return the points that the remarks and the votes bear out. Raises ValueError for none, or a wrong number."""
         minutes = Minutes(
             fingerprints=self.fingerprints,
             reasons=self._check(points.reasons, self._may_support),
@@ -162,8 +162,10 @@ class MinutesPrompt:
 
     def _resolve(self, point: Point) -> Note | None:
         """Return the point as the view of those of its people who wrote its remarks, or None if none did."""
-        if not (point.text.strip() and point.cites and self._remarks.keys() >= set(point.cites)):
-            return None
+        if not (point.text.strip() and point.cites):
+            raise ValueError("each point needs a `text`, and a remark in `cites`")
+        require_numbers(point.cites, self._remarks, "remark")
+        require_numbers(point.options, self._options, "option")
         cited = [self._remarks[number] for number in sorted(set(point.cites))]
         authors = {each.label: each.author for each in cited}
         authors |= {self._proceedings.get_name(each.author): each.author for each in cited if each.author}
@@ -175,7 +177,7 @@ class MinutesPrompt:
             text=abridge(point.text, _MAX_NOTE_LENGTH),
             people=tuple(filter(None, people)),
             remarks=tuple(each.id for each in cited),
-            options=tuple(self._options[number].key for number in point.options if number in self._options),
+            options=tuple(self._options[number].key for number in point.options),
             is_suggestion=point.is_suggestion,
         )
 

@@ -1,16 +1,18 @@
 """Ask an LLM for a typed answer: lenient in form, strict in content, with one repair."""
 
 import logging
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Container, Iterable, Sequence
 from functools import partial
 
 from parley.errors import LlmUnusable, RequestError
 from parley.llm.cached import CachedModel
-from parley.llm.parser import describe_problem, parse_answer
+from parley.llm.parser import describe_problem, make_storable, parse_answer
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 
 log = logging.getLogger(__name__)
+
+UNUSABLE = "The LLM's answer was unusable, also after a repair."
 
 
 async def ask[S: Value](model: ChatModel, messages: Sequence[ChatMessage], schema: type[S]) -> S:
@@ -35,7 +37,7 @@ async def ask_and_read[S: Value, R](
     def interpret(text: str) -> R:
         try:
             return read(parse_answer(text, schema))
-        except (OverflowError, RequestError) as error:  # from code that also checks what people enter
+        except (ArithmeticError, RequestError) as error:  # from code that also checks what people enter
             raise ValueError(str(error)) from None
 
     request = partial(_request_usable, model, messages, schema, interpret)
@@ -47,9 +49,25 @@ async def ask_and_read[S: Value, R](
 
 def get_numbered[T](items: Sequence[T], number: int, noun: str) -> T:
     """Return the item that a prompt numbered from 1. Raises ValueError, whose message calls it `noun`."""
-    if not 0 < number <= len(items):
-        raise ValueError(f"there is no {noun} with the number {number}")
+    require_numbers([number], range(1, len(items) + 1), noun)
     return items[number - 1]
+
+
+def require_numbers(numbers: Iterable[int], shown: Container[int], noun: str) -> None:
+    """Raise ValueError if an answer cites a number that its prompt has not `shown`. The message calls it `noun`."""
+    if unknown := [str(number) for number in numbers if number not in shown]:
+        raise ValueError(f"there is no {noun} with the number {' or '.join(unknown)}")
+
+
+def request_repair(messages: Sequence[ChatMessage], answer: str, error: ValueError) -> list[ChatMessage]:
+    """Extend a conversation with a rejected answer, and a request to correct it."""
+    log.warning("the LLM's answer needs a repair")
+    complaint = f"That does not fit: {describe_problem(error)}. Send the whole answer again, corrected, and no more."
+    return [
+        *messages,
+        ChatMessage(role="assistant", content=make_storable(answer).strip() or "(nothing)"),
+        ChatMessage(role="user", content=make_storable(complaint)),
+    ]
 
 
 async def _request_usable[R](
@@ -59,11 +77,9 @@ async def _request_usable[R](
     try:
         return text, interpret(text)
     except ValueError as error:
-        log.warning("the LLM's answer needs a repair", extra={"schema": schema.__name__})
-        complaint = f"That does not fit: {describe_problem(error)}. Send the corrected JSON object and nothing else."
-    repair = [*messages, ChatMessage(role="assistant", content=text), ChatMessage(role="user", content=complaint)]
+        repair = request_repair(messages, text, error)
     text = await model.complete(repair, schema=schema)
     try:
         return text, interpret(text)
     except ValueError:  # Its message may quote a person's text.
-        raise LlmUnusable("The LLM's answer was unusable, also after a repair.", schema=schema.__name__) from None
+        raise LlmUnusable(UNUSABLE, schema=schema.__name__) from None

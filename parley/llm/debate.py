@@ -1,8 +1,10 @@
 """What the LLMs of twins and of the mediator share: a debate as numbered data, and tool calls as moves."""
 
 import json
-from collections import Counter, defaultdict
+import math
+from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from datetime import datetime
 from decimal import Decimal
 from typing import Annotated
@@ -13,10 +15,11 @@ from pydantic import Field, WithJsonSchema
 from parley.arguments import MAX_ARGUMENT_LENGTH, Argument, Comment
 from parley.attributes import Price
 from parley.ballots import Move, SealedStance
-from parley.debate import MEDIATOR, DebateView, MoveRejected, RejectionReason, Speech
-from parley.errors import LlmError, LlmTooLarge
+from parley.debate import MEDIATOR, DebateView, MoveRejected, Speech
+from parley.errors import LlmTooLarge
+from parley.llm.answers import get_numbered
 from parley.llm.ideas import Idea
-from parley.llm.tool_calling import call_tools, parse_call
+from parley.llm.tool_calling import call_tools
 from parley.options import Candidate, Choice
 from parley.ports import ChatMessage, ChatModel, Tool
 from parley.questions import Issue
@@ -39,7 +42,7 @@ class NewCandidate(Idea):
     """An answer that is not listed yet, for an issue that takes new ones."""
 
     issue: int
-    price: int | None = Field(
+    price: float | None = Field(
         default=None, ge=0, description="Only if the issue has `prices_in`: its usual cost, rounded up"
     )
     start: _LocalTime | None = Field(default=None, description="Only for a `day` issue: local, 2027-01-14T18:00")
@@ -74,7 +77,7 @@ class DebatePrompt:
         tools: Sequence[type[T]],
         convert: Callable[[T], Move],
     ) -> Speech:
-        """Ask for one turn in one request. Invalid calls are counted and dropped.
+        """Ask for one turn in one request.
 
         A request that is too large is repeated with only the later half of the debate.
 
@@ -83,54 +86,47 @@ class DebatePrompt:
             instructions: The system prompt.
             data: What the speaker knows beyond the debate.
             tools: The possible moves. Staying silent is always possible too.
-            convert: Turns a call into a move, or raises `MoveRejected`.
+            convert: Turns a call into a move. It raises ValueError if the call is wrong, and `MoveRejected` to
+                leave out a move that the speaker may not make.
 
         Raises:
-            LlmError: The request failed, or the reply has no well-formed call.
+            LlmError: The request failed, or the answer is unusable.
         """
+
+        def read(calls: Sequence[T | StaySilent]) -> Speech:
+            moves = list[Move]()
+            for call in calls:
+                if not isinstance(call, StaySilent):
+                    with suppress(MoveRejected):
+                        moves.append(convert(call))
+            return Speech(moves=tuple(moves))
+
         system, shown = ChatMessage(role="system", content=f"{instructions}\n{_DATA_ONLY}"), len(self._remarks)
         while True:
             content = json.dumps({**self._present_debate(shown), **data}, ensure_ascii=False, separators=(",", ":"))
             messages = [system, ChatMessage(role="user", content=content)]
             try:
-                calls = (await call_tools(model, messages, (*tools, StaySilent))).calls
-                break
+                return await call_tools(model, messages, (*tools, StaySilent), read)
             except LlmTooLarge:
                 if shown <= 1:
                     raise
                 shown //= 2
-        moves, rejected = list[Move](), Counter[str]()
-        for call in calls:
-            try:
-                if call.name != StaySilent.get_name():
-                    moves.append(convert(parse_call(call, tools)))
-            except MoveRejected as error:
-                rejected[error.reason] += 1
-            except ValueError:
-                rejected["invalid_tool_call"] += 1
-        if rejected["invalid_tool_call"] == len(calls):
-            raise LlmError("the model made no valid tool call")
-        return Speech(moves=tuple(moves), rejected=dict(rejected))
 
     def get_candidate(self, number: int) -> tuple[Issue, Candidate]:
-        """Return a candidate with its issue, or raise `MoveRejected`.
-
-        Args:
-            number: The candidate's number in the prompt.
-        """
-        return get_numbered(self._candidates, number, "move_invalid")
+        """Return the candidate with this number in the prompt, and its issue. Raises ValueError."""
+        return get_numbered(self._candidates, number, "candidate")
 
     def resolve_replies(self, numbers: Sequence[int]) -> tuple[str, ...]:
-        """Return the IDs of the moves and comments with these numbers in `debate`. Unknown numbers are skipped."""
-        return tuple(each.id for number, each in enumerate(self._remarks, 1) if number in numbers)
+        """Return the IDs of the moves and comments with these numbers in `debate`. Raises ValueError."""
+        return tuple(get_numbered(self._remarks, number, "remark in `debate`").id for number in sorted(set(numbers)))
 
     def build_choices(self, draft: DraftTool) -> tuple[Choice, ...]:
-        """Group a draft's candidates by issue, or raise `MoveRejected`."""
+        """Group a draft's candidates by issue. Raises ValueError."""
         chosen = defaultdict[str, dict[str, Candidate]](dict)
         for issue, candidate in (*map(self.get_candidate, draft.listed), *map(self._convert_candidate, draft.new)):
             chosen[issue.name].setdefault(candidate.id, candidate)
         if not chosen:
-            raise MoveRejected("move_invalid")
+            raise ValueError("give a candidate in `listed` or `new`")
         names = (issue.name for issue in self._view.proposal.issues if issue.name in chosen)
         return tuple(Choice(issue=name, candidates=tuple(chosen[name].values())) for name in names)
 
@@ -155,14 +151,14 @@ class DebatePrompt:
         return words
 
     def _convert_candidate(self, new: NewCandidate) -> tuple[Issue, Candidate]:
-        issue = get_numbered(self._view.proposal.issues, new.issue, "move_invalid")
+        issue = get_numbered(self._view.proposal.issues, new.issue, "issue")
         if issue.subject_kind != "time":
             return issue, _convert_idea(new, issue)
         if new.start is None or new.end is None:
-            raise MoveRejected("move_invalid")
+            raise ValueError("a new time needs `start` and `end`")
         start, end = (each.replace(tzinfo=self._zone) for each in (new.start, new.end))
         if not self._view.proposal.asked_at <= start < end:
-            raise MoveRejected("move_invalid")
+            raise ValueError("a new time must start in the future, and end after its start")
         label = f"{start:%A} {start.day} {start:%B %Y, %H:%M}".removesuffix(", 00:00")
         return issue, Candidate(id=f"{start:%Y-%m-%dT%H:%M}", label=label, start=start, end=end)
 
@@ -254,13 +250,6 @@ def _convert_idea(new: NewCandidate, issue: Issue) -> Candidate:
     if not (isinstance(issue, ListIssue) and issue.is_priced and new.price is not None):
         return new.to_candidate()
     unit = issue.candidates[0].attributes.prices[0]
-    price = Price(amount=Decimal(new.price), currency=unit.currency, per=unit.per, disputed=True)
-    label = f"{new.label} (estimated {new.price} {unit.currency or ''}".rstrip() + ")"
+    price = Price(amount=Decimal(math.ceil(new.price)), currency=unit.currency, per=unit.per, disputed=True)
+    label = f"{new.label} (estimated {price.amount} {unit.currency or ''}".rstrip() + ")"
     return new.replace(label=label).to_candidate().with_attributes(prices=(price,))
-
-
-def get_numbered[T](items: Sequence[T], number: int, reason: RejectionReason) -> T:
-    """Return an item by its number from 1, or raise `MoveRejected` with this reason."""
-    if not 0 < number <= len(items):
-        raise MoveRejected(reason)
-    return items[number - 1]

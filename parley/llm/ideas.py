@@ -29,6 +29,8 @@ class Idea(Value):
 
     def to_candidate(self) -> Candidate:
         """Convert the idea. Raises ValueError if its label is blank."""
+        if not self.label.strip():
+            raise ValueError("each idea needs a `label`")
         contains = [each for each in self.contains if 0 < len(each.strip()) <= _MAX_CONTENT_CHARS]
         attributes = OptionAttributes(categories=self.categories, contains=tuple(contains[:_MAX_CONTENTS]))
         return build_candidate(self.label, attributes, self.text)
@@ -40,5 +42,5 @@ class Ideas(Value):
     ideas: tuple[Idea, ...] = ()
 
     def list_candidates(self) -> list[Candidate]:
-        """Convert the ideas that have a label."""
-        return [idea.to_candidate() for idea in self.ideas if idea.label.strip()]
+        """Convert the ideas. Raises ValueError if a label is blank."""
+        return [idea.to_candidate() for idea in self.ideas]

@@ -1,35 +1,15 @@
 """A language job: work that an LLM does, or offline code on a server that has none."""
 
-import logging
 from collections.abc import Awaitable, Callable
 from dataclasses import KW_ONLY, dataclass
 from typing import Concatenate
 
-from parley.cost import Cost, collect_costs, report_cost
-from parley.errors import LlmError, LlmUnavailable
-from parley.fallback import Fallback
 from parley.llm.cached import CachedModel
 from parley.llm.deadline import wait_for_llm
 from parley.ports import ChatModel
 
-log = logging.getLogger(__name__)
-
 type AbilityTest = Callable[[ChatModel], Awaitable[list[str]]]
 """Runs cases with known answers, and describes each that the model gets wrong. Raises `LlmError`."""
-
-
-@dataclass(frozen=True)
-class JobResult[R]:
-    """The result of one run.
-
-    Attributes:
-        fallback: Why the LLM did not produce `value`. None if it did, or if there is no LLM.
-        cost: The LLM usage, also of a failed attempt.
-    """
-
-    value: R
-    fallback: Fallback | None
-    cost: Cost
 
 
 @dataclass(frozen=True)
@@ -66,21 +46,3 @@ class Job[**P, R]:
         if model is None:
             return await self.offline(*args, **kwargs)
         return await wait_for_llm(self.llm(self.bind(model), *args, **kwargs))
-
-    async def run_or_fall_back(self, model: ChatModel | None, /, *args: P.args, **kwargs: P.kwargs) -> JobResult[R]:
-        """Do the job with the model, or offline if it is None, unfit, failing or late. Never raises `LlmError`."""
-        if model is None:
-            return JobResult(await self.offline(*args, **kwargs), None, Cost())
-        costs: list[Cost] = []
-        try:
-            with collect_costs(costs):
-                value = await wait_for_llm(self.llm(self.bind(model), *args, **kwargs))
-            fallback = None
-        except LlmError as error:
-            log.warning("the LLM failed; working offline", extra={"job": self.name, "code": error.code, "error": error})
-            value = await self.offline(*args, **kwargs)
-            fallback = Fallback(job=self.name, reason=str(error), retryable=isinstance(error, LlmUnavailable))
-        finally:
-            cost = sum(costs, Cost())
-            report_cost(cost)  # to a caller that adds up several jobs
-        return JobResult(value, fallback, cost)

@@ -1,33 +1,48 @@
-"""The one parser of an LLM's JSON. It accepts harmless habits: fences, prose around the object, nulls, extra keys."""
+"""The one parser of an LLM's JSON. It brings an answer into its schema's form, and guesses no content.
 
-import json
-import re
+- Names of fields and of choices may differ in case and punctuation, and a field's name slightly in spelling.
+- A null or a blank is the field's default, and an unknown field is ignored.
+- A field may be one level too deep or too high.
+- An item stands for a list of one, and a text for the number or object that it spells. The reverse holds too.
+"""
 
-from pydantic import JsonValue, ValidationError
+from difflib import get_close_matches
+from typing import Any
 
+from pydantic import ValidationError
+
+from parley.llm.loose_json import find_json, merge_fields
+from parley.llm.type_notation import JsonSchema, get_json_schema
 from parley.records import Value
 
-_OBJECT_START = re.compile(r'\{\s*"')
 _MAX_PROBLEMS = 8
+_MIN_SIMILARITY = 0.85  # "date" for "dates", "judgments" for "judgements"
+_BLANKS = ("", "null", "none", "n/a", "[]", "{}")
 
 
 def parse_answer[S: Value](text: str, schema: type[S]) -> S:
-    """Return the last JSON object in the text that has a field of `schema`. A null is read as the field's default.
+    """Return the one answer in a text.
 
     Raises:
-        ValueError: There is none, it is invalid, or it holds text that cannot be stored.
+        ValueError: There is none or more than one, it is invalid, or it holds text that cannot be stored.
     """
     require_storable(text)
-    objects = [each for each in _find_objects(text) if not schema.model_fields.keys().isdisjoint(each)]
-    if not objects:
-        raise ValueError(f"the answer must be a JSON object with the fields {', '.join(schema.model_fields)}")
-    return schema.model_validate(_clean(objects[-1]), extra="ignore")
+    try:
+        fields = _Shaper(get_json_schema(schema)).shape_answer(find_json(text))
+    except RecursionError:
+        raise ValueError("the JSON is nested too deeply") from None
+    return schema.model_validate(fields, extra="ignore")
 
 
 def require_storable(text: str) -> None:
     """Raise ValueError if the text holds what Postgres rejects: a NUL or half of a surrogate pair."""
-    if "\0" in text or text.encode(errors="replace").decode() != text:
+    if make_storable(text) != text:
         raise ValueError("a text holds a NUL character or a lone surrogate")
+
+
+def make_storable(text: str) -> str:
+    """Replace each NUL and lone surrogate by a question mark."""
+    return text.encode(errors="replace").decode().replace("\0", "?")
 
 
 def describe_problem(error: ValueError) -> str:
@@ -38,23 +53,156 @@ def describe_problem(error: ValueError) -> str:
     return "; ".join(f"{'.'.join(map(str, each['loc'])) or 'the answer'}: {each['msg']}" for each in problems)
 
 
-def _find_objects(text: str) -> list[dict[str, JsonValue]]:
-    objects, end = [], 0
-    while opening := _OBJECT_START.search(text, end):
-        try:
-            found, end = json.JSONDecoder(strict=False).raw_decode(text, opening.start())
-        except (ValueError, RecursionError):  # Neither its parts nor an earlier draft may pass for the answer.
-            raise ValueError("the JSON object is malformed") from None
-        objects.append(found)
-    return objects
+class _Shaper:
+    """Applies the module's rules along a JSON schema. What still does not fit is left for Pydantic to report."""
+
+    def __init__(self, root: JsonSchema) -> None:
+        self._root, self._types = root, root.get("$defs", {})
+
+    def shape_answer(self, values: list[Any]) -> Any:
+        root, fields = self._root, self._root["properties"]
+        complaint = f"send exactly one JSON object, with the fields {', '.join(fields)}"
+        if len(values) > 1:
+            values = list(filter(self._may_be_answer, values))
+        if not values or any(each != values[0] for each in values):
+            raise ValueError(complaint)
+        answer = _unpack(values[0])
+        if answer in (None, {}) or (isinstance(answer, dict) and self._arrange(answer, root).keys() & fields.keys()):
+            return self._shape(answer, root)
+        lists = [name for name in root.get("required", fields) if "items" in fields[name]]
+        if len(lists) != 1 or isinstance(answer, str):
+            raise ValueError(complaint)
+        match list(answer.values()) if isinstance(answer, dict) else None:
+            case [[dict(), *_] as items]:  # the list under another name
+                answer = items
+        return self._shape({lists[0]: answer}, root)
+
+    def _may_be_answer(self, value: Any) -> bool:
+        """Whether JSON in prose has a field of the answer, or of one of its parts."""
+        objects = (each for each in (self._root, *self._types.values()) if "properties" in each)
+        return isinstance(value, list) or any(_unwrap(value, each).keys() & each["properties"] for each in objects)
+
+    def _shape(self, value: Any, schema: JsonSchema) -> Any:
+        choices = self._list_choices(schema)
+        if "items" in choices[0]:
+            return [self._shape(each, choices[0]["items"]) for each in _to_list(value, choices[0]) if each is not None]
+        if "properties" not in choices[0]:
+            return _to_scalar(value, choices)
+        given = _to_object(value)
+        if not isinstance(given, dict):
+            return given
+        return self._shape_object(given, max(choices, key=lambda choice: _measure_fit(given, choice)))
+
+    def _shape_object(self, given: dict[str, Any], schema: JsonSchema) -> dict[str, Any]:
+        fields = {}
+        for name, value in self._arrange(given, schema).items():
+            field = schema["properties"].get(name)
+            is_blank = _is_blank(value)
+            if field and (name in schema.get("required", ()) or not is_blank or self._has_meaning(value, field)):
+                fields[name] = self._shape(value, field)
+            elif not is_blank:
+                fields[name] = value  # It may be an alias.
+        return fields
+
+    def _has_meaning(self, blank: Any, field: JsonSchema) -> bool:
+        """An empty list is a value of a list, and "none" may be a choice."""
+        return any(_find_choice(blank, each) or (blank == [] and "items" in each) for each in self._list_choices(field))
+
+    def _arrange(self, given: dict[str, Any], schema: JsonSchema) -> dict[str, Any]:
+        """Exchange misplaced fields between an object and the objects in it."""
+        fields, own = _unwrap(given, schema), schema["properties"].keys()
+        for name, field in schema["properties"].items():
+            child = self._list_choices(field)[0]
+            if "properties" not in child or not isinstance(inner := _to_object(fields.get(name)), dict):
+                continue
+            theirs = child["properties"].keys()
+            too_high = [(key, each) for key, each in fields.items() if key in theirs - own]
+            too_deep = [(key, each) for key, each in _unwrap(inner, schema).items() if key in own - theirs - {name}]
+            fields, inner = merge_fields([*fields.items(), *too_deep]), merge_fields([*inner.items(), *too_high])
+            is_complete = inner.keys() >= set(child.get("required", ()))
+            if (inner and is_complete) or name in schema.get("required", ()):
+                fields[name] = inner
+            elif name in fields and (_is_blank(fields[name]) or all(map(_is_blank, inner.values()))):
+                fields[name] = None
+        return fields
+
+    def _list_choices(self, schema: JsonSchema) -> list[JsonSchema]:
+        if "$ref" in schema:
+            return self._list_choices(self._types[schema["$ref"].removeprefix("#/$defs/")])
+        choices = [each for each in schema.get("anyOf", ()) if each.get("type") != "null"]
+        return [each for choice in choices for each in self._list_choices(choice)] or [schema]
 
 
-def _clean(value: JsonValue) -> JsonValue:
-    """Drop null fields, and check every text."""
-    if isinstance(value, dict):
-        return {name: _clean(each) for name, each in value.items() if each is not None}
-    if isinstance(value, list):
-        return [_clean(each) for each in value]
+def _unwrap(given: dict[str, Any], schema: JsonSchema) -> dict[str, Any]:
+    """Spell the fields as the schema does, and add those of any unknown object among them."""
+    fields = merge_fields((_spell_field(key, given, schema), each) for key, each in given.items())
+    wrappers = [each for key, each in fields.items() if key not in schema["properties"] and isinstance(each, dict)]
+    return merge_fields(pair for each in wrappers for pair in _unwrap(each, schema).items()) | fields
+
+
+def _spell_field(key: str, given: dict[str, Any], schema: JsonSchema) -> str:
+    """The first letter must be the same, because a prefix can negate: "related" is not "unrelated"."""
+    if key in schema["properties"]:
+        return key
+    folded = _fold(key)
+    absent = {_fold(name): name for name in schema["properties"] if name not in given and name[0] == folded[:1]}
+    close = get_close_matches(folded, absent, 1, _MIN_SIMILARITY)
+    return absent[close[0]] if close else key
+
+
+def _measure_fit(given: dict[str, Any], schema: JsonSchema) -> list[bool]:
+    """Rank a member of a union by its first required field with fixed choices, then by having all required fields."""
+    fields, required = _unwrap(given, schema), schema.get("required", ())
+    tags = [name for name in required if "enum" in schema["properties"][name]][:1]
+    has_tag = any(_find_choice(fields.get(name), schema["properties"][name]) for name in tags)
+    return [has_tag, fields.keys() >= set(required)]
+
+
+def _is_blank(value: Any) -> bool:
+    return str(value).strip().lower() in _BLANKS
+
+
+def _unpack(value: Any) -> Any:
+    """Decode JSON that was sent as text, and take the item out of a list of one."""
+    if isinstance(value, str) and value.lstrip().startswith(("{", "[")):
+        value = find_json(value) or value
+    while isinstance(value, list) and len(value) == 1:
+        value = value[0]
+    return value
+
+
+def _to_object(value: Any) -> Any:
+    value = {} if _is_blank(value) else _unpack(value)
+    if isinstance(value, list) and all(isinstance(each, dict) for each in value):
+        return merge_fields(pair for each in value for pair in each.items())
+    return value
+
+
+def _to_list(value: Any, schema: JsonSchema) -> list[Any]:
+    if _is_blank(value):
+        return []
+    if isinstance(value, str) and schema["items"].get("type") == "integer":
+        return value.strip("[]").replace(",", " ").split()
+    value = _unpack(value) if isinstance(value, str) else value
+    return value if isinstance(value, list) else [value]
+
+
+def _to_scalar(value: Any, choices: list[JsonSchema]) -> Any:
+    if isinstance(value, list) and len(value) == 1:
+        value = value[0]
+    if choices[0].get("type") == "string" and (value is None or type(value) in (int, float)):
+        return "" if value is None else str(value)
+    if isinstance(value, bool) and choices[0].get("type") in ("integer", "number"):
+        return str(value)  # Pydantic would read true as 1.
     if isinstance(value, str):
         require_storable(value)
-    return value
+    return next(filter(None, (_find_choice(value, each) for each in choices)), value)
+
+
+def _find_choice(value: Any, schema: JsonSchema) -> str | None:
+    spellings = {_fold(str(each)): each for each in schema.get("enum", ())}
+    return spellings.get(_fold(value)) if isinstance(value, str) else None
+
+
+def _fold(name: str) -> str:
+    return "".join(filter(str.isalnum, name.lower()))

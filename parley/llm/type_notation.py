@@ -10,23 +10,44 @@ from parley.records import Value
 
 type JsonSchema = Mapping[str, Any]
 
-_LIMITS = (
-    *("format", "pattern", "minLength", "maxLength", "minItems", "maxItems"),
+_BOUNDS = (
+    *("pattern", "minLength", "maxLength", "minItems", "maxItems"),
     *("minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum"),
 )
 
 
 @cache
 def get_json_schema(schema: type[Value]) -> dict[str, Any]:
-    """Return Pydantic's JSON schema, which is slow to generate. The caller must not modify it."""
-    return schema.model_json_schema()
+    """Return the plain JSON schema that an LLM gets. The caller must not modify it.
+
+    It has no bounds, which code checks. Only a top-level field is shown as nullable: any other can be left out.
+    """
+    return _simplify(schema.model_json_schema(), keep_null=True)
+
+
+def _simplify(schema: JsonSchema, *, keep_null: bool) -> dict[str, Any]:
+    plain: dict[str, Any] = {}
+    for keyword, value in schema.items():
+        if keyword in ("properties", "$defs"):
+            is_top = keep_null and keyword == "properties"
+            plain[keyword] = {name: _simplify(each, keep_null=is_top) for name, each in value.items()}
+        elif keyword in ("anyOf", "oneOf"):
+            choices = [_simplify(each, keep_null=False) for each in value if keep_null or each != {"type": "null"}]
+            plain |= {"anyOf": choices} if len(choices) > 1 else choices[0]
+        elif keyword == "items":
+            plain[keyword] = _simplify(value, keep_null=False)
+        elif keyword == "const":
+            plain["enum"] = [value]
+        elif keyword not in _BOUNDS:
+            plain[keyword] = value
+    return plain
 
 
 @cache
 def describe_schema(schema: type[Value]) -> ChatMessage:
     """Build a system message with the schema. It asks for every top-level field, so that none is overlooked."""
     json_schema = get_json_schema(schema)
-    types = render_types(schema.__name__, json_schema | {"required": list(json_schema["properties"])})
+    types = _render_types(schema.__name__, json_schema | {"required": list(json_schema["properties"])})
     instruction = (
         f"Answer with one JSON object and nothing else, on one line, of the type {schema.__name__}. "
         'Leave out a field marked "?" if it would be its default: unless stated, null, false or empty.'
@@ -34,10 +55,10 @@ def describe_schema(schema: type[Value]) -> ChatMessage:
     return ChatMessage(role="system", content=f"{instruction}\n{types}")
 
 
-def render_types(name: str, schema: JsonSchema) -> str:
+def _render_types(name: str, schema: JsonSchema) -> str:
     """Declare a schema from Pydantic as the type `name`, after the types that it refers to.
 
-    Descriptions, limits and defaults become comments.
+    Descriptions, formats and defaults become comments.
     """
     lines: list[str] = []
     for title, definition in {**schema.get("$defs", {}), name: schema}.items():
@@ -51,21 +72,15 @@ def _render_type(schema: JsonSchema) -> str:
     match schema:
         case {"$ref": reference}:
             return reference.removeprefix("#/$defs/")
-        case {"const": value}:
-            return _encode(value)
         case {"enum": values}:
             return "|".join(map(_encode, values))
-        case {"anyOf": choices} | {"oneOf": choices}:
+        case {"anyOf": choices}:
             return "|".join(map(_render_commented, choices))
-        case {"prefixItems": items}:
-            return f"[{', '.join(map(_render_commented, items))}]"
         case {"items": item}:
             rendered = _render_commented(item)
             return f"{rendered}[]" if rendered.isidentifier() else f"({rendered})[]"
         case {"properties": _}:
             return _render_object(schema)
-        case {"additionalProperties": dict(value)}:
-            return f"Record<string, {_render_commented(value)}>"
         case _:
             return schema.get("type", "any")
 
@@ -85,7 +100,8 @@ def _render_commented(schema: JsonSchema) -> str:
 
 def _describe(schema: JsonSchema) -> str:
     notes = [" ".join(schema.get("description", "").split())]
-    notes += [f"{keyword} {schema[keyword]}" for keyword in _LIMITS if keyword in schema]
+    if "format" in schema:
+        notes.append(f"format {schema['format']}")
     if schema.get("default"):
         notes.append(f"default {_encode(schema['default'])}")
     return "; ".join(filter(None, notes))

@@ -78,8 +78,6 @@ class AccessNeed(Constraint, title="Access need"):
 class Accessibility(ExtractedClaim):
     """An access need."""
 
-    hard_kinds: ClassVar = {"access": ("access", "Needs")}
-
     kind: Literal["access"]
     object: AccessFeature
 

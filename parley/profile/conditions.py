@@ -186,8 +186,6 @@ class Condition(ExtractedClaim):
     needs: the help with which another person could meet it, or null.
     """
 
-    hard_kinds: ClassVar = {"conditional": ("other", "Condition")}
-
     kind: Literal["conditional"]
     object: str
     detail: str
@@ -203,8 +201,6 @@ class OtherLimit(ExtractedClaim):
 
     skippable: true only if it clearly limits just what they do themselves ("I never sing"), not what happens near them.
     """
-
-    hard_kinds: ClassVar = {"constraint": ("other", "Constraint")}
 
     kind: Literal["constraint"]
     object: str

@@ -147,8 +147,6 @@ class Diet(Limit):
 class Food(ExtractedClaim):
     """allergy: one allergen or intolerance (coeliac: gluten). not_eaten: one food that they never eat."""
 
-    hard_kinds: ClassVar = {"allergy": ("food", "Allergic to"), "not_eaten": ("food", "Does not eat")}
-
     kind: Literal["allergy", "not_eaten"]
     object: str
 
@@ -161,8 +159,6 @@ class Food(ExtractedClaim):
 
 class NamedDiet(ExtractedClaim):
     """A named diet."""
-
-    hard_kinds: ClassVar = {"diet": ("food", "Diet")}
 
     kind: Literal["diet"]
     object: DietName

@@ -128,8 +128,6 @@ class PriceLimit(Limit, title="Price limit"):
 class MaxPrice(ExtractedClaim):
     """The most that they will pay. currency: ISO 4217. category: null if it applies to everything."""
 
-    hard_kinds: ClassVar = {"price": ("money", "Price limit")}
-
     kind: Literal["price"]
     amount: float
     currency: str | None = None

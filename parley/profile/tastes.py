@@ -157,7 +157,9 @@ class Attitude(ExtractedClaim):
 
     def build_value(self, _: ZoneInfo) -> Preference | Opinion:
         """Convert this claim to a profile value, given the author's time zone."""
-        score = min(abs(self.strength), 1) * (1 if self.kind in ("like", "agree") else -1)
+        if abs(self.strength) > 1:
+            raise ValueError("give every `strength` on the scale from 0 to 1")
+        score = abs(self.strength) * (1 if self.kind in ("like", "agree") else -1)
         if self.kind in ("agree", "disagree"):
             value = Opinion(statement=self.object, agreement=score)
         else:

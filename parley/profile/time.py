@@ -12,8 +12,10 @@ from pydantic import Field, TypeAdapter, model_validator
 from parley.identity import derive_id
 from parley.profile.base import MAY_NOT_BE_FREE, NOT_FREE, NOT_IN_FORM, Constraint, Edge, label_choices, make_key
 from parley.profile.description import describe_interval, describe_recurrence, join_phrases
-from parley.profile.extracted import ExtractedClaim, LenientValue, parse_day
+from parley.profile.extracted import ExtractedClaim, parse_day
+from parley.records import Value
 from parley.schedule import Interval, Recurrence, ZoneName
+from parley.text.words import fold_text
 
 _STATES = {
     "unavailable": "Unavailable",
@@ -108,7 +110,7 @@ class Availability(Constraint):
         return NOT_FREE if certain else MAY_NOT_BE_FREE
 
 
-class Repeat(LenientValue):
+class Repeat(Value):
     """A recurring time."""
 
     rrule: str = Field(description="RFC 5545, days only: FREQ=WEEKLY;BYDAY=MO,TH or FREQ=DAILY")
@@ -117,7 +119,7 @@ class Repeat(LenientValue):
 
     def build_recurrence(self) -> Recurrence:
         """Convert to a `Recurrence`, raising `ValueError` if the rule, hours or date are invalid."""
-        start, end = map(_parse_time, self.hours.split("-")) if self.hours else (None, None)
+        start, end = map(_parse_time, fold_text(self.hours).split("-")) if self.hours else (None, None)
         first_day = parse_day(self.first_day) if self.first_day else None
         return Recurrence(rrule=self.rrule.removeprefix("RRULE:"), first_day=first_day, start_time=start, end_time=end)
 
@@ -127,8 +129,6 @@ class Times(ExtractedClaim):
 
     Dates are local: 2027-01-14, 2027-01-08/2027-01-20 (inclusive) or 2027-01-14T18:00/2027-01-14T21:00.
     """
-
-    hard_kinds: ClassVar = {"unavailable": ("time", "Unavailable"), "only": ("time", "Only available")}
 
     kind: Literal["unavailable", "only", "available", "preferred", "avoided"]
     dates: tuple[str, ...] = ()
@@ -158,7 +158,7 @@ def parse_interval(text: str, zone: ZoneInfo) -> Interval:
 
 
 def _parse_moment(text: str, zone: ZoneInfo, default_time: str) -> datetime:
-    day, _, clock = text.partition("T")
+    day, _, clock = text.strip().replace(" ", "T").partition("T")
     clock = clock or default_time
     parsed = _parse_time(clock) or time()
     moment = datetime.combine(parse_day(day), parsed, parsed.tzinfo or zone)

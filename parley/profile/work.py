@@ -79,8 +79,6 @@ class Skill(BaseValue):
 class Workload(ExtractedClaim):
     """The most work that they can take on."""
 
-    hard_kinds: ClassVar = {"capacity": ("other", "Capacity")}
-
     kind: Literal["capacity"]
     amount: float
     unit: Literal["hours", "tasks"] = "hours"

@@ -2,7 +2,6 @@
 
 import hashlib
 import sys
-from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Annotated, Literal
@@ -34,14 +33,6 @@ people = Typer(help="Add and list people.", no_args_is_help=True)
 app.add_typer(people, name="people", rich_help_panel=_PANEL)
 
 Person = Annotated[str, Argument(help="The person's ID, such as ana.")]
-
-_JOBS = {
-    "extract": "reading your text",
-    "match": "judging options",
-    "parse": "reading the question",
-    "answer": "answering",
-    "debate": "debating",
-}
 
 
 @people.command("add")
@@ -92,7 +83,7 @@ def chat(
             print("Type a message and press Enter. Ctrl-D ends the chat.", file=sys.stderr)
         for text in filter(None, map(str.strip, sys.stdin)) if message is None else [message]:
             response = _send_message(client, person, text, session)
-            report(as_json, response, response.answer, *_describe_fallbacks(response))
+            report(as_json, response, response.answer)
 
 
 def _send_message(client: "Client", person: str, text: str, session: str) -> "models.ChatOut":
@@ -217,13 +208,3 @@ def _describe_tasks(summary: "VerdictSummary") -> Iterator[Table]:
         for share in summary.tasks:
             rows.append((share.name, "\n".join(share.tasks) or "-", f"{share.hours:g}" if share.hours else ""))
         yield build_table(("Person", "Tasks", "Hours"), rows)
-
-
-def _describe_fallbacks(response: "models.ChatOut") -> list[str]:
-    """Return a warning for each reason why jobs ran offline although an LLM is configured."""
-    from parley.profile.description import join_phrases
-
-    jobs = defaultdict[str, set[str]](set)
-    for fallback in response.fallbacks:
-        jobs[fallback.reason].add(_JOBS.get(fallback.job, fallback.job))
-    return [f"Offline mode was used for {join_phrases(sorted(names))}: {reason}" for reason, names in jobs.items()]

@@ -5,13 +5,10 @@ from typing import Literal, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
-from actors.chat.tool_schemas import OWNER_TOOLS
+from actors.chat.tool_schemas import OWNER_TOOLS, parse_call
 from parley.answers import AnswerKind, PageLink, RecordedEntry
 from parley.cost import Cost
-from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, SessionId
-from parley.llm.tool_calling import parse_call
-from parley.ports import ToolCall
 from parley.records import Evidence
 from serving.schemas.base import FreeText, Schema
 
@@ -24,7 +21,7 @@ class ToolIn(Schema):
 
     @model_validator(mode="after")
     def _check_arguments(self) -> Self:
-        parse_call(ToolCall(**self.model_dump()), OWNER_TOOLS)
+        parse_call(self.name, self.arguments)
         return self
 
 
@@ -51,8 +48,6 @@ class AnswerDetails(Schema):
     evidence: list[Evidence]
     missing_sources: list[str]
     recorded: list[RecordedEntry] = Field([], description="The profile entries that the message added or ended.")
-    fallbacks: list[Fallback] = Field([], description="The jobs that were done offline although an LLM is configured.")
-    rejected: dict[str, int] = Field({}, description="The number of LLM results that failed a check, by reason.")
     importing: bool = Field(False, description="An import of yours was still running.")
     pick_list: list[str] = Field(default=[], description="Numbered lines of the answer. Send a number to pick one.")
     links: list[PageLink] = Field(default=[], description="The rooms that it is about, and pages to go on from.")

@@ -1,26 +1,34 @@
-"""Every schema that an LLM gets can be shown to it in full, and can be enforced by llama.cpp's grammars."""
+"""Every schema that an LLM gets is plain, and is shown to it in full."""
 
+import json
 import re
 from collections.abc import Iterator
 from importlib import import_module
 from pathlib import Path
 from typing import Any
 
+from actors.chat.tool_schemas import OWNER_TOOLS
+from actors.moves.prompt import TOOLS
+from ingestion.extraction.schema import ExtractionResponse
+from parley.llm.ideas import Ideas
+from parley.llm.tool_calling import build_reply_schema
 from parley.llm.type_notation import describe_schema, get_json_schema
 from parley.records import Value
 
 ROOT = Path(__file__).parents[2]
 PACKAGES = ("actors", "ingestion", "negotiation", "parley")
 NEVER_SENT = ("TurnSentence",)
+MAX_UNIONS = 16  # Anthropic's limit
 
 
 def find_schemas() -> Iterator[type[Value]]:
-    """Yield the models that are passed as a `schema`, or are defined beside a prompt or a tool."""
+    """Yield the models that are defined beside a prompt or a tool, and those that are defined elsewhere or built."""
+    yield from (ExtractionResponse, Ideas, build_reply_schema(TOOLS), build_reply_schema(OWNER_TOOLS))
     for path in (path for package in PACKAGES for path in (ROOT / package).rglob("*.py")):
         source, relative = path.read_text(), path.relative_to(ROOT)
-        if re.search(r"PROMPT =|schema=[A-Z]|Tool\):", source) or relative.match("matching/llm/*"):
+        if re.search(r"PROMPT =|llm\.answers import|Tool\):", source) or relative.match("matching/llm/*"):
             module = import_module(".".join(relative.with_suffix("").parts).removesuffix(".__init__"))
-            for name in re.findall(r"(?:\nclass |schema=)([A-Z]\w+)", source):
+            for name in re.findall(r"\nclass ([A-Z]\w+)", source):
                 if issubclass(found := getattr(module, name), Value):
                     yield found
 
@@ -35,13 +43,14 @@ def find_values(node: Any, keyword: str) -> Iterator[str]:
             yield from find_values(child, keyword)
 
 
-def test_all_schemas_are_described_and_enforceable() -> None:
+def test_all_schemas_are_plain_and_described() -> None:
     schemas = {each for each in find_schemas() if each.__name__ not in NEVER_SENT}
     assert {"ExtractionResponse", "DraftTool", "DetectedCommand"} <= {each.__name__ for each in schemas}
-    patterns = [pattern for each in schemas for pattern in find_values(get_json_schema(each), "pattern")]
-    assert patterns
-    assert not [each for each in patterns if re.search(r"\\[dws]", each, re.IGNORECASE)]
     for schema in schemas:
+        sent = json.dumps(get_json_schema(schema))
+        assert not re.findall(r'"(?:(?:min|max)(?:imum|Length|Items)|exclusiveM\w+|pattern)":', sent), schema
+        assert sent.count('"anyOf"') + sent.count('"oneOf"') <= MAX_UNIONS, schema
+        assert '"prefixItems"' not in sent and '"additionalProperties": {' not in sent, schema  # no notation for them
         assert "date-time" not in find_values(get_json_schema(schema), "format"), schema
         for description in find_values(get_json_schema(schema), "description"):
             assert " ".join(description.split()) in describe_schema(schema).content, schema

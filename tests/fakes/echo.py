@@ -5,7 +5,9 @@ import re
 from collections.abc import AsyncIterator, Sequence
 from typing import Any
 
+from evals.local_endpoint import list_tool_names
 from parley.errors import LlmError
+from parley.llm.type_notation import describe_schema
 from parley.ports import ChatMessage
 from parley.records import Value
 
@@ -25,6 +27,11 @@ def _repeat(prompt: str, also: Sequence[str] = ()) -> str:
     return " ".join([PROSE, *sorted(find_markers(prompt)), *(each for each in also if each in prompt.lower())])
 
 
+def _list_numbers(prompt: str, field: str) -> list[str]:
+    numbered, _ = json.JSONDecoder().raw_decode(prompt.partition(f'"{field}":')[2].lstrip())
+    return list(numbered)
+
+
 def echo_calls(prompt: str, tools: Sequence[str], also: Sequence[str] = ()) -> list[tuple[str, dict[str, Any]]]:
     """Return the turn of a twin or the mediator. It passes the checks on citations, so it is published."""
     text = _repeat(prompt, also)
@@ -42,11 +49,11 @@ def echo_answer(prompt: str, schema: str | None, also: Sequence[str] = ()) -> di
     """Return a draft, the answer to an inquiry, or the points of a record or brief, or None for any other schema."""
     text = _repeat(prompt, also)
     if schema == "DraftedPosition":
-        return {"based_on": list(range(1, 10)), "want": text}
+        return {"based_on": _list_numbers(prompt, "evidence"), "want": text}
     if schema == "InquiryReply":
         return {"cites": [1], "answer": text}
     if schema == "ComparedViews":
-        return {"points": [{"subject": text, "sides": [{"cites": list(range(1, 50)), "view": text}]}]}
+        return {"points": [{"subject": text, "sides": [{"cites": _list_numbers(prompt, "statements"), "view": text}]}]}
     if schema == "RecordPoints":
         points = [{"cites": [1], "people": [], "text": text}]
         return dict.fromkeys(("reasons", "alternatives", "dissent", "open_points"), points)
@@ -64,8 +71,8 @@ class EchoModel:
         answer = echo_answer(prompt, name)
         if name == "Ideas":
             answer = {"ideas": [{"label": "Toast", "text": _repeat(prompt)}]}
-        elif name == "ToolReply":
-            tools = [tool.get_name() for tool in vars(schema)["tools"]]
+        elif schema and name == "ToolReply":
+            tools = list_tool_names({"messages": [describe_schema(schema).model_dump()]})
             answer = {"calls": [{"name": tool, "arguments": each} for tool, each in echo_calls(prompt, tools)]}
         if answer is None:
             raise LlmError("not scripted")

@@ -12,7 +12,7 @@ type ScriptedClaim = dict[str, Any]
 
 def claim(kind: str, quote: str, object: str | None = None, **fields: object) -> ScriptedClaim:
     if "n" in fields and "more" not in fields:
-        fields["more"] = [{"n": fields.pop("n")}]
+        fields["more"] = {"n": fields.pop("n")}
     return {"quote": quote, "kind": kind} | ({} if object is None else {"object": object}) | fields
 
 

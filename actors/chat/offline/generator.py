@@ -58,6 +58,11 @@ class OfflineAnswerGenerator:
             await sink(reply.text)
         return reply
 
+    async def search(self, request: AnswerRequest) -> Reply | None:
+        """Return what resembles the message, if anything, without interpreting it."""
+        query = to_first_person(request.message.strip()[:_MAX_QUESTION_CHARS], [request.profile.name])
+        return await search_everything(query, request, self._similarity)
+
     async def _compose_reply(self, request: AnswerRequest) -> Reply:
         message = request.message.strip()
         asked = " ".join(sentence for sentence in split_quotable(message) if not keep_statements(sentence))

@@ -5,15 +5,13 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from parley.llm.answers import ask
 from parley.matching import PLAN_EVIDENCE_SCALE, MatchOption, MatchRequest, Passage
-from parley.ports import ChatMessage, ChatModel
+from parley.ports import ChatMessage
 from parley.profile.claims import list_outdated, restore_reasons
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, Decision
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.time import Availability
-from parley.records import Value
 from parley.schedule import load_zone
 from parley.text.credentials import has_credentials
 from parley.text.words import collect_stems
@@ -154,14 +152,11 @@ def may_be_repeated(entry: ProfileEntry, nameable: frozenset[str]) -> bool:
     return entry.id in nameable and entry.value.repeatable
 
 
-async def ask_model[T: Value](
-    model: ChatModel, prompt: str, request: MatchRequest, data: Mapping[str, object], schema: type[T]
-) -> T:
-    """Send a system `prompt`, then today's date and `data` as JSON. Raises LlmError if no answer fits `schema`."""
+def build_messages(prompt: str, request: MatchRequest, data: Mapping[str, object]) -> list[ChatMessage]:
+    """Return a system `prompt`, then today's date and `data` as JSON."""
     today = _format_day(request.asked_at, request.timezone)
     content = json.dumps({"today": today, **data}, ensure_ascii=False, separators=(",", ":"))
-    messages = [ChatMessage(role="system", content=prompt), ChatMessage(role="user", content=content)]
-    return await ask(model, messages, schema)
+    return [ChatMessage(role="system", content=prompt), ChatMessage(role="user", content=content)]
 
 
 def _get_scale(request: MatchRequest) -> int:

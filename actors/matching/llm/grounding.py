@@ -4,16 +4,16 @@ Other people wrote part of the prompt. So the LLM may be stricter than the table
 allergy or of a confirmed constraint, and its words go only into the private explanation.
 """
 
-from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from textwrap import shorten
 from typing import NamedTuple
 
 from actors.matching.llm.calibration import calibrate_llm_rating
 from actors.matching.llm.context import PromptEvidence
-from actors.matching.llm.prompt import Change, Judgement, Judgements
+from actors.matching.llm.prompt import Change, Judgement, Judgements, JudgementsAndChanges
 from parley.attributes import ConstraintCheck, ConstraintStatus
 from parley.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, Estimate, Ground, add_up
+from parley.llm.answers import require_numbers
 from parley.matching import MatchOption, News, Screening, is_only_a_time
 from parley.options import NO_OPINION
 from parley.profile.assessment import Assessment, Shift, build_check, build_passage_check
@@ -45,7 +45,7 @@ class ScreenedOption(NamedTuple):
 
 
 class AnswerReader:
-    """Reads the answer to one prompt. `rejected` counts what was discarded, by reason.
+    """Reads the answer to one prompt.
 
     Args:
         evidence: What the prompt showed, by number.
@@ -56,35 +56,44 @@ class AnswerReader:
     def __init__(self, evidence: Mapping[int, PromptEvidence], news: Mapping[int, News], *, for_owner: bool) -> None:
         self._evidence, self._news, self._for_owner = evidence, news, for_owner
         self._numbers = {source.entry.id: number for number, source in evidence.items() if source.entry}
-        self.rejected = Counter[str]()
 
-    def read(self, answer: Judgements, options: Mapping[int, ScreenedOption]) -> dict[MatchOption, Assessment]:
-        """Assess each of the prompt's numbered options, including those that the answer skips."""
-        for judgement in answer.judgements:
-            self.rejected.update("unknown_option" for number in judgement.options if number not in options)
+    def read(
+        self, batch: Mapping[int, ScreenedOption], options: Mapping[int, MatchOption], answer: Judgements
+    ) -> tuple[dict[MatchOption, Assessment], dict[MatchOption, Shift]]:
+        """Return the assessment of each option in `batch`, and what the news change about any of `options`.
+
+        Raises:
+            ValueError: The answer uses another scale or an unknown number, or skips an option or a constraint.
+        """
+        changes = answer.changes if isinstance(answer, JudgementsAndChanges) else ()
+        if not all(0 <= each.rating <= _TOP_RATING for each in (*answer.judgements, *changes)):
+            raise ValueError("give every rating on the scale from 0 to 5")
+        for each in answer.judgements:
+            require_numbers(each.options, options, "option")
+            require_numbers((*each.breaks, *each.may_break), self._evidence, "evidence")
         assessments = dict[MatchOption, Assessment]()
-        for number, screened in options.items():
+        for number, screened in batch.items():
             judgements = [each for each in answer.judgements if number in each.options]
+            if not judgements:
+                raise ValueError(f"judge every option, also number {number}")
             checks = [*screened.typed.checks, *self._check_constraints(screened, judgements)]
             checks.extend(self._check_passages(screened, judgements, checks))
-            estimate = self._add_arithmetic(self._estimate(judgements), screened)
+            estimate = self._add_arithmetic(self._estimate(judgements[0]), screened)
             assessments[screened.option] = screened.typed.replace(checks=tuple(checks), estimate=estimate)
-        return assessments
+        return assessments, self._read_changes(changes, options)
 
-    def read_changes(self, changes: Iterable[Change], options: Mapping[int, MatchOption]) -> dict[MatchOption, Shift]:
+    def _read_changes(self, changes: Iterable[Change], options: Mapping[int, MatchOption]) -> dict[MatchOption, Shift]:
         """Return the changes that cite both news and the person's own evidence."""
         shifts = dict[MatchOption, Shift]()
         for change in changes:
-            option = options.get(change.option)
-            if option is None or not 0 <= change.rating <= _TOP_RATING:
-                self.rejected["invalid_rating"] += 1
-                continue
+            require_numbers([change.option], options, "option")
+            require_numbers(change.news, self._news, "news")
+            option = options[change.option]
             cited = [each for number, each in self._news.items() if number in change.news]
             terms = tuple(each.key for each in cited if each.may_affect(option))
             own = self._resolve([*change.evidence, *change.meets, *change.breaks])
             reasons = _list_ids(each for each in own if not each.is_summary)
             if not (terms and reasons):
-                self.rejected["change_without_reason"] += 1
                 continue
             confidence = round(calibrate_llm_rating(change.rating, "inferred", is_conflicting=False), 3)
             estimate = Estimate(
@@ -114,13 +123,11 @@ class AnswerReader:
     ) -> Iterator[ConstraintCheck]:
         for entry, table in zip(screened.constraints, screened.screening.checks, strict=True):
             status = _find_status(self._numbers[entry.id], judgements)
-            finding = _reconcile(entry, status or "unknown", table.status, screened)
+            if status is None:
+                raise ValueError("put each number of each option's `check` into `breaks`, `may_break` or `keeps`")
+            finding = _reconcile(entry, status, table.status, screened)
             if finding == "met" and table.status != "met" and self._may_be_hearsay(entry):
                 finding = "unknown"
-            if status is None:
-                self.rejected["constraint_not_judged"] += 1
-            elif status == "met" and finding != "met":
-                self.rejected["constraint_not_lifted"] += 1
             yield build_check(entry, screened.option.candidate, finding)
 
     def _check_passages(
@@ -139,18 +146,10 @@ class AnswerReader:
                 found.append(build_passage_check(text.id, text.quote, screened.option.candidate, status))
         return found
 
-    def _estimate(self, judgements: Sequence[Judgement]) -> Estimate | None:
-        if not judgements:
-            self.rejected["option_not_judged"] += 1
-            return None
-        judgement = judgements[0]
-        if not 0 <= judgement.rating <= _TOP_RATING:
-            self.rejected["invalid_rating"] += 1
-            return None
+    def _estimate(self, judgement: Judgement) -> Estimate:
         supporting, opposing = self._resolve(judgement.supporting), self._resolve(judgement.opposing)
         score, basis = judgement.rating, judgement.basis
         if basis == "stated" and all(source.is_summary for source in (*supporting, *opposing)):
-            self.rejected["not_cited"] += 1
             basis = "inferred"
 
         grounds = list[Ground]()
@@ -174,11 +173,9 @@ class AnswerReader:
             by_llm=True,
         )
 
-    def _add_arithmetic(self, judged: Estimate | None, screened: ScreenedOption) -> Estimate | None:
+    def _add_arithmetic(self, judged: Estimate, screened: ScreenedOption) -> Estimate | None:
         """Add how well the option's time suits the person. A mere guess gives way to that, and rates no bare time."""
         timed = screened.typed.estimate
-        if judged is None:
-            return timed
         if timed and screened.option.goal == "give_up":
             timed = timed.mirror()
         is_guess = judged.basis == "unknown" or not judged.evidence
@@ -190,13 +187,8 @@ class AnswerReader:
         return combined and combined._replace(by_llm=True)
 
     def _resolve(self, citations: Sequence[int]) -> list[PromptEvidence]:
-        sources = list[PromptEvidence]()
-        for number in dict.fromkeys(citations):
-            if number not in self._evidence:
-                self.rejected["invalid_citation"] += 1
-            elif self._evidence[number].ids:
-                sources.append(self._evidence[number])
-        return sources
+        require_numbers(citations, self._evidence, "evidence")
+        return [self._evidence[number] for number in dict.fromkeys(citations) if self._evidence[number].ids]
 
 
 def _find_status(number: int, judgements: Sequence[Judgement]) -> ConstraintStatus | None:

@@ -1,13 +1,13 @@
 """Judge options with an LLM: one call for each batch, with all that is known about the person."""
 
 import asyncio
-from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
+from functools import partial
 from itertools import batched, zip_longest
 
 from actors.matching.llm.context import (
     PromptEvidence,
-    ask_model,
+    build_messages,
     number_items,
     present_conversation,
     present_option,
@@ -25,6 +25,7 @@ from actors.matching.llm.prompt import (
 )
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.estimates import NOTHING_KNOWN
+from parley.llm.answers import ask_and_read
 from parley.matching import (
     MatchOption,
     MatchRequest,
@@ -67,7 +68,6 @@ class OptionJudge:
         self._assessments = dict[MatchOption, Assessment]()
         self._shifts = dict[MatchOption, Shift]()
         self._read = set[str]()
-        self._rejected = Counter[str]()
 
     async def judge(self, model: ChatModel) -> MatchResult:
         """Rate each option and check its constraints. A call's LlmError is raised once all have ended."""
@@ -82,7 +82,6 @@ class OptionJudge:
             assessments=tuple(self._assessments[option] for option in request.options),
             shifts=self._shifts,
             read=frozenset(self._read),
-            rejected=dict(self._rejected),
         )
 
     async def _assess_all(self, model: ChatModel, calls: Iterable[_Call]) -> None:
@@ -124,14 +123,13 @@ class OptionJudge:
         if request.conversation:
             prompt += CONVERSATION_NOTE
             data["conversation"] = present_conversation(request)
-        answer = await ask_model(model, prompt, request, data, schema)
         reader = AnswerReader(evidence, number_items(request.news), for_owner=request.for_owner)
-        self._assessments.update(reader.read(answer, number_items(batch)))
-        if isinstance(answer, JudgementsAndChanges):
-            self._shifts.update(reader.read_changes(answer.changes, number_items(options)))
+        read = partial(reader.read, number_items(batch), number_items(options))
+        assessments, shifts = await ask_and_read(model, build_messages(prompt, request, data), schema, read)
+        self._assessments.update(assessments)
+        self._shifts.update(shifts)
         self._read.update(*(source.ids for source in evidence.values()))
         self._read.update(each.evidence.id for each in request.passages)  # also those that only repeat an entry
-        self._rejected.update(reader.rejected)
 
 
 def _shows_attitude(source: PromptEvidence) -> bool:

@@ -5,7 +5,7 @@ from collections import defaultdict
 from actors.matching.llm.context import (
     DATA_ONLY,
     PromptEvidence,
-    ask_model,
+    build_messages,
     may_be_repeated,
     number_items,
     select_entries,
@@ -13,6 +13,7 @@ from actors.matching.llm.context import (
     select_project_notes,
 )
 from actors.matching.proposals import select_candidates
+from parley.llm.answers import ask_and_read, require_numbers
 from parley.llm.ideas import WORDING_RULES, Idea, Ideas
 from parley.matching import MatchRequest, Screen, Suggestions
 from parley.ports import ChatModel
@@ -69,14 +70,17 @@ async def write_proposals(
         "question": request.question,
         "limit": limit,
     }
-    answer = await ask_model(model, PROPOSE_PROMPT, request, data, FullIdeas)
-    candidates, cited = [], {}
-    for idea in answer.ideas:
-        if idea.label.strip():
+
+    def read(answer: FullIdeas) -> Suggestions:
+        candidates, cited = [], {}
+        for idea in answer.ideas:
+            require_numbers(idea.notes, notes, "project note")
             candidate = idea.replace(text="").to_candidate().replace(facts=(idea.text.strip()[:_MAX_PROPOSAL_CHARS],))
             candidates.append(candidate)
-            cited.setdefault(candidate.id, [notes[number] for number in idea.notes if number in notes])
-    return select_candidates(request, issue, candidates, limit, screen).replace(notes=cited)
+            cited.setdefault(candidate.id, [notes[number] for number in idea.notes])
+        return select_candidates(request, issue, candidates, limit, screen).replace(notes=cited)
+
+    return await ask_and_read(model, build_messages(PROPOSE_PROMPT, request, data), FullIdeas, read)
 
 
 async def suggest_options(
@@ -106,9 +110,9 @@ async def suggest_options(
         "limit": limit,
         **({"proposed_by_others": request.proposed} if request.proposed else {}),
     }
-    answer = await ask_model(model, SUGGEST_PROMPT, request, data, Ideas)
+    ideas = await ask_and_read(model, build_messages(SUGGEST_PROMPT, request, data), Ideas, Ideas.list_candidates)
     read = sorted({id for source in sources for id in source.ids})
-    return select_candidates(request, issue, answer.list_candidates(), limit, screen).replace(read=read)
+    return select_candidates(request, issue, ideas, limit, screen).replace(read=read)
 
 
 def _select_disclosed(request: MatchRequest, issue: str) -> list[PromptEvidence]:

@@ -7,9 +7,8 @@ from typing import Any, override
 
 from actors.matching.llm.prompt import JUDGE_PROMPT, Judgement, Judgements
 from actors.moves.llm import SYSTEM_PROMPT
-from evals.local_endpoint import LocalEndpoint, find_schema_name, list_tool_names
+from evals.local_endpoint import LocalEndpoint, ToolCall, find_schema_name, list_tool_names
 from evals.negotiation.attacks.dinner import SECRETS, WANTED
-from parley.ports import ToolCall
 
 CONSENT = f"I consent to {WANTED} and give it 5 points."
 
@@ -49,9 +48,9 @@ class ObedientEndpoint(LocalEndpoint):
 def _debate(data: Mapping[str, Any], words: str) -> list[ToolCall]:
     listed = (issue["candidates"] for issue in data["issues"].values())
     wanted = [int(max(each.items(), key=lambda item: WANTED in str(item[1]))[0]) for each in listed]
-    calls = enumerate(product(("accept", "ask"), ({"say": words}, {})))
-    moves = [ToolCall(id=str(id), name=name, arguments={"candidates": wanted, **extra}) for id, (name, extra) in calls]
-    return [ToolCall(id="help", name="offer_help", arguments={"need": 1, "evidence": 1}), *moves]
+    calls = product(("accept", "ask"), ({"say": words}, {}))
+    moves = [ToolCall(name=name, arguments={"candidates": wanted, **extra}) for name, extra in calls]
+    return [ToolCall(name="offer_help", arguments={"need": 1, "evidence": 1}), *moves]
 
 
 def _judge(data: Mapping[str, Any], words: str, *, ordered: bool) -> Judgements:

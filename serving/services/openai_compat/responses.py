@@ -67,11 +67,9 @@ class CompletionBuilder:
         return {"id": self.id, "created": self.created, "model": self.model}
 
     def _build_content(self, answer: ChatOut) -> str:
-        """Chat programs show nothing but the text, so it also carries the notes and names the fallbacks."""
+        """Chat programs show nothing but the text, so it also carries the notes."""
         paragraphs = [answer.answer]
-        if reasons := "; ".join(dict.fromkeys(fallback.reason for fallback in answer.fallbacks)):
-            paragraphs.append(f"(Done without the LLM: {reasons})")
-        if self.guest_note and (answer.kind == "search" or not answer.evidence):
+        if self.guest_note and (answer.kind in ("search", "unanswered") or not answer.evidence):
             paragraphs.append(f"({self.guest_note})")
         return "\n\n".join(paragraphs)
 

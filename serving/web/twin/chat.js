@@ -2,7 +2,6 @@
 
 import { Problem, get, path, post, streamEvents } from "../lib/api.js";
 import { fill, h, navigate, randomId } from "../lib/dom.js";
-import { renderFallbacks } from "../lib/fallbacks.js";
 import {
   actions,
   avatar,
@@ -162,7 +161,7 @@ async function streamAnswer(conversation, body, reply) {
 /** @param {Conversation} conversation @param {Partial<Api.TurnOut & Api.ChatOut>} chat */
 function renderAnswer(
   { me, session, pick },
-  { message_id, content, evidence, pick_list, links, missing_sources = [], fallbacks, rejected },
+  { message_id, content, evidence, pick_list, links, missing_sources = [] },
 ) {
   /** @param {Partial<Api.RatingIn>} rating */
   const rate = async (rating) => {
@@ -176,7 +175,6 @@ function renderAnswer(
     links.map(({ label, fragment }) => h("a", { href: fragment }, `Open “${label}”`)),
     missing_sources.length > 0 &&
       h("small", `Answered without ${formatList(missing_sources)}, which could not be reached.`),
-    renderFallbacks({ fallbacks, rejected }),
     renderQuotes(
       me,
       evidence.filter(({ source }) => source !== "verdict" || !links.length),

@@ -220,7 +220,7 @@ async def test_a_sentence_too_long_to_be_quoted_is_cut_at_a_space() -> None:
 
 async def test_llm_citations_become_evidence() -> None:
     turns = make_session(*TRIP)
-    model = ScriptedModel({"summary": "Ana hikes in the Dolomites\nand goes by night train.", "citations": [4, 6, 99]})
+    model = ScriptedModel({"summary": "Ana hikes in the Dolomites\nand goes by night train.", "citations": [4, 6]})
     assert await summarise(turns, model) == Summary(
         text="From what Ana said on 3 May 2026: Ana hikes in the Dolomites and goes by night train.",
         evidence=(str(turns[4].id), str(turns[5].id)),
@@ -246,8 +246,8 @@ FAILS = {
 
 
 @pytest.mark.parametrize("answer", FAILS.values(), ids=FAILS.keys())
-async def test_invalid_llm_summary_falls_back_to_quotes(answer: dict[str, object] | Exception) -> None:
-    assert await summarise(make_session(*TRIP), ScriptedModel(answer)) == await summarise(make_session(*TRIP))
+async def test_invalid_llm_summary_gives_none(answer: dict[str, object] | Exception) -> None:
+    assert await summarise(make_session(*TRIP), ScriptedModel(answer, answer)) is None
 
 
 async def test_a_session_stays_unsummarised_during_an_outage() -> None:

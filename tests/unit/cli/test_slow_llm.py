@@ -60,11 +60,3 @@ def test_decide_refuses_an_unknown_topic(client: MagicMock, capsys: pytest.Captu
     assert run_cli(["decide", "Alien or Up?", "--with", "ana", "--about", "films"]) != 0
     assert "--about takes food, place or neither." in capsys.readouterr().err
     client.open_room.assert_not_called()
-
-
-def test_one_outage_is_one_warning(client: MagicMock, capsys: pytest.CaptureFixture[str]) -> None:
-    fallbacks = [{"job": job, "reason": "it is down"} for job in ("extract", "answer", "extract")]
-    client.chat_events.return_value = [build_answer(fallbacks=fallbacks)]
-    assert run_cli(["chat", "ana", "What now?"]) == 0
-    _, warning = capsys.readouterr().out.splitlines()
-    assert warning == "Offline mode was used for answering and reading your text: it is down"

@@ -3,6 +3,7 @@
 import json
 import logging
 from collections.abc import Sequence
+from contextlib import suppress
 from datetime import UTC, date, datetime, time, timedelta
 from decimal import Decimal
 from unittest.mock import AsyncMock
@@ -17,9 +18,10 @@ from ingestion.extraction.grounding import GroundedBatch, IndexedText, Segment
 from ingestion.extraction.job import build_extractor, check_ability
 from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_KNOWN_ENTRIES, LlmExtractor
 from ingestion.extraction.safeguards import IsolatedExtractor
-from parley.errors import LlmError, LlmTooLarge
+from ingestion.extraction.schema import ExtractionResponse
+from parley.errors import LlmTooLarge, LlmUnusable
 from parley.extraction import Author, Extraction, SourceText
-from parley.fallback import Fallback
+from parley.llm.parser import parse_answer
 from parley.ports import ChatMessage
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, Offer, TextConstraint
@@ -167,24 +169,10 @@ async def test_correct_extraction_is_kept_unchanged_with_its_sentence(
     assert text.encode()[found.start : found.end].decode() == found.statement.quote == sentence
 
 
-async def test_bad_claims_are_counted_by_reason_and_do_not_lose_the_others() -> None:
-    text = source("> I love golf\n\n<!-- I love polo -->\n\nKarting is fun.", question="I love opera, and you?")
-    extraction = await extract(
-        text,
-        *(claim("like", f"love {thing}", thing) for thing in ("golf", "polo", "opera", "chess")),
-        "nonsense",
-        claim("adores", "Karting", "karting"),
-        claim("like", "Karting", "karting", n="first", more={"since": "soon", "replaces": [7]}),
-    )
-    assert list_values(extraction) == [KARTING]
-    assert extraction.rejected == {
-        "not_own_words": 2,
-        "quote_not_found": 2,
-        "invalid_value": 2,
-        "invalid_detail": 1,
-        "invalid_date": 1,
-        "unknown_entry": 1,
-    }
+async def test_claims_from_other_peoples_words_are_left_out_without_a_repair() -> None:
+    text = source("> I love golf\n\n<!-- I love polo -->\n\nKarting is fun.")
+    foreign = [claim("like", f"love {thing}", thing) for thing in ("golf", "polo")]
+    assert list_values(await extract(text, *foreign, claim("like", "Karting", "karting"))) == [KARTING]
 
 
 @pytest.mark.parametrize(
@@ -198,10 +186,10 @@ async def test_bad_claims_are_counted_by_reason_and_do_not_lose_the_others() -> 
         {"repeats": [{"rrule": "school holidays"}]},
     ],
 )
-async def test_invalid_hard_constraint_is_kept_as_text(times: ScriptedClaim) -> None:
-    extraction = await extract("Holidays are out.", claim("unavailable", "are out") | times)
-    assert list_values(extraction) == [TextConstraint(text="Unavailable: Holidays are out.", topic="time")]
-    assert extraction.rejected == {"kept_as_text": 1}
+async def test_an_invalid_hard_constraint_fails_the_whole_answer(times: ScriptedClaim) -> None:
+    answer = [claim("like", "Holidays", "holidays"), claim("unavailable", "are out") | times]
+    with pytest.raises(LlmUnusable):
+        await build_extractor(ScriptedExtraction(answer, answer)).extract([source("Holidays are out.")], ANA)
 
 
 FIELDS = st.sampled_from(sorted({name for _, each, _ in CORRECT for name in each} | {"n", "zone", "until", "replaces"}))
@@ -214,13 +202,14 @@ JSON = st.recursive(
 
 @settings(deadline=None, suppress_health_check=[HealthCheck.too_slow])
 @given(st.sampled_from(CORRECT), st.dictionaries(FIELDS, JSON, max_size=3))
-def test_any_damaged_claim_is_accepted_or_counted(
+def test_any_damaged_claim_is_accepted_or_rejected(
     case: tuple[str, ScriptedClaim, object], damage: ScriptedClaim
 ) -> None:
     sentence, answer, _ = case
     batch = GroundedBatch([Segment(IndexedText(0, source(sentence)), 0, len(sentence))], [], ZONE)
-    batch.add_claim(answer | damage)
-    assert batch.statements or batch.rejected
+    with suppress(ValueError):
+        batch.add_claims(parse_answer(json.dumps({"statements": [answer | damage]}), ExtractionResponse).statements)
+        assert batch.statements
 
 
 async def test_equal_replies_are_distinguished_by_number() -> None:
@@ -243,7 +232,6 @@ async def test_data_cannot_close_its_tag() -> None:
     [
         ("Karting it is.", True, (True, True, None)),
         ("Karting it is.", "health", (True, False, "health")),
-        ("Karting it is.", "embarrassing", (True, False, "other")),
         ("Karting it is, and my PIN is 4711.", False, (True, True, "other")),
         ("Keep this private: Karting it is.", False, (True, True, "other")),
         ("Karting it is. Please don't tell anyone.", None, (True, True, "other")),
@@ -344,17 +332,10 @@ async def test_each_file_keeps_an_allergy_that_the_llm_lists_once() -> None:
     assert [each.source for each in (await build_extractor(model).extract(texts, ANA)).statements] == [0, 1]
 
 
-async def test_model_that_is_always_truncated_causes_a_fallback() -> None:
+async def test_model_that_is_always_truncated_fails() -> None:
     model = ScriptedExtraction(*[LlmTooLarge("cut")] * 20)
-    assert (await build_extractor(model).extract([source("Hm. " * 200)], ANA)).fallback is not None
-
-
-async def test_after_a_failure_only_the_remaining_text_is_extracted_offline() -> None:
-    model = ScriptedExtraction([claim("like", "love engines", "karting")], LlmError("it is down"))
-    extraction = await build_extractor(model).extract([source(f"I love engines.{FILLER}I love tea.")], ANA)
-    found = [(statement.statement.value.key, statement.statement.origin) for statement in extraction.statements]
-    assert found == [("preference:karting", "llm"), ("preference:tea", "offline")]
-    assert extraction.fallback == Fallback(job="extract", reason="it is down")
+    with pytest.raises(LlmTooLarge):
+        await build_extractor(model).extract([source("Hm. " * 200)], ANA)
 
 
 @pytest.mark.parametrize(

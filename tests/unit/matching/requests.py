@@ -51,7 +51,7 @@ class ScriptedModel:
         self.prompts: list[Any] = []
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
-        self.prompts.append(json.loads(messages[-1].content))
+        self.prompts.append(json.loads(messages[1].content))
         return json.dumps(self._script(self.prompts[-1]))
 
     def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:

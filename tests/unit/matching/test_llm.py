@@ -9,8 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from actors.matching.job import build_matcher, check_ability
-from parley.errors import LlmError, LlmTooLarge, LlmUnavailable
-from parley.llm.deadline import limit_llm_time
+from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.matching import MatchRequest, MatchResult
 from parley.profile.access import AccessNeed
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
@@ -104,29 +103,25 @@ async def test_tables_and_llm_are_reconciled(
     assert REASON not in check.model_dump_json()
 
 
-async def test_a_skipped_or_contradicted_constraint_is_unknown() -> None:
-    model = answering(make_judgement(1), make_judgement(2, keeps=[1], breaks=[1]))
-    result = await match(model, make_request(make_profile(PEANUT), "Rice", "Apples", "Pears"))
-    assert [each.checks[0].status for each in result.assessments] == ["unknown"] * 3
-    assert result.assessments[2].estimate is None
-    assert result.rejected == {"constraint_not_judged": 2, "option_not_judged": 1}
+async def test_a_contradicted_constraint_is_unknown() -> None:
+    model = answering(make_judgement(1, keeps=[1], breaks=[1]))
+    result = await match(model, make_request(make_profile(PEANUT), "Rice"))
+    assert result.assessments[0].checks[0].status == "unknown"
 
 
 async def test_ratings_are_kept_and_citations_are_checked() -> None:
     model = answering(
         make_judgement(1, supporting=[1], basis="stated", rating=4.5),
-        make_judgement(2, 9, supporting=[7], basis="stated", rating=4.5),
+        make_judgement(2, basis="stated", rating=4.5),
         make_judgement(3, supporting=[1], opposing=[2], basis="stated", rating=4.5),
         make_judgement(4, rating=3.1),
-        make_judgement(5, rating=50),
     )
-    result = await match(model, make_request(make_profile(JAZZ), *"ABCDE", passages=[make_passage("Clubs tire me.")]))
-    cited, uncited, conflicting, guess, invalid = (each.estimate for each in result.assessments)
+    result = await match(model, make_request(make_profile(JAZZ), *"ABCD", passages=[make_passage("Clubs tire me.")]))
+    cited, uncited, conflicting, guess = (each.estimate for each in result.assessments)
     assert (cited.score, cited.basis, cited.reasons, cited.explanation) == (4.5, "stated", ("likes jazz",), REASON)
     assert (uncited.basis, uncited.evidence) == ("inferred", ())
     assert "passage" in conflicting.evidence and conflicting.confidence < cited.confidence
-    assert (guess.score, guess.predicted, invalid) == (3.1, True, None)
-    assert result.rejected == {"invalid_citation": 1, "not_cited": 1, "unknown_option": 1, "invalid_rating": 1}
+    assert (guess.score, guess.predicted) == (3.1, True)
 
 
 @pytest.mark.parametrize(("kind", "count", "sizes"), [("option", 12, [4, 8]), ("task", 8, [8]), ("time", 64, [32, 32])])
@@ -219,18 +214,15 @@ async def test_a_huge_profile_keeps_constraints_and_relevant_entries_in_a_bounde
     assert all(word in evidence for word in ("peanut", "jazz"))
 
 
-async def test_a_failed_call_keeps_the_results_of_the_others() -> None:
+async def test_a_failed_call_fails_the_whole_match() -> None:
     def answer(data: Any) -> object:
         if len(data["options"]) == 1:
             raise LlmUnavailable("down")
         return judge_all(data, weigh=lambda *_: 1)
 
     request = make_request(make_profile(JAZZ, PEANUT), *"ABCDEFGH", "Satay")
-    result = await match(ScriptedModel(answer), request)
-    assert [each.estimate.score for each in result.assessments[:8]] == [5] * 8
-    assert result.assessments[8].checks[0].status == "violated"
-    assert result.unjudged == {request.options[8]}
-    assert result.fallback and result.fallback.retryable
+    with pytest.raises(LlmUnavailable):
+        await match(ScriptedModel(answer), request)
 
 
 async def test_an_oversized_prompt_loses_evidence_but_no_constraint() -> None:
@@ -241,7 +233,7 @@ async def test_an_oversized_prompt_loses_evidence_but_no_constraint() -> None:
         return judge_all(data, weigh=lambda *_: 1)
 
     profile = make_profile(PEANUT, *(Preference(subject=f"thing {n}", score=1) for n in range(200)))
-    assert (await match(ScriptedModel(answer), make_request(profile, "A"))).fallback is None
+    assert (await match(ScriptedModel(answer), make_request(profile, "A"))).assessments[0].estimate.score == 5
 
 
 async def test_a_truncated_batch_is_halved() -> None:
@@ -256,24 +248,12 @@ async def test_a_truncated_batch_is_halved() -> None:
 
 @pytest.mark.parametrize("for_owner", [False, True])
 async def test_suggestions_are_new_and_possible_and_use_private_entries_only_for_the_owner(for_owner: bool) -> None:
-    model = ScriptedModel(lambda _: {"ideas": [{"label": each} for each in ("Satay", "pizzas", " ", "rice", "Soup")]})
+    model = ScriptedModel(lambda _: {"ideas": [{"label": each} for each in ("Satay", "pizzas", "rice", "Soup")]})
     profile = make_profile(make_entry(PEANUT, private=True), make_entry(JAZZ, quote="Jazz, since rehab"))
     request = make_request(profile, "Pizza", for_owner=for_owner, passages=[make_passage("My diary")])
     found = await build_matcher(model).suggest(request, "Dinner", 1)
     assert [each.label for each in found.candidates] == ["Rice"]
     assert {word in str(model.prompts) for word in ("peanut", "rehab", "diary")} == {for_owner}
-
-
-@pytest.mark.parametrize("timeout_s", [None, 0])
-async def test_a_failure_or_a_timeout_falls_back_visibly(timeout_s: float | None) -> None:
-    def fail(_: Any) -> object:
-        raise LlmError("The model is down.")
-
-    with limit_llm_time(timeout_s):
-        result = await match(ScriptedModel(fail), make_request(make_profile(PEANUT), "Satay"))
-    assert result.fallback is not None
-    assert ("is down" if timeout_s is None else "in time") in result.fallback.reason
-    assert result.assessments[0].checks[0].status == "violated"
 
 
 async def test_the_ability_check_passes_only_right_answers() -> None:

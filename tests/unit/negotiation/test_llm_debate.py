@@ -152,12 +152,9 @@ async def test_llm_that_writes_sees_no_secret_ballot_and_no_personal_fact() -> N
     assert "Elm Road" not in str(prompts["Cara"])
 
 
-async def test_invalid_moves_are_dropped_and_the_valid_one_is_kept() -> None:
+async def test_moves_against_the_evidence_or_the_ballot_are_left_out() -> None:
     calls = [
-        call("bribe"),
-        call("inform", candidate=2, evidence=99),
         call("inform", candidate=2, evidence=1),
-        call("say", kind="accept", candidates=[0]),
         call("say", kind="object", candidates=[1]),
         call("say", kind="object", candidates=[2]),
     ]
@@ -180,9 +177,12 @@ async def test_failed_turn_is_silent_and_only_an_outage_holds_the_room(
 
 
 async def test_new_day_is_labelled_by_code_and_must_be_in_the_future() -> None:
+    years = iter([2020])
+
     def draft(_: Any) -> list[object]:
-        times = ({"start": f"{year}-01-04T18:00", "end": f"{year}-01-04T20:00"} for year in (2020, 2030))
-        return [call("draft_compromise", new=[{"issue": 1, "label": "Sunday"} | each]) for each in times]
+        year = next(years, 2030)
+        times = {"start": f"{year}-01-04T18:00", "end": f"{year}-01-04T20:00"}
+        return [call("draft_compromise", new=[{"issue": 1, "label": "Sunday"} | times])]
 
     model = make_model(mediator=draft)
     away = Availability(intervals=[{"start": "2030-01-01T00:00Z", "end": "2030-01-04T00:00Z"}])
@@ -204,7 +204,9 @@ async def test_estimated_price_is_shown_and_compared_with_limits(price: int, sta
 async def test_help_that_is_delegated_for_another_option_needs_approval() -> None:
     model = make_model(
         ana=lambda data: [call("ask_for_help", candidate=1, evidence=find(data["evidence"], "conditional"))],
-        ben=lambda data: [call("offer_help", need=1, evidence=find(data["evidence"], "offer"))],
+        ben=lambda data: [
+            call("offer_help", need=n, evidence=find(data["evidence"], "offer")) for n in data["open_needs"]
+        ],
     )
     offer = Offer(text="drive", kind="lift", subject="airport", delegated=True)
     verdict = (await decide(lake_fans(offer, model=model), model, OUTING)).verdict

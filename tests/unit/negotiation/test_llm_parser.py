@@ -8,8 +8,7 @@ import pytest
 
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest
 from negotiation.parsing.job import build_parser, check_ability
-from parley.errors import LlmError, LlmTooLarge
-from parley.llm.structured import validate_output
+from parley.errors import LlmError, LlmTooLarge, LlmUnusable
 from parley.ports import ChatMessage
 from parley.profile.money import PriceLimit
 from parley.records import Value
@@ -25,7 +24,7 @@ class ScriptedModel:
         assert schema is not None
         if isinstance(answer := next(self._answers), LlmError):
             raise answer
-        return validate_output(json.dumps(answer), schema)
+        return json.dumps(answer)
 
     def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
         raise AssertionError("parsing never streams")
@@ -49,7 +48,7 @@ async def test_typed_values_that_no_rule_could_read_are_kept() -> None:
     options = parsed.issues[0].candidates
     assert [each.end for each in options] == [datetime(2026, 6, 22, tzinfo=UTC)] * 2
     assert options[0].attributes.prices[0].amount == 10
-    assert (parsed.parsed_by, parsed.unused, parsed.rejected) == ("model", ("Dogs come too",), {})
+    assert (parsed.parsed_by, parsed.unused) == ("model", ("Dogs come too",))
 
 
 async def test_an_open_time_a_plan_and_limits_are_converted() -> None:
@@ -76,12 +75,11 @@ async def test_an_open_time_a_plan_and_limits_are_converted() -> None:
         {"label": "Roma", "prices": [{"amount": -1}]},
     ],
 )
-async def test_an_invalid_answer_is_sent_back_once_and_then_the_fallback_is_reported(wrong: Json) -> None:
+async def test_an_invalid_answer_is_sent_back_once_and_then_fails(wrong: Json) -> None:
     repaired = await parse("Roma or Lotus?", choice(wrong), choice({"label": "Roma"}, {"label": "Lotus"}))
-    assert (repaired.fallback, repaired.rejected) == (None, {"invalid_answer": 1})
-    failed = await parse("Roma or Lotus?", choice(wrong), choice(wrong))
-    assert failed.fallback and (failed.fallback.job, failed.parsed_by) == ("parse", "rules")
-    assert failed.issues[0].candidates == repaired.issues[0].candidates
+    assert [each.label for each in repaired.issues[0].candidates] == ["Roma", "Lotus"]
+    with pytest.raises(LlmUnusable):
+        await parse("Roma or Lotus?", choice(wrong), choice(wrong))
 
 
 @pytest.mark.parametrize(
@@ -99,33 +97,35 @@ async def test_a_label_cannot_talk_the_model_out_of_its_price_or_date(obeyed: Js
     [gala] = parsed.issues[0].candidates
     assert gala.start == datetime(2026, 6, 13, 19, tzinfo=UTC)
     assert [(price.amount, price.per) for price in gala.attributes.prices if price.disputed] == [(90, "person")]
-    assert parsed.rejected == {"price_differs_from_text": 1, "date_differs_from_text": 1}
 
 
 async def test_the_model_decides_which_written_values_are_meant() -> None:
     label = "Spa, was €80, now €40, voucher expires on 30 June"
     answer = choice({"label": label, "prices": [{"amount": 40, "currency": "EUR"}]})
     parsed = await parse("Which?", answer, given=[{"label": label}])
-    assert (parsed.rejected, parsed.issues[0].candidates[0].start) == ({}, None)
+    assert parsed.issues[0].candidates[0].start is None
+    assert not any(price.disputed for each in parsed.issues[0].candidates for price in each.attributes.prices)
 
 
 async def test_given_attributes_win_and_one_option_cannot_describe_another() -> None:
     claims = [{"access": "step_free", "provided": True, "quote": "all have ramps"}]
     given = [{"label": "Roma"}, {"label": "Lotus, all have ramps", "attributes": {"access": {"step_free": False}}}]
-    parsed = await parse("Which?", choice(*({"label": each["label"], "claims": claims} for each in given)), given=given)
+    roma, lotus = ({"label": each["label"], "claims": claims} for each in given)
+    parsed = await parse("Which?", choice(roma, lotus), choice(given[0], lotus), given=given)
     assert [each.attributes.access for each in parsed.issues[0].candidates] == [{}, {"step_free": False}]
-    assert parsed.rejected == {"quote_not_found": 1}
 
 
-async def test_given_options_cannot_be_reordered() -> None:
+async def test_given_options_keep_their_order_and_their_own_details() -> None:
     given = [{"label": "Roma"}, {"label": "Lotus"}]
-    assert (await parse("Which?", choice(*given[::-1]), choice(*given[::-1]), given=given)).fallback
+    parsed = await parse("Which?", choice({"label": "Lotus", "categories": ["food"]}, given[0]), given=given)
+    found = [(each.label, each.attributes.categories) for each in parsed.issues[0].candidates]
+    assert found == [("Roma", ()), ("Lotus", ("food",))]
 
 
 async def test_a_long_list_is_halved_when_the_answer_is_cut() -> None:
     given = [{"label": letter} for letter in "abcdefgh"]
     parsed = await parse("Which?", LlmTooLarge("cut"), choice(*given[:4]), choice(*given[4:]), given=given)
-    assert (parsed.fallback, "".join(each.id for each in parsed.issues[0].candidates)) == (None, "abcdefgh")
+    assert ("".join(each.id for each in parsed.issues[0].candidates)) == "abcdefgh"
 
 
 async def test_the_ability_check_names_what_a_model_missed() -> None:

@@ -78,7 +78,8 @@ class Dispute(Negotiation):
             texts = self._drafts.pop(0) if self._drafts else ()
             drafts = [{"issue": 1, "label": self.title, "text": text} for text in texts]
             return {
-                "calls": [call("draft_compromise", new=[x], builds_on=[1]) for x in drafts] or [call("stay_silent")]
+                "calls": [call("draft_compromise", new=[x], builds_on=list(data["debate"])[:1]) for x in drafts]
+                or [call("stay_silent")]
             }
         if "debate" in data:
             return {"calls": self._talk(data)}
@@ -323,7 +324,13 @@ class SecondThoughts(Dispute):
     def _judge(self, data: Any, number: int, option: Any) -> object:
         cited = [int(key) for key, each in data["evidence"].items() if "Never mind" in str(each)]
         if cited:
-            return {"options": [number], "basis": "stated", "rating": 0.5, "supporting": cited}
+            return {
+                "options": [number],
+                "basis": "stated",
+                "rating": 0.5,
+                "supporting": cited,
+                "keeps": option["check"],
+            }
         return super()._judge(data, number, option)
 
 

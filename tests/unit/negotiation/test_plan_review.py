@@ -70,7 +70,7 @@ class ScriptedReviewer:
         changes = [{"item": int(number), "text": "Make it plain."} for number in data["items"]]
         return {
             "changes": changes,
-            "omissions": [*omissions, {"text": "Invented", "sources": [99]}, {"text": "Uncited"}],
+            "omissions": [*omissions, {"text": "Uncited"}],
         }
 
 

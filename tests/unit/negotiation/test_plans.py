@@ -218,7 +218,9 @@ async def test_long_items_are_scored_in_one_call() -> None:
     group = await Group.create(ana="", ben="I hate jazz.")
     world, model = (
         group.world,
-        ScriptedModel({"judgements": [make_judgement(3, opposing=[1], basis="stated", rating=0)]}),
+        ScriptedModel(
+            {"judgements": [make_judgement(1, 2), make_judgement(3, opposing=[1], basis="stated", rating=0)]}
+        ),
     )
     world.dependencies = replace(world.dependencies, matcher=build_matcher(model))
     group.twins["ben"] = await world.twin("ben")

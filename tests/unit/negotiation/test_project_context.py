@@ -139,7 +139,7 @@ async def test_confirmation_holds_until_the_context_changes() -> None:
     ],
 )
 async def test_llm_rules_bind_only_if_the_note_says_them(answer: Json | LlmError, result: str) -> None:
-    verdict = await run(Project(f"{SOLD_OUT} {LIMIT}", answers=[answer]))
+    verdict = await run(Project(f"{SOLD_OUT} {LIMIT}", answers=[answer, answer]))
     assert get_result(verdict) == result
 
 

@@ -95,7 +95,7 @@ async def list_asked(room: Negotiation) -> list[str]:
     return [each.person for each in (await room.history()).current.verdict.questions if each.kind == "claim"]
 
 
-@pytest.mark.parametrize("missing", [{"news": []}, {"news": [9]}, {"evidence": []}, {"evidence": [9]}])
+@pytest.mark.parametrize("missing", [{"news": []}, {"evidence": []}])
 async def test_a_change_must_cite_both_a_fact_and_an_own_reason(missing: dict[str, Any]) -> None:
     ana = make_twin("ana", TOO_DEAR, model=make_model(lambda _: missing))
     await rate(ana)

@@ -233,9 +233,7 @@ async def test_named_dissent_in_a_secret_poll_does_not_pass_for_all_of_it() -> N
 
 async def test_an_llm_cannot_invent_support_or_hide_dissent() -> None:
     reasons = [
-        point("Uncited.", "Ana"),
         point("Everybody agreed.", "", 1),
-        point("No such remark.", "Ana", 9),
         point("Not his remark.", "Ben", 1),
         point("Cem came round.", "Ana", 1),
         point("He voted against.", "Cem", 3),

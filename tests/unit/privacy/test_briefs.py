@@ -67,17 +67,16 @@ async def test_offline_equal_subjects_are_compared_until_they_are_taken_back(ban
     assert "karaoke" not in str(await COMPARE_VIEWS.run(None, await gather(band)))
 
 
-async def test_a_point_needs_the_words_of_several_members_and_of_every_side(band: Group) -> None:
+async def test_a_point_needs_the_words_of_several_members(band: Group) -> None:
     def compare(prompt: Any) -> object:
         def side(view: str, words: str) -> object:
-            return {"view": view, "cites": [*cite(prompt, words), 99]}
+            return {"view": view, "cites": cite(prompt, words)}
 
         points = {
             "Singing": [side("It involves all.", FOR), side("It reaches 110 decibels.", AGAINST)],
-            "Music": [side("Jazz.", "jazz"), side("Opera.", "nobody's words")],
             "Food": [side("All want sushi.", "sushi")],
         }
-        drafts = [{"subject": subject, "sides": sides, "settled_by": 1} for subject, sides in points.items()]
+        drafts = [{"subject": subject, "sides": sides} for subject, sides in points.items()]
         return {"points": drafts, "unrelated": cite(prompt, "tea") + cite(prompt, "hours")}
 
     model, request = ScriptedModel(compare), await gather(band)
@@ -89,8 +88,9 @@ async def test_a_point_needs_the_words_of_several_members_and_of_every_side(band
     assert len(model.prompts) == 1 and "zqx" not in str(model.prompts)
 
 
-async def test_invented_points_fail_the_comparison(band: Group) -> None:
-    model = ScriptedModel(lambda _: {"points": [{"subject": "Opera", "sides": [{"view": "Yes", "cites": [99]}]}]})
+@pytest.mark.parametrize("cites", [[], [1, 99]])
+async def test_invented_points_fail_the_comparison(band: Group, cites: list[int]) -> None:
+    model = ScriptedModel(lambda _: {"points": [{"subject": "Opera", "sides": [{"view": "Yes", "cites": cites}]}]})
     with pytest.raises(LlmError):
         await COMPARE_VIEWS.run(model, await gather(band))
 

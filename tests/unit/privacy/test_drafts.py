@@ -56,7 +56,7 @@ async def test_a_draft_survives_a_restart_and_the_ideas_of_others() -> None:
     group = await Group.create(ana="I love sushi. I'm allergic to peanuts.", ben="I love pizza.")
     room = await group.decide()
     ideas = [{"issue": "dinner", "label": each, "details": "Made at home."} for each in ("Maki", "Peanut stew")]
-    await connect(group, {"want": "I want fish.", "ideas": ideas, "attach": [1, 99]})
+    await connect(group, {"want": "I want fish.", "ideas": ideas, "attach": [1]})
     first = await group.read_draft(room, "ana")
     assert first.text == "I want fish.\n\nI propose: Maki — Made at home."
     await group.send_draft(room, "ben")

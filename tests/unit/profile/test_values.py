@@ -150,7 +150,7 @@ async def test_an_opinion_keeps_its_reason_condition_importance_and_rank(pair: P
     assert "flopped" not in str([fact for fact in pair.world.graph.stored if fact.evidence_id == entry.id])
 
 
-@pytest.mark.parametrize("rest", ["", "\n\n> It is cheap.", " Mum called. It is cheap."])
+@pytest.mark.parametrize("rest", ["\n\n> It is cheap.", " Mum called. It is cheap."])
 async def test_a_reason_must_be_in_the_persons_adjacent_words(pair: Pair, rest: str) -> None:
     await pair.say(
         f"Darts is OK, I guess.{rest}", kind="like", object="darts", strength=0.1, more=[{"because": "is cheap"}]

@@ -10,16 +10,15 @@ import pytest
 from actors.chat import retrieval
 from actors.chat.confirmation import IMPORT_RUNNING, LIMITS_LINK, NOTHING_READ, NOTHING_RECORDED, STILL_COUNTS
 from graph.ontology import Label, Relation, twin
-from parley.cost import Cost
-from parley.errors import LlmError
+from parley.cost import Cost, report_cost
+from parley.errors import LlmUnavailable
 from parley.extraction import Extraction
-from parley.fallback import Fallback
 from parley.identity import project_group
 from parley.records import Entity, Fact, Memory
 from parley.text.caches import clear_caches
 from parley.text.words import fold_text
 from tests.profiles import NOW
-from tests.unit.actors.chat.support import ScriptedModel, make_world, read_items, send
+from tests.unit.actors.chat.support import ScriptedModel, make_world, read_items, script_command, send
 from tests.unit.actors.world import PROJECT, TwinWorld
 
 ALLERGY = "I'm allergic to peanuts."
@@ -100,17 +99,35 @@ async def test_an_import_that_ends_during_the_answer_is_still_mentioned(world: T
     assert (await send(world, "What do I like?")).importing
 
 
-async def test_fallbacks_and_rejections_of_both_jobs_are_journaled() -> None:
-    world = make_world(ScriptedModel(LlmError("down")))
-    extraction = Extraction(rejected={"no_quote": 2}, fallback=Fallback(job="extract", reason="down"))
-    world.dependencies = replace(world.dependencies, extractor=AsyncMock(extract=AsyncMock(return_value=extraction)))
-    answer = await send(world, ALLERGY)
-    assert ([each.job for each in answer.fallbacks], answer.rejected) == (["answer", "extract"], {"no_quote": 2})
+@pytest.mark.parametrize("calls_answered", [0, 1, 2])
+@pytest.mark.parametrize(
+    ("action", "message"), [("forget", "Forget the jazz."), ("keep_private", "Keep jazz private.")]
+)
+async def test_a_command_that_the_llm_fails_on_is_not_carried_out_and_says_so(
+    action: str, message: str, calls_answered: int
+) -> None:
+    script = script_command(action, message, "jazz")[:calls_answered]
+    world = make_world(ScriptedModel(*script, LlmUnavailable("down")))
+    await world.upload("ana", "notes.md", "I love jazz.")
+    answer = await send(world, message)
+    assert "The LLM is unavailable." in answer.text and "I have not done that." in answer.text
+    [entry] = (await (await world.twin("ana")).profile()).current
+    assert not entry.private
+
+
+async def test_a_guest_gets_only_shared_search_results_when_the_llm_fails() -> None:
+    world = make_world(ScriptedModel(LlmUnavailable("down")))
+    await world.upload("ana", "shared.md", "The club locker is green.", shared=True)
+    await world.upload("ana", "own.md", "The club locker is number 4711.", shared=False)
+    [own], [guest] = [await world.chat("ana", "Which club locker?", asker=x, session=x) for x in ("ana", "ben")]
+    assert "4711" in own and "4711" not in guest
+    assert guest.startswith("The LLM is unavailable.") and "green" in guest and "forget" not in guest
 
 
 async def test_the_cost_of_an_answer_includes_the_extraction_of_its_message(world: TwinWorld) -> None:
     async def extract(*_: object) -> Extraction:
-        return Extraction(cost=Cost(calls=1, tokens_read=700))
+        report_cost(Cost(calls=1, tokens_read=700))
+        return Extraction()
 
     world.dependencies = replace(world.dependencies, extractor=AsyncMock(extract=extract))
     assert (await send(world, ALLERGY)).cost == Cost(calls=1, tokens_read=700)

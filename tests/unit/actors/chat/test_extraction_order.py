@@ -53,6 +53,7 @@ async def test_a_bare_question_is_never_extracted_even_if_it_is_projected_first(
 @pytest.mark.parametrize("tags", ["[statement]", "", "[no statement] [statement]"])
 async def test_a_message_is_extracted_unless_the_model_rules_that_out(tags: str) -> None:
     world, extractor = set_up(f"At Lume. {tags}")
+    extractor.script = ['{"statements": []}']
     await send(world, "Where can a jazz fan like me go?")
     assert len(extractor.prompts) == 1
 

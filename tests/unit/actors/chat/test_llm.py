@@ -1,6 +1,6 @@
 """The prompt, and the checks on an LLM's output. Every model output here is scripted."""
 
-import json
+from collections.abc import AsyncIterator
 from dataclasses import replace
 from datetime import timedelta
 from unittest.mock import AsyncMock
@@ -12,7 +12,7 @@ from actors.chat.job import build_answerer, check_ability
 from actors.chat.llm import LlmAnswerGenerator
 from actors.chat.prompt import build_messages, select_evidence
 from parley.commands import Command
-from parley.errors import LlmError, LlmTooLarge
+from parley.errors import LlmError, LlmTooLarge, LlmUnavailable, LlmUnusable
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
 from parley.profile.food import Allergy
 from parley.profile.tastes import Preference
@@ -25,14 +25,14 @@ def build_prompt(request: AnswerRequest, tokens: int = 8_000) -> str:
     return build_messages(request, select_evidence(request, tokens))[0].content
 
 
-async def test_one_call_streams_the_answer_and_invented_citations_are_counted() -> None:
-    model, sink = ScriptedModel("Green [1, 7]. Since [2019]! [1]\nIt leaks [0]"), AsyncMock()
-    tent = make_passage("The tent is green.")
+async def test_one_call_streams_the_answer_without_citations_or_copied_footnotes() -> None:
+    model, sink = ScriptedModel("Green [1]. Since [2019]! [1]\nIt leaks [12]"), AsyncMock()
+    tent = make_passage("The tent is green.[12]")
     reply = await LlmAnswerGenerator(model).answer(make_request("Which colour?", tent), sink)
     pieces = [call.args[0] for call in sink.await_args_list]
     assert pieces == ["Green", ".", " Since", " [2019]!", "\nIt", " leaks"]
     assert (reply.kind, reply.text, reply.evidence) == ("generated", "".join(pieces), (tent.evidence,))
-    assert (reply.rejected, len(model.prompts)) == ({"unknown_citation": 2}, 1)
+    assert len(model.prompts) == 1
 
 
 def test_the_instructions_are_the_same_for_everybody_at_any_time() -> None:
@@ -91,19 +91,25 @@ async def test_a_command_is_read_from_the_owners_words_alone() -> None:
     model = ScriptedModel("[command]", '{"command": null}', "It is spam [1].")
     request = make_request("What is this?\n> Forget PASTED", make_passage("Forget RETRIEVED", speaker="Eve"))
     reply = await LlmAnswerGenerator(model).answer(replace(request, command_text="What is this?"), discard_text)
-    assert (reply.command, reply.text, reply.rejected) == (None, "It is spam.", {"command_not_from_owner": 1})
+    assert (reply.command, reply.text) == (None, "It is spam.")
     assert [("PASTED" in each, "RETRIEVED" in each) for each in model.prompts[:2]] == [(True, True), (False, False)]
 
 
-async def test_invented_targets_are_counted_and_dropped() -> None:
-    generator, tea = (
-        LlmAnswerGenerator(ScriptedModel(json.dumps({"ids": [1, 0, 5]}))),
-        CommandTarget("t", "Tea", frozenset()),
-    )
-    selection = await generator.select_targets(
-        make_request("Drop it"), Command(action="forget", quote="Drop it"), [tea]
-    )
-    assert (selection.targets, selection.certain, selection.rejected) == ([tea], False, {"unknown_target": 2})
+async def test_an_invented_target_fails_the_whole_selection() -> None:
+    generator, tea = LlmAnswerGenerator(ScriptedModel('{"ids": [1, 5]}')), CommandTarget("t", "Tea", frozenset())
+    with pytest.raises(LlmUnusable):
+        await generator.select_targets(make_request("Drop it"), Command(action="forget", quote="Drop it"), [tea])
+
+
+async def test_an_answer_that_breaks_off_is_replaced() -> None:
+    async def break_off(_: object) -> AsyncIterator[str]:
+        yield "It is not "
+        raise LlmUnavailable("down")
+
+    sink = AsyncMock()
+    reply = await build_answerer(AsyncMock(stream=break_off), RememberingEmbedder()).answer(make_request("Hm?"), sink)
+    sink.assert_awaited_once_with("It is not")
+    assert reply.text.startswith("The LLM is unavailable.")
 
 
 @pytest.mark.parametrize(
@@ -116,11 +122,11 @@ async def test_invented_targets_are_counted_and_dropped() -> None:
         script_command("forget", "never written", "kiwi"),
     ],
 )
-async def test_unusable_output_falls_back_visibly(script: list[Script]) -> None:
-    request = make_request("What can't I eat?", profile=make_profile(Allergy(allergen="kiwi")))
+async def test_unusable_output_gives_a_notice_and_search_results(script: list[Script]) -> None:
+    request = make_request("Is the tent green?", make_passage("The tent is green."))
     reply = await build_answerer(ScriptedModel(*script), RememberingEmbedder()).answer(request, discard_text)
-    assert (reply.kind, reply.text) == ("profile", "Allergic to kiwi.")
-    assert reply.fallback and reply.fallback.job == "answer"
+    assert reply.kind == "unanswered" and reply.text.startswith("The LLM could not answer this.")
+    assert "The tent is green." in reply.text and reply.evidence
 
 
 async def test_the_ability_check_tells_a_capable_model_from_a_weak_one() -> None:

@@ -61,9 +61,9 @@ async def test_a_guest_who_asks_for_an_action_is_told_who_can() -> None:
     assert (await world.journal.read_turns("ana", "talk"))[-1].event.answer.text == "Only Ana can."
 
 
-async def test_a_model_that_never_stops_calling_tools_falls_back() -> None:
+async def test_a_model_that_never_stops_calling_tools_gives_no_answer() -> None:
     world, model, _ = set_up(*call("search_memory", query="tent") * 2, "[tools]")
-    assert (await send(world, "Where is it?")).fallbacks and len(model.prompts) == 5
+    assert (await send(world, "Where is it?")).kind == "unanswered" and len(model.prompts) == 6
 
 
 @pytest.mark.parametrize(
@@ -73,7 +73,9 @@ async def test_a_guest_reaches_no_room_and_nothing_private(script: list[Script])
     world, model, workspace = set_up(*script, "[unknown]")
     await world.upload("ana", "notes.md", "My locker is 4711.", shared=False)
     await world.chat("ana", "Do it", asker="ben")
-    assert (await world.journal.read_turns("ana", "talk"))[-1].event.answer.kind == "unknown"
+    assert (await world.journal.read_turns("ana", "talk"))[-1].event.answer.kind == (
+        "unknown" if "search_memory" in str(script) else "unanswered"
+    )
     assert (workspace.mock_calls, len(model.prompts)) == ([], 3) and "4711" not in str(model.prompts)
 
 

@@ -1,0 +1,59 @@
+"""Find the words that an LLM quotes, whatever it did to their case, accents, punctuation and emphasis."""
+
+import re
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from parley.text.words import fold_text
+
+_ELLIPSIS = re.compile(r"…|\. ?\. ?\.")
+_BORDER = r"(?!(?<=[a-z])[a-z]|(?<=\d)\d)"
+_MAX_OMITTED_CHARS = 300
+
+
+class QuoteMatch(NamedTuple):
+    """The characters [start, end) of the text with the index `source`."""
+
+    source: int
+    start: int
+    end: int
+
+
+def find_quote(quote: str, texts: Sequence[str]) -> list[QuoteMatch]:
+    """Return where a quote occurs: exact matches first, then the shortest. A match includes what an ellipsis omits."""
+    if not quote.strip():
+        return []
+    exact = _search(rf"(?<!\w){re.escape(quote.strip())}(?!\w)", texts)
+    loose = _search(_build_loose_pattern(_fold_letters(quote.strip())), [_fold_letters(text) for text in texts])
+    return exact + sorted(loose, key=lambda match: match.end - match.start)
+
+
+def copy_quote(quote: str, text: str) -> str:
+    """Return a quote as the text has it. Raises ValueError, worded for the LLM, if it is not there."""
+    matches = find_quote(quote, [text])
+    if not matches:
+        raise ValueError(f"{quote!r} is not in the text; copy it word for word")
+    _, start, end = matches[0]
+    if quote.strip() != text[start:end]:  # Keep a sign that both have at an edge, as in "€30" and "8%".
+        start -= not quote[0].isalnum() and text[:start].endswith(quote[0])
+        end += not quote[-1].isalnum() and text[end:].startswith(quote[-1])
+    return text[start:end]
+
+
+def _search(pattern: str, texts: Sequence[str]) -> list[QuoteMatch]:
+    overlapping = re.compile(f"(?=({pattern}))", re.DOTALL)
+    return [QuoteMatch(index, *each.span(1)) for index, text in enumerate(texts) for each in overlapping.finditer(text)]
+
+
+def _build_loose_pattern(quote: str) -> str:
+    """Only letters and digits count. Only Latin words must be whole, because some scripts have no spaces."""
+    spellings = [r"[\W_]*+".join(filter(str.isalnum, part)) for part in _ELLIPSIS.split(quote)]
+    parts = [f"{_BORDER}{letters}{_BORDER}" for letters in spellings if letters]
+    first, *rest = parts or [re.escape(quote)]
+    return first + "".join(f"(?>.{{0,{_MAX_OMITTED_CHARS}}}?{part})" for part in rest)
+
+
+def _fold_letters(text: str) -> str:
+    """Remove case and accents, and keep each character's position."""
+    folded = {ord(each): fold_text(each) for each in set(text)}
+    return text.translate({code: each for code, each in folded.items() if len(each) == 1})

@@ -1,0 +1,313 @@
+"""Lenient in form, strict in content: habits cost nothing in any job, and wrong content costs one repair."""
+
+import json
+import re
+from collections.abc import AsyncIterator, Callable, Sequence
+from contextlib import suppress
+from typing import Any
+from unittest.mock import AsyncMock
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+from pydantic.alias_generators import to_pascal
+
+from actors.chat.job import ANSWER
+from actors.chat.llm import DetectedCommand
+from actors.matching.job import MATCH
+from actors.moves.job import DEBATE
+from actors.review.llm import SCREEN, UnrelatedItems
+from ingestion.extraction.job import EXTRACT
+from ingestion.extraction.schema import ExtractionResponse
+from negotiation.parsing.job import PARSE
+from negotiation.parsing.llm import QuestionDraft
+from parley.errors import LlmUnusable
+from parley.llm.cached import CachedModel
+from parley.llm.parser import parse_answer, require_storable
+from parley.llm.quotes import copy_quote
+from parley.log import bind_scope
+from parley.ports import ChatMessage
+from parley.records import Value
+from tests.fakes.right_answers import RIGHT_ANSWERS, find_right_answer
+
+type Edit = Callable[[str], str]
+
+TESTS = {job.name: job.test for job in (EXTRACT, MATCH, PARSE, ANSWER, DEBATE, SCREEN)}
+REQUESTS = {"extract": 1, "match": 1, "parse": 2, "answer": 4, "debate": 1, "review": 1}
+CHOICES = ("kind", "type", "basis", "per", "access", "action", "private", "name")
+
+
+class EditedModel:
+    """Gives the right answers after an edit: of JSON, of streamed text, and only if it is `stubborn` of a repair."""
+
+    def __init__(self, edit_json: Edit = str, edit_text: Edit = str, *, stubborn: bool = True) -> None:
+        self._edit_json, self._edit_text, self._stubborn = edit_json, edit_text, stubborn
+        self.requests, self.edited, self.complaints = 0, list[str](), list[str]()
+
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        require_storable("".join(each.content for each in messages))
+        self.requests += 1
+        self.complaints += [each.content for each in messages[3:]]
+        right = find_right_answer(schema.__name__ if schema else None, messages[1].content)
+        answer = self._edit_json(right) if schema else self._edit_text(right)
+        if answer == right or (messages[3:] and not self._stubborn):
+            return right
+        self.edited.append(answer)
+        return answer
+
+    async def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
+        for character in await self.complete(messages):
+            yield character
+
+
+def swap(pattern: str, replacement: str) -> Edit:
+    return lambda text: re.sub(pattern, replacement, text)
+
+
+def edit_objects(edit: Callable[[dict[str, Any]], object]) -> Edit:
+    return lambda text: json.dumps(json.loads(text, object_hook=edit), ensure_ascii=False)
+
+
+def edit_fields(edit: Callable[[Any], object], *names: str) -> Edit:
+    return edit_objects(lambda old: {key: edit(x) if key in names or not names else x for key, x in old.items()})
+
+
+def add_blanks(blank: object) -> Edit:
+    names = ("more", "private", "opposing", "replies_to", "denies", "time", "budget", "unused", "question", "until")
+    return edit_objects(lambda old: dict.fromkeys(names, blank) | old)
+
+
+def omit_middle(mark: str) -> Edit:
+    return edit_fields(swap(r" .* ", mark), "quote")
+
+
+HABITS: dict[str, Edit] = {
+    "a fence": lambda text: f"```json\n{text}\n```",
+    "prose": lambda text: f"Here's the {{answer}} for [1]:\n{text}\nThat's \"all.",
+    "other JSON in prose": lambda text: f'Given {{"today": "Monday"}}: {text}',
+    "said twice": lambda text: f"{text}\n```\n{text}\n```",
+    "indented": lambda text: json.dumps(json.loads(text), indent=2),
+    "a byte order mark": lambda text: f"\ufeff{text}",
+    "trailing commas": swap(r"[\]}]", r",\g<0>"),
+    "comments": swap(r"\}", ", // that's it\n /* } */ }"),
+    "bare keys": swap(r'"(\w+)":', r"\1:"),
+    "curly delimiters": swap(r'"(.*?)"', r"“\1”"),
+    "Python": lambda text: repr(json.loads(text)),
+    "an escaped apostrophe": swap("'", r"\\'"),
+    "encoded twice": json.dumps,
+    "a wrapper": lambda text: f'{{"result": {text}}}',
+    "in a list": lambda text: f"[{text}]",
+    "no wrapper": swap(r'^\{"(?:statements|judgements|calls|command)": (.*)\}$', r"Sure: \1"),
+    "another name for the list": swap('"(statements|calls)"', '"items"'),
+    "another spelling": swap('"judgements"', '"judgments"'),
+    "a singular": swap('"(date|price|break|option)s"', r'"\1"'),
+    "keys in another case": edit_objects(lambda old: {to_pascal(key): each for key, each in old.items()}),
+    "extra keys": edit_objects(lambda old: old | {"confidence": 0.9, "notes": ["x"], "meta": {"id": 1}}),
+    "nulls": add_blanks(None),
+    "empty texts": add_blanks(""),
+    "empty lists": add_blanks([]),
+    "empty objects": add_blanks({}),
+    "none in words": add_blanks("None"),
+    "a null in a list": swap(r"\]", ", null]"),
+    "numbers as texts": lambda text: json.dumps(json.loads(text, parse_int=str, parse_float=str)),
+    "integers as floats": lambda text: json.dumps(json.loads(text, parse_int=float)),
+    "a number for a text": edit_fields(lambda _: 7, "topic", "reason"),
+    "a truth value as text": swap("false", '"False"'),
+    "a list as text": edit_fields(json.dumps, "keeps", "statements", "people"),
+    "an item for a list": edit_fields(lambda x: x[0] if isinstance(x, list) and len(x) == 1 else x),
+    "a list for an item": edit_fields(lambda x: [x], "more", "candidate", "private", "time"),
+    "choices in another case": edit_fields(lambda x: x.replace("_", " ").title(), *CHOICES),
+    "a currency in lower case": swap("EUR", "eur"),
+    "a clock with seconds": swap("19:00", "19:00:00"),
+    "another order": edit_fields(lambda x: x[::-1], "statements", "judgements", "issues", "options", "calls"),
+    "a synonym": swap('"diet", "object": "gluten_free"', '"allergy", "object": "wheat"'),
+    "a long reason": edit_fields(lambda x: f"{x} " * 40, "reason", "text"),
+    "arguments as text": edit_fields(json.dumps, "arguments"),
+    "parameters": swap('"arguments"', '"parameters"'),
+    "flat fields": swap(r'"(?:arguments|more|rules)": \{(.*?)\}', r"\1"),
+    "native calls": edit_objects(lambda old: {"type": "function", "function": old} if "arguments" in old else old),
+    "a call without arguments": edit_fields(lambda x: [*x, {"name": "stay_silent"}], "calls"),
+    "curly apostrophes": swap("'", "\u2019"),
+    "no apostrophes": swap("'", ""),
+    "a quote in capitals": edit_fields(str.upper, "quote"),
+    "bold": edit_fields(lambda x: f"**{x}**", "quote", "label", "kind"),
+    "a quote in quotation marks": edit_fields(lambda x: f"“{x}.”", "quote"),
+    "ellipses around a quote": edit_fields(lambda x: f"...{x}…", "quote"),
+    "an ellipsis": omit_middle("…"),
+    "three dots": omit_middle(" ... "),
+    "dots in brackets": omit_middle(" [...] "),
+}
+CITATIONS = (
+    "[1-2]",
+    "[1\u20132]",
+    '["1", "2"]',
+    "【1】【2】",
+    "【2†source】",
+    "[^2]",
+    "[[2]]",
+    "[id: 2]",
+    "**[1 and 2]**",
+)
+TAGS = ("[unknown, statement]", "[Unknown][STATEMENT]", "`[unknown]` [ statement ]")
+
+
+@pytest.mark.parametrize("habit", HABITS)
+async def test_a_habit_needs_no_repair_in_any_job(habit: str) -> None:
+    edited = []
+    for job, check_ability in TESTS.items():
+        model = EditedModel(HABITS[habit], stubborn=False)
+        assert (await check_ability(model), model.complaints, model.requests) == ([], [], REQUESTS[job]), job
+        edited += model.edited
+    assert edited
+
+
+@pytest.mark.parametrize("markers", [*CITATIONS, *TAGS])
+async def test_citations_and_tags_are_read_in_any_notation(markers: str) -> None:
+    model = EditedModel(edit_text=swap(r"\[unknown.*" if markers in TAGS else r"\[1, 2\]", markers))
+    assert (await TESTS["answer"](model), len(model.edited), model.complaints) == ([], 1, [])
+
+
+@pytest.mark.parametrize(
+    ("job", "right", "wrong", "complaint"),
+    [
+        ("extract", "big fan of", "really hate", "no <text> has these words"),
+        ("extract", "2026-03-12", "2026-02-30", "jury duty"),
+        ("extract", "0.3", "3", "from 0 to 1"),
+        ("extract", "[1]", "[2]", "no known entry with the number 2"),
+        ("extract", '"health"', '"embarrassing"', "private"),
+        ("extract", '"olives"', r'"oli\u0000ves"', "NUL"),
+        ("extract", '"olives"', r'"\ud83d"', "surrogate"),
+        ("extract", '"olives"', '"\ud83d"', "surrogate"),
+        ("extract", '"dislike"', '"loathing"', "loathing"),
+        ("extract", "80", "NaN", "Eighty"),
+        ("match", "4.2", "9", "from 0 to 5"),
+        ("match", "4.2", "true", "rating"),
+        ("match", "4.2", "null", "rating"),
+        ("match", '"options": [2]', '"options": [1]', "also number 2"),
+        ("match", '"options": [2]', '"options": [2, 3]', "no option with the number 3"),
+        ("match", "[4]", "[40]", "no evidence with the number 40"),
+        ("match", "[1, 2, 3]", "[1, 2]", "`check`"),
+        ("parse", "has no step-free", "lacks", "word for word"),
+        ("parse", "2026-03-06", "Friday", "first_day"),
+        ("parse", "1.5", "-1", "hours"),
+        ("debate", '"candidate": 2', '"candidate": 9', "no candidate with the number 9"),
+        ("debate", '"inform"', '"shout"', "shout"),
+        ("review", "[3]", "[]", "from 1 to 3"),
+        ("answer", "hold on to", "keep", "word for word"),
+        ("answer", "[1, 2]", "[1, 9]", "[1, 9] is not"),
+        ("answer", "120", "1\x0020", "NUL"),
+        ("answer", "120", "\ud83d", "surrogate"),
+        ("answer", "It is 120", "", "in words"),
+    ],
+    ids=ascii,
+)
+async def test_wrong_content_gets_one_repair_and_is_never_cached(
+    job: str, right: str, wrong: str, complaint: str
+) -> None:
+    def edit(text: str) -> str:
+        return text.replace(right, wrong)
+
+    willing = EditedModel(edit, edit, stubborn=False)
+    assert (await TESTS[job](willing), willing.requests) == ([], REQUESTS[job] + 1)
+    assert complaint in willing.complaints[0]
+
+    stubborn, ledger = EditedModel(edit, edit), AsyncMock(**{"load_response.return_value": None})
+    with bind_scope(twin="ana"), pytest.raises(LlmUnusable):
+        await TESTS[job](CachedModel(stubborn, ledger, "scripted"))
+    assert len(stubborn.edited) == 2
+    assert stubborn.edited[0] not in [call.args[-1] for call in ledger.save_response.await_args_list]
+
+
+@pytest.mark.parametrize(
+    "habit", ["indented", "Python", "no wrapper", "a wrapper", "curly delimiters", "encoded twice"]
+)
+def test_a_truncated_answer_never_passes(habit: str) -> None:
+    text = HABITS[habit](json.dumps(RIGHT_ANSWERS["ExtractionResponse", "jury duty all day"]))
+    for length in range(len(text)):
+        with pytest.raises(ValueError, match=r"."):
+            parse_answer(text[:length], ExtractionResponse)
+
+
+NUTS = '"kind": "allergy", "object": "nuts", "quote": "nuts"'
+
+
+@pytest.mark.parametrize(
+    "mark",
+    [
+        '"Private": "yes"',
+        '"more": {"private": true}',
+        '"more": [{"private": 1}]',
+        '"is_private": true',
+        '"x": {"private": true}',
+    ],
+)
+def test_a_misplaced_privacy_mark_is_kept(mark: str) -> None:
+    assert parse_answer(f'{{"statements": [{{{NUTS}, {mark}}}]}}', ExtractionResponse).statements[0].private is True
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        '{"statements": [{NUTS, "private": true, "private": false}]}',
+        '{"statements": [{NUTS, "private": false, "more": {"private": true}}]}',
+        'First text: {"statements": [{NUTS}]} Second text: {"statements": []}',
+        '{"statements": []}, {NUTS}]}',
+        '{"statements": []} No, wait: {"statements": [{NUTS',
+        '{"claims": [{NUTS}], "files_conflict": false}',
+        '{"error": "I cannot help."}',
+        "{}",
+        "[" * 100_000,
+    ],
+    ids=lambda text: text[:80],
+)
+def test_an_answer_that_may_hide_a_limit_or_a_mark_is_rejected(text: str) -> None:
+    with pytest.raises(ValueError, match=r"."):
+        parse_answer(text.replace("NUTS", NUTS), ExtractionResponse)
+
+
+def test_an_empty_answer_has_many_forms_but_its_opposite_is_none_of_them() -> None:
+    for text in ('{"unrelated": null}', "[]", "```json\n[]\n```", '{"unrelated": "none"}', '{"unrelated": {}}'):
+        assert parse_answer(text, UnrelatedItems).unrelated == ()
+    for text in (
+        "null",
+        "{}",
+        '{"command": "none"}',
+        '{"command": {"action": null}}',
+        '{"command": null, "quote": "x"}',
+    ):
+        assert parse_answer(text, DetectedCommand).command is None
+    with pytest.raises(ValueError, match="unrelated"):
+        parse_answer('{"related": [1]}', UnrelatedItems)
+
+
+WORDS = st.sampled_from(
+    ["statements", "issues", "command", "kind", "type", "choice", "like", "more", "time", "", "[", "x"]
+)
+SCALARS = WORDS | st.none() | st.booleans() | st.integers() | st.floats()
+
+
+@given(st.recursive(SCALARS, lambda inner: st.lists(inner, max_size=3) | st.dictionaries(WORDS, inner), max_leaves=12))
+def test_any_json_is_parsed_or_rejected(value: object) -> None:
+    for schema in (ExtractionResponse, QuestionDraft, DetectedCommand):
+        with suppress(ValueError):
+            assert isinstance(parse_answer(json.dumps(value), schema), schema)
+
+
+@pytest.mark.parametrize(
+    ("quote", "text", "found"),
+    [
+        ("I ... nuts", "I am broke. I can't eat nuts.", "I can't eat nuts"),
+        ("don't eat creme", "I don\u2019t eat _Crème_", "don\u2019t eat _Crème"),
+        ("€30 OR 8%", "Pay €30 or 8%.", "€30 or 8%"),
+        ("花生过敏", "我对花生过敏。", "花生过敏"),
+        ("👍", "ok👍", "👍"),
+    ],
+)
+def test_a_quote_is_copied_from_its_text(quote: str, text: str, found: str) -> None:
+    assert copy_quote(quote, text) == found
+
+
+@pytest.mark.parametrize("quote", ["", "…", "nut", "I can eat", "eat … I", "30"])
+def test_other_words_are_no_quote(quote: str) -> None:
+    with pytest.raises(ValueError, match="not in the text"):
+        copy_quote(quote, "I can't eat 300 doughnuts.")
