@@ -220,7 +220,7 @@ class _WorldRun:
         asked: dict[str, Any] = {"project": "world", "question": room.question, "participants": list(room.participants)}
         opened = self._server.api.open_room(**asked, issues=[IssueRequest(**each) for each in issues] or None, seed=1)
         state = self._server.api.wait_for_verdict(opened.room_id)
-        self._fallbacks += ["the LLM failed in a room"] if state.llm_failure else []
+        self._fallbacks += ["the LLM failed in a room"] if state.verdict and state.verdict.llm_failure else []
         self._server.api.change_room(opened.room_id, cancelled=True)  # frees the time for the next room
         return state.winner, state.winner is not None and state.verdict is not None and not state.verdict.provisional
 

@@ -15,7 +15,6 @@ import parley.context
 import parley.cost
 import parley.decisions
 import parley.disclosure
-import parley.fallback
 import parley.options
 import parley.outcomes
 import parley.public.ballots
@@ -285,7 +284,7 @@ class Capacity(Model):
 class ChatOut(Model):
     """A twin's stored answer."""
 
-    kind: Literal["generated", "profile", "search", "unknown", "recorded", "command"] | None = None
+    kind: Literal["generated", "profile", "search", "unknown", "recorded", "command", "unanswered"] | None = None
     """`generated` by the LLM; looked up in the `profile` or calendar; `search` results, which may not answer the
     question; `unknown`; only what was `recorded`; or the result of a `command`.
     """
@@ -293,10 +292,6 @@ class ChatOut(Model):
     missing_sources: list[str]
     recorded: list[parley.answers.RecordedEntry] = Field(default_factory=list)
     """The profile entries that the message added or ended."""
-    fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
-    """The jobs that were done offline although an LLM is configured."""
-    rejected: dict[str, int] = Field(default_factory=dict)
-    """The number of LLM results that failed a check, by reason."""
     importing: bool = False
     """An import of yours was still running."""
     pick_list: list[str] = Field(default_factory=list)
@@ -350,7 +345,7 @@ class ChoiceOut(Model):
 class Completion(Model):
     """OpenAI's fields and Parley's details. In a stream, the details come with the finishing chunk."""
 
-    kind: Literal["generated", "profile", "search", "unknown", "recorded", "command"] | None = None
+    kind: Literal["generated", "profile", "search", "unknown", "recorded", "command", "unanswered"] | None = None
     """`generated` by the LLM; looked up in the `profile` or calendar; `search` results, which may not answer the
     question; `unknown`; only what was `recorded`; or the result of a `command`.
     """
@@ -358,10 +353,6 @@ class Completion(Model):
     missing_sources: list[str]
     recorded: list[parley.answers.RecordedEntry] = Field(default_factory=list)
     """The profile entries that the message added or ended."""
-    fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
-    """The jobs that were done offline although an LLM is configured."""
-    rejected: dict[str, int] = Field(default_factory=dict)
-    """The number of LLM results that failed a check, by reason."""
     importing: bool = False
     """An import of yours was still running."""
     pick_list: list[str] = Field(default_factory=list)
@@ -709,7 +700,7 @@ class FileStatus(Model):
     code: str | None = None
     """Machine-readable cause of the failure."""
     reason: str | None = None
-    """Why ingestion failed, and what to do."""
+    """Why ingestion failed and what to do, or why it waits."""
     source: str = ""
     """The detected source kind. Empty until the file is parsed."""
     items: int = 0
@@ -729,11 +720,7 @@ class FileStatus(Model):
     needs_answer: bool = False
     """It is unclear which of its authors the person is."""
     warning: str | None = None
-    """Set if nothing was extracted, a question is open, or something was removed or rejected."""
-    rejected: dict[str, int] = Field(default_factory=dict)
-    """Extraction results that failed a check, by reason."""
-    fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
-    """Why it was read offline although an LLM is configured."""
+    """Set if nothing was extracted, a question is open, or something was removed or not read."""
     progress: ImportProgress | None = None
     """Set while a parsed file is being imported."""
 
@@ -1163,7 +1150,7 @@ class ModelUsage(Model):
     """The LLM usage that a person caused. The part for rooms and other people's twins is rounded up."""
 
     tokens_per_day: int
-    """The budget. Once it is spent, their requests run offline until 00:00 UTC."""
+    """The budget. Once it is spent, they cannot use the LLM until 00:00 UTC."""
     tokens_left: int
     today: parley.cost.Cost
     days: dict[str, parley.cost.Cost]
@@ -1867,7 +1854,7 @@ class RecommendationsOut(Model):
     assumption: str = ""
     """What coming first means, if in doubt. Set `goal` to reverse it."""
     importing: bool = False
-    """Whether some of the person's files were still being imported."""
+    """Whether some of the person's text was still waiting to be read."""
 
 
 class ReconciliationReport(Model):
@@ -1987,16 +1974,12 @@ class RereadingOut(Model):
     """The LLM that would read them; null in offline mode."""
     files: int
     running: bool
-    progress: float
-    """The share of the text imported offline that has been read again, 0 to 1."""
     input_tokens: int
     output_tokens: int
     cost: float | None
     """In US dollars; null if the model's prices are unknown."""
     tokens_left_today: int
-    """Reading stops when the person's daily budget is spent."""
-    error: str | None
-    """Why a file was not finished."""
+    """Beyond that, reading waits for the next day."""
 
 
 class ReviewedFile(Model):
@@ -2254,7 +2237,7 @@ class StoredRecommendationsOut(Model):
     assumption: str = ""
     """What coming first means, if in doubt. Set `goal` to reverse it."""
     importing: bool = False
-    """Whether some of the person's files were still being imported."""
+    """Whether some of the person's text was still waiting to be read."""
     context: str
     options: list[str] | None
     """As they were given. Null if the twin suggested them."""
@@ -2416,11 +2399,12 @@ class Understanding(Model):
 
 
 class UnreadSentence(Model):
-    """A sentence that mentions an allergy, a diet or access, and gave no entry. Only its author sees it.
+    """A sentence that may state a limit and gave no entry, or a text on which the LLM failed. It is private.
 
     Attributes:     id: Its journal ID.     quote: Its words, after up to two sentences that lead up to it.
     source_file: The name of its file. None for a message.     span: The position of the quote in that file.
-    confidential: The person asked for secrecy, so an entry for it should be private.
+    confidential: The person asked for secrecy, so an entry for it should be private.     failed: Set if the LLM
+    has failed on this `one` text, or on `many` for which it stands.
     """
 
     id: str
@@ -2428,6 +2412,7 @@ class UnreadSentence(Model):
     source_file: str | None = None
     span: parley.records.Span | None = None
     confidential: bool = False
+    failed: Literal["one", "many"] | None = None
 
 
 class UploadOut(Model):

@@ -419,7 +419,7 @@ class Operations:
 
     @operation("GET", "/people/{uid}/rereading")
     def get_rereading(self, uid: str) -> models.RereadingOut:
-        """Get the cost and progress of reading offline imports again. This sends nothing to the LLM."""
+        """Get the remaining cost of reading offline imports again. This sends nothing to the LLM."""
 
     @operation("PUT", "/people/{uid}/rereading")
     def set_rereading(self, uid: str, *, running: bool) -> models.RereadingOut:

@@ -34,7 +34,7 @@ class Unread(BaseValue):
 
 
 class UnreadSentence(Value):
-    """A sentence that may state a limit and gave no entry, or a text on which the LLM failed. Only its author sees it.
+    """A sentence that may state a limit and gave no entry, or a text on which the LLM failed. It is private.
 
     Attributes:
         id: Its journal ID.
