@@ -8,6 +8,7 @@ from collections.abc import Callable, Generator, Mapping, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
+from datetime import date
 from itertools import groupby
 from typing import Any
 
@@ -15,6 +16,7 @@ import httpx2
 from pydantic_ai import direct, exceptions
 from pydantic_ai import messages as parts
 from pydantic_ai.models import Model, infer_model
+from pydantic_ai.profiles import ModelDeprecation
 from pydantic_ai.providers import infer_provider_class
 from pydantic_ai.usage import RequestUsage
 
@@ -30,6 +32,15 @@ from parley.settings.model_choice import ModelChoice
 log = logging.getLogger(__name__)
 
 _TIMEOUT = httpx2.Timeout(24 * 3600, connect=10)  # The limiter times the rest.
+
+# OpenAI's SDK announces this shutdown, which Pydantic AI 2.85 lacks. A test compares the two.
+_ENDING_IN_JANUARY = (
+    *("gpt-4o", "gpt-4o-2024-08-06", "gpt-4o-2024-11-20", "gpt-4o-mini", "gpt-4o-mini-2024-07-18"),
+    *("gpt-4.1", "gpt-4.1-2025-04-14", "gpt-4.1-mini", "gpt-4.1-mini-2025-04-14"),
+)
+_JANUARY_NOTICE = ModelDeprecation(
+    source_url="https://developers.openai.com/api/docs/deprecations", retirement_date=date(2027, 1, 14)
+)
 
 
 @dataclass
@@ -97,6 +108,8 @@ class ProviderClient:
         # Google's notices are only in the model's profile, and behind a proxy OpenAI's are only in the provider's.
         profile = infer_provider_class(self._choice.provider or "openai").model_profile(self._choice.name)
         notice = self._model.profile.get("deprecation") or (profile or {}).get("deprecation")
+        if notice is None and self._choice.name in _ENDING_IN_JANUARY:
+            notice = _JANUARY_NOTICE
         if notice is None:
             return None
         when = f"for {notice.retirement_date}" if notice.retirement_date else "without a date"

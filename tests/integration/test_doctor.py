@@ -1,13 +1,17 @@
 """The doctor advises, and switches nothing off. The model's answers are scripted."""
 
+import inspect
+import re
 from pathlib import Path
 from typing import Any
 
 import pytest
+from openai.types.shared import chat_model
 
 from ingestion.extraction.job import EXTRACT
 from parley.errors import LlmError, LlmUnavailable, LlmUnusable
 from parley.llm.abilities import DoctorFinding, check_abilities
+from parley.llm.provider import ProviderClient
 from parley.settings import Settings
 from parley.settings.groups import DEFAULT_MODELS
 from serving.doctor import check_llm, run_checks
@@ -80,6 +84,17 @@ SHUTDOWNS = {
 }
 
 
+async def test_every_coming_shutdown_in_openais_sdk_is_reported() -> None:
+    notices = " ".join(inspect.getsource(chat_model).split())
+    coming = re.findall(r"- ([^:]+): Announced shutdown date: (202[7-9][-\d]+)", notices)
+    assert coming
+    for names, day in coming:
+        for name in re.findall(r'"(?!gpt-audio)([\w.-]+)"', names):
+            settings = Settings(openai_api_key="key", model={"name": name})
+            assert day in ProviderClient(settings.llm, settings.model).describe_shutdown(), name
+
+
+@pytest.mark.filterwarnings("ignore:.*is deprecated")
 @pytest.mark.parametrize("name", [*SHUTDOWNS, *map(":".join, DEFAULT_MODELS.items())])
 async def test_an_announced_shutdown_is_reported_and_no_default_has_one(name: str) -> None:
     with ModelEndpoint([]) as gone:
