@@ -1,6 +1,6 @@
 // The one way to ask on the page: a question, its editable preview, and then a room.
 
-import { get, patch, path, post, put } from "../lib/api.js";
+import { get, patch, path, post, Problem, put } from "../lib/api.js";
 import { fill, h, navigate, randomId } from "../lib/dom.js";
 import { slugify } from "../lib/format.js";
 import { formatNames } from "../lib/people.js";
@@ -69,7 +69,7 @@ export async function askView({ me, id }) {
     try {
       await showPreview(data.get("question"), options.length ? [{ name: "choice", options }] : []);
     } catch (error) {
-      if (error.code === "LLM_ERROR")
+      if (error instanceof Problem && error.code === "LLM_ERROR")
         fill(listing, field("The options, one on each line", h("textarea", { name: "options", rows: 4 })));
       throw error;
     }
