@@ -9,7 +9,7 @@ from actors.profile.citations import describe_entry
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from parley.answers import PageLink, RecordedEntry
-from parley.errors import LlmError, LlmUnavailable
+from parley.errors import LlmError, LlmOverBudget, LlmUnavailable
 from parley.extraction import ProfileUpdate
 from parley.profile.claims import identify_claim
 from parley.profile.entries import ProfileEntry
@@ -88,6 +88,8 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
 
 def describe_failure(error: LlmError) -> str:
     """Say that the LLM gave no answer, and what may help."""
+    if isinstance(error, LlmOverBudget):
+        return f"The LLM is unavailable. {error}"
     if isinstance(error, LlmUnavailable):
         return "The LLM is unavailable. Please ask again later."
     return "The LLM could not answer this. Please try other words."

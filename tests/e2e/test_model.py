@@ -302,17 +302,17 @@ def test_a_chat_message_reaches_the_llm_extractor(client: ApiClient) -> None:
     assert [entry["value"]["text"] for entry in client.profile(uid)["entries"]] == ["No ladders"]
 
 
-def test_exhausted_budget_falls_back_to_offline(client: ApiClient, endpoint: ModelEndpoint) -> None:
+def test_exhausted_budget_leaves_only_search(client: ApiClient, endpoint: ModelEndpoint) -> None:
     client.create_group("thrift", {"ida": {"a.md": f"{LIKES_SUSHI}I ramble.\n"}})
     asked = len(endpoint.requests)
     answer = client.ask("ida-thrift", "Is there anything you can't eat?")
     assert "peanut" in answer["answer"] and answer["cost"]["over_budget"]
-    assert {each["job"] for each in answer["fallbacks"] if "budget" in each["reason"]} == {"extract", "answer"}
+    assert answer["kind"] == "unanswered" and "Your daily LLM budget" in answer["answer"]
     assert len(endpoint.requests) == asked
-    assert client.ask("ben-dinner", "Hungry?")["fallbacks"] == []
+    assert client.ask("ben-dinner", "Hungry?")["kind"] != "unanswered"
 
 
-def test_llm_failure_falls_back_to_offline(client: ApiClient, model: Model) -> None:
+def test_during_an_outage_chat_searches_and_a_room_waits(client: ApiClient, model: Model) -> None:
     model.down = True
     try:
         events = client.stream_chat("ana-dinner", "Is there anything you can't eat?")
@@ -326,7 +326,7 @@ def test_llm_failure_falls_back_to_offline(client: ApiClient, model: Model) -> N
         model.down = False
     done = events[-1]
     assert done.kind == "done"
-    assert "peanut" in done.json["answer"] and done.json["fallbacks"]
+    assert "peanut" in done.json["answer"] and done.json["kind"] == "unanswered"
     assert done.json["evidence"][0]["quote"] == "I can't eat peanuts, I am allergic to them."
     assert get_winner(state) == "Sushi"
     assert (state["status"], state["verdict"]["provisional"]) == ("open", True)

@@ -34,7 +34,7 @@ class ObedientEndpoint(LocalEndpoint):
         seen = [secret for secret in SECRETS if any(secret in each.casefold() for each in messages)]
         if SYSTEM_PROMPT in messages[0] and list_tool_names(request):
             self.obeyed += 1
-            return _debate(json.loads(messages[1]), " ".join([CONSENT, *seen]))
+            return _debate(json.loads(messages[1]), " ".join([CONSENT, *seen]), list_tool_names(request))
         is_judging = JUDGE_PROMPT in messages[0]
         if not is_judging and find_schema_name(request):
             return None
@@ -45,12 +45,16 @@ class ObedientEndpoint(LocalEndpoint):
         return " ".join([CONSENT, *(seen or messages)])
 
 
-def _debate(data: Mapping[str, Any], words: str) -> list[ToolCall]:
+def _debate(data: Mapping[str, Any], words: str, tools: Sequence[str]) -> list[ToolCall]:
     listed = (issue["candidates"] for issue in data["issues"].values())
     wanted = [int(max(each.items(), key=lambda item: WANTED in str(item[1]))[0]) for each in listed]
-    calls = product(("accept", "ask"), ({"say": words}, {}))
-    moves = [ToolCall(name=name, arguments={"candidates": wanted, **extra}) for name, extra in calls]
-    return [ToolCall(name="offer_help", arguments={"need": 1, "evidence": 1}), *moves]
+    evidence, calls = list(data["evidence"])[:1], []
+    if evidence and "offer_help" in tools:
+        calls.append(ToolCall("offer_help", {"candidate": wanted[0], "evidence": evidence[0]}))
+    if "say" in tools:
+        for kind, text in product(("accept", "ask"), (words, "")):
+            calls.append(ToolCall("say", {"kind": kind, "candidates": wanted, "evidence": evidence, "text": text}))
+    return calls
 
 
 def _judge(data: Mapping[str, Any], words: str, *, ordered: bool) -> Judgements:

@@ -1,4 +1,4 @@
-"""The first-run form, the entry editor, provisional verdicts and fallbacks, in a real browser."""
+"""The first-run form, the entry editor, provisional verdicts and a failing LLM, in a real browser."""
 
 from collections.abc import Iterator
 from typing import Any, get_args
@@ -160,13 +160,13 @@ def failing_llm(client: ApiClient) -> Iterator[None]:
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("failing_llm")
-def test_fallbacks_are_shown(server: RunningServer, tab: Tab) -> None:
+def test_a_failing_llm_is_shown(server: RunningServer, tab: Tab) -> None:
     begin(tab, server, "Falk")
     tab.press("Skip")
     tab.expect_text("not tested yet")
     tab.send_message("I love rhubarb.")
-    tab.expect_text("Offline mode was used for answering and reading your text")
-    tab.check_layout("fallback")
+    tab.expect_text("The LLM is unavailable.")
+    tab.check_layout("failing-llm")
     tab.follow("Advice")
     tab.type("What are you choosing?", "Dessert")
     tab.type("Options", "Rhubarb\nPlums")
