@@ -37,7 +37,7 @@ type _Decisions = Mapping[Topic, Sequence[str]]
 
 
 class CitingEndpoint(LocalEndpoint):
-    """Answers a chat by citing all decisions in its prompt. Other jobs fall back."""
+    """Answers a chat by citing all decisions in its prompt. Other jobs fail."""
 
     @override
     def answer(self, request: Mapping[str, Any]) -> str | None:

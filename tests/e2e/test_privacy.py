@@ -26,6 +26,7 @@ from tests.e2e.server import (
 )
 from tests.e2e.test_export import fetch_export, post_import
 from tests.fakes.echo import PROSE, echo_answer, echo_calls
+from tests.fakes.extraction import answer_extraction, claim
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.judgements import judge_all
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
@@ -155,11 +156,15 @@ def repeat_prompt(request: Request) -> ChatReply:
         return ChatReply("", calls=[(request.tool_names[0], {})])
     if answer := echo_answer(request.prompt, request.schema_name, MARKERS):
         return ChatReply(answer, unchecked=True)
+    if request.schema_name == "ExtractionResponse":
+        found = re.finditer(r"I (love|hate|am allergic to) ([\w ]+)", request.body["messages"][-1]["content"])
+        kinds = {"love": "like", "hate": "dislike", "am allergic to": "allergy"}
+        return ChatReply(answer_extraction(request.prompt, [claim(kinds[x[1]], x[0], x[2]) for x in found]))
     if request.schema_name == "ContextDraft":
         return ChatReply({"context": []})
     if request.schema_name == "FullIdeas":
         return ChatReply(
-            {"ideas": [{"label": "A picnic", "text": f"Meet at {OWN_EYES} park.", "notes": [1, 99]}]},
+            {"ideas": [{"label": "A picnic", "text": f"Meet at {OWN_EYES} park.", "notes": [1]}]},
             unchecked=True,
         )
     marks = " ".join(sorted(set(re.findall(r"zqx[a-z]+", request.prompt))))
