@@ -1,0 +1,40 @@
+"""The habits and faults of `test_llm_answers.py`, in the jobs that have no ability test."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+
+from parley.errors import LlmUnusable
+from parley.llm.type_notation import describe_schema
+from parley.ports import ChatMessage
+from parley.records import Value
+from tests.integration.every_job import prepare_runs, write_right_answer
+from tests.unit.parley.test_llm_answers import HABITS, Edit, swap
+
+
+class EditedModel:
+    def __init__(self, edit: Edit) -> None:
+        self._edit, self.answers = edit, list[str]()
+
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value]) -> str:
+        right = write_right_answer([each.model_dump() for each in (describe_schema(schema), *messages)])
+        self.answers.append(self._edit(right))
+        return self.answers[-1]
+
+
+async def test_a_habit_needs_no_repair_and_changes_no_result() -> None:
+    for run in (await prepare_runs()).values():
+        expected = await run(EditedModel(str))
+        for habit, edit in HABITS.items():
+            model, result = EditedModel(edit), None
+            with suppress(LlmUnusable):
+                result = await run(model)
+            assert len(model.answers) == 1, (habit, model.answers[0])
+            assert result == expected or habit == "a long reason", (habit, model.answers[0])
+
+
+async def test_an_unknown_number_or_a_blank_label_gets_one_repair() -> None:
+    for run in (await prepare_runs()).values():
+        model = EditedModel(lambda text: swap(r"\b1\b", "99")(text).replace("Noodles", " "))
+        with suppress(LlmUnusable):
+            await run(model)
+        assert len(model.answers) == 2, model.answers
