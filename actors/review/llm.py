@@ -64,9 +64,11 @@ async def _screen(model: ChatModel, items: Sequence[QuotedEntry]) -> list[Screen
 
 def _read_screening(numbers: range, answer: ScreenedItems) -> list[Screening]:
     """An item in several lists gets the most cautious of them."""
-    found: dict[int, Screening] = {}
-    for screening in ("harmless", "sensitive_wording", "sensitive"):
-        found.update((number, screening) for number in getattr(answer, screening))
+    found: dict[int, Screening] = dict.fromkeys(answer.harmless, "harmless")
+    for number in answer.sensitive_wording:
+        found[number] = "sensitive_wording"
+    for number in answer.sensitive:
+        found[number] = "sensitive"
     if found.keys() != set(numbers):
         raise ValueError(f"put each number from 1 to {len(numbers)} in one list, and no other number")
     return [found[number] for number in numbers]

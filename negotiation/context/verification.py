@@ -32,7 +32,7 @@ def verify_rule(draft: DraftRule, source: ContextSource, proposal: Proposal) -> 
     """
     if source.value is None:
         quote = " ".join(copy_quote(draft.quote, source.quote).split())
-        source = source.replace(quote=quote, value=_convert_value(draft, source.quote))
+        source = source.replace(quote=quote, value=_convert_value(draft.replace(quote=quote), source.quote))
     issues = tuple(get_numbered(proposal.issues, number, "issue").name for number in draft.issues)
     return ContextRule(
         **dict(source.to_citation()),

@@ -447,7 +447,6 @@ class _Converter:
         """A label may combine words from several places, such as "Tuesday 3" and "March"."""
         if not all(word in fold_text(source) for word in split_words(draft.label)):
             raise ValueError(f"{draft.label!r} is not in the question; use only its words")
-        label = draft.label if draft.label in source else draft.label.replace("**", "")
         facts = [self._quote(fact, source) for fact in draft.facts]
         claims = draft.claims
         for claim in claims:
@@ -462,7 +461,7 @@ class _Converter:
             access={claim.access: claim.provided for claim in claims if isinstance(claim, AccessClaim)},
             stands_for=draft.stands_for,
         )
-        return make_candidate(label, facts, _convert_time(draft.time, self._request) or shared, attributes)
+        return make_candidate(draft.label, facts, _convert_time(draft.time, self._request) or shared, attributes)
 
     def _convert_hours(self, limits: list[DraftHours]) -> dict[str, float]:
         common = {uid: each.hours for each in limits if each.person is None for uid in self._request.participants}

@@ -1,11 +1,12 @@
 """The one parser of an LLM's JSON. It brings an answer into its schema's form, and guesses no content.
 
 - Names of fields and of choices may differ in case and punctuation, and a field's name slightly in spelling.
-- A null or a blank is the field's default, and an unknown field is ignored.
+- A null or a blank is the field's default, and an unknown field is ignored. So is bold type around a whole text.
 - A field may be one level too deep or too high.
 - An item stands for a list of one, and a text for the number or object that it spells. The reverse holds too.
 """
 
+import re
 from difflib import get_close_matches
 from typing import Any
 
@@ -17,6 +18,7 @@ from parley.records import Value
 
 _MAX_PROBLEMS = 8
 _MIN_SIMILARITY = 0.85  # "date" for "dates", "judgments" for "judgements"
+_ALL_BOLD = re.compile(r"^\*\*([^*]+)\*\*$")
 _BLANKS = ("", "null", "none", "n/a", "[]", "{}")
 
 
@@ -196,6 +198,7 @@ def _to_scalar(value: Any, choices: list[JsonSchema]) -> Any:
         return str(value)  # Pydantic would read true as 1.
     if isinstance(value, str):
         require_storable(value)
+        value = _ALL_BOLD.sub(r"\1", value)
     return next(filter(None, (_find_choice(value, each) for each in choices)), value)
 
 

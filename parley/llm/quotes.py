@@ -55,5 +55,7 @@ def _build_loose_pattern(quote: str) -> str:
 
 def _fold_letters(text: str) -> str:
     """Remove case and accents, and keep each character's position."""
+    if text.isascii():
+        return text.lower()
     folded = {ord(each): fold_text(each) for each in set(text)}
     return text.translate({code: each for code, each in folded.items() if len(each) == 1})

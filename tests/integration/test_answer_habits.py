@@ -1,5 +1,6 @@
 """The habits and faults of `test_llm_answers.py`, in the jobs that have no ability test."""
 
+import re
 from collections.abc import Sequence
 from contextlib import suppress
 
@@ -21,6 +22,11 @@ class EditedModel:
         return self.answers[-1]
 
 
+def describe(result: object) -> str:
+    """A context rule's quote is copied from its source only after its job."""
+    return re.sub(r"quote='[^']*', type=", "", repr(result))
+
+
 async def test_a_habit_needs_no_repair_and_changes_no_result() -> None:
     for run in (await prepare_runs()).values():
         expected = await run(EditedModel(str))
@@ -29,7 +35,7 @@ async def test_a_habit_needs_no_repair_and_changes_no_result() -> None:
             with suppress(LlmUnusable):
                 result = await run(model)
             assert len(model.answers) == 1, (habit, model.answers[0])
-            assert result == expected or habit == "a long reason", (habit, model.answers[0])
+            assert describe(result) == describe(expected) or habit == "a long reason", (habit, model.answers[0])
 
 
 async def test_an_unknown_number_or_a_blank_label_gets_one_repair() -> None:

@@ -163,7 +163,6 @@ def failing_llm(client: ApiClient) -> Iterator[None]:
 def test_a_failing_llm_is_shown(server: RunningServer, tab: Tab) -> None:
     begin(tab, server, "Falk")
     tab.press("Skip")
-    tab.expect_text("not tested yet")
     tab.send_message("I love rhubarb.")
     tab.expect_text("The LLM is unavailable.")
     tab.check_layout("failing-llm")

@@ -124,7 +124,7 @@ HABITS: dict[str, Edit] = {
     "a long reason": edit_fields(lambda x: f"{x} " * 10, "reason", "text"),
     "arguments as text": edit_fields(json.dumps, "arguments"),
     "parameters": swap('"arguments"', '"parameters"'),
-    "flat fields": swap(r'"(?:arguments|more|rules)": \{(.*?)\}', r"\1"),
+    "flat fields": swap(r'"(?:arguments|more|rules)": \{((?:[^{}]|\{.*?\})*)\}', r"\1"),
     "native calls": edit_objects(lambda old: {"type": "function", "function": old} if "arguments" in old else old),
     "a call without arguments": edit_fields(lambda x: [*x, {"name": "stay_silent"}], "calls"),
     "curly apostrophes": swap("'", "\u2019"),
