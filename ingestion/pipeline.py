@@ -263,6 +263,7 @@ class _FileImport:
         extraction = await build_extractor(None).extract(
             texts, upload.person, await self.stores.load_entries(upload.person)
         )
+        await self.stores.documents.report_cautions(self.job, extraction.cautions)
         for each in extraction.statements:
             self.statements.setdefault(distinct[each.source], []).append(each)
 

@@ -615,6 +615,10 @@ FROM upload u WHERE u.id = f.upload AND u.person = %(person)s;
 -- name: speaker_answers
 SELECT sha256, speakers, own_names FROM speaker_answer WHERE person = %(person)s ORDER BY answered_at;
 
+-- name: file_cautions
+UPDATE upload_file SET cautions = ARRAY(SELECT DISTINCT unnest(cautions || %(cautions)s::text[]) ORDER BY 1)
+WHERE upload = %(upload)s AND place = %(place)s;
+
 -- name: return_file
 UPDATE upload_file SET state = 'queued', code = %(code)s, reason = %(reason)s
 WHERE upload = %(upload)s AND place = %(place)s AND state = 'reading' AND version IS NULL;
@@ -663,7 +667,7 @@ SELECT id, person, project, uploaded_at, left_out FROM upload WHERE id = %(id)s;
 
 -- name: upload_files
 SELECT place, found, owned, since, until, left_out, coalesce(speakers -> 'needs_answer', 'false'),
-       name, sha256, state, code, reason, source, items, done,
+       name, sha256, state, code, reason, source, items, done, cautions,
        (SELECT count(*) FROM text_queue q JOIN upload u USING (person)
         WHERE u.id = f.upload AND q.state = 'failed' AND q.sha256 = f.sha256),
        CASE WHEN state = 'reading' THEN least(done, (SELECT count(*) FROM outbox o WHERE o.transaction_id = f.transaction_id))

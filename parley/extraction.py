@@ -1,14 +1,17 @@
 """The extraction interface: text in, typed statements out. Implemented in `ingestion.extraction`."""
 
 from collections.abc import Sequence
-from typing import Protocol
+from typing import Literal, Protocol
 
-from pydantic import AwareDatetime, Field
+from pydantic import AwareDatetime
 
 from parley.cost import Cost
 from parley.profile.entries import DatedBy, ProfileEntry, Statement
 from parley.profile.unread import UnreadSentence
 from parley.records import Value
+
+Caution = Literal["kept_strict", "unclear_author", "unknown_date", "extractor_error"]
+"""Why a text was read more narrowly than its author may expect. They are told."""
 
 
 class Author(Value):
@@ -81,10 +84,10 @@ class ExtractedStatement(Value):
 
 
 class Extraction(Value):
-    """The statements that were found, and the number of LLM results that were `rejected`, by reason."""
+    """The statements that were found, and what their author should know about the reading."""
 
     statements: tuple[ExtractedStatement, ...] = ()
-    rejected: dict[str, int] = Field(default_factory=dict)
+    cautions: frozenset[Caution] = frozenset()
 
 
 class ProfileUpdate(Value):
@@ -95,7 +98,7 @@ class ProfileUpdate(Value):
         ended: Earlier entries that it replaced or ended.
         protected: Confirmed hard constraints that it contradicts. They hold until the person removes them.
         unread: Its sentences that may state a limit, but were not understood.
-        rejected: The number of LLM results that were rejected, by reason.
+        cautions: What its author should know about the reading.
         is_waiting: It could not be read now, and waits in the queue.
         cost: What the LLM read and wrote to extract it.
     """
@@ -104,7 +107,7 @@ class ProfileUpdate(Value):
     ended: tuple[ProfileEntry, ...] = ()
     protected: tuple[ProfileEntry, ...] = ()
     unread: tuple[UnreadSentence, ...] = ()
-    rejected: dict[str, int] = Field(default_factory=dict)
+    cautions: frozenset[Caution] = frozenset()
     is_waiting: bool = False
     cost: Cost = Cost()
 

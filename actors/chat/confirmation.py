@@ -80,9 +80,9 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
         yield STILL_COUNTS
     if _has_uncounted_view(recorded.entries, fold):
         yield _PRIVATE_VIEW
-    if "kept_strict" in recorded.rejected:
+    if "kept_strict" in recorded.cautions:
         yield _KEPT_STRICT
-    if "unclear_author" in recorded.rejected:
+    if "unclear_author" in recorded.cautions:
         yield UNCLEAR_AUTHOR
 
 

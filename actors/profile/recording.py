@@ -80,7 +80,7 @@ class Recorder:
         for number, source in enumerate(pending):
             report = ExtractionFinished(source=str(source.id), statements=0)
             if number == 0:
-                report = report.replace(rejected=extraction.rejected, cost=sum(costs, Cost()))
+                report = report.replace(cautions=sorted(extraction.cautions), cost=sum(costs, Cost()))
             drafts += self._retract_unread(source)
             drafts += self._build_drafts(source, _select_statements(extraction, number), report)
         written = await self._journal.append(drafts, first.transaction_id, fence=fence)
@@ -171,7 +171,7 @@ class Recorder:
             ended=tuple(old for old in by_id.values() if any(_was_ended_by(old, new) for new in entries)),
             protected=tuple(dict.fromkeys(old for new in entries for old in find_protected(new, profile))),
             unread=tuple(each for each in profile.unread if each.id in ids),
-            rejected=report.rejected,
+            cautions=frozenset(report.cautions),
             cost=report.cost,
         )
 

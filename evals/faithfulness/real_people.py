@@ -94,9 +94,8 @@ def _run_case(server: TemporaryServer, uid: str, case: RealPersonCase) -> dict[s
     server.wait_for_upload(upload)
     request = {"person": uid, "context": case.context, "options": sorted(case.truth)}  # hides the answer's position
     response = server.call("POST", "/recommendations/generate", json=request)
-    files = server.call("GET", f"/uploads/{upload}")["files"]
     scores = {" ".join(each["option"].split()): each["score"] for each in response["recommendations"]}
-    fell_back = any(each.get("fallbacks") for each in (response, *files))
+    fell_back = bool(server.call("GET", f"/dead-letters?person={uid}"))
     return {"id": case.id, "outcome": case.grade(scores), "fell_back": fell_back, "response": response}
 
 

@@ -6,7 +6,6 @@ entries. A claim from a quoted block or a markup comment is left out. Each state
 
 import re
 from bisect import bisect_left, bisect_right
-from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, time, timedelta
@@ -16,7 +15,7 @@ from zoneinfo import ZoneInfo
 
 from ingestion.extraction.privacy import PrivacyFilter
 from ingestion.extraction.schema import Dismissal
-from parley.extraction import ExtractedStatement, SourceText
+from parley.extraction import Caution, ExtractedStatement, SourceText
 from parley.llm.answers import get_numbered
 from parley.llm.parser import describe_problem
 from parley.llm.quotes import find_quote
@@ -110,7 +109,7 @@ class GroundedBatch:
         zone: The author's time zone.
         statements: The accepted claims.
         dismissed: Sentences that read like an allergy of the author, which the LLM says they are not.
-        rejected: Counts the intolerances that were `kept_strict`, of which the person is told.
+        cautions: What the person should know about the reading.
         mixes_files: One file corrects another, or a quote may come from either of two files.
     """
 
@@ -119,7 +118,7 @@ class GroundedBatch:
     zone: ZoneInfo
     statements: list[ExtractedStatement] = field(default_factory=list[ExtractedStatement])
     dismissed: list[ByteRange] = field(default_factory=list[ByteRange])
-    rejected: Counter[str] = field(default_factory=Counter[str])
+    cautions: set[Caution] = field(default_factory=set[Caution])
     mixes_files: bool = False
 
     def add_claims(self, claims: Sequence[ValueClaim | Dismissal]) -> None:
@@ -180,7 +179,7 @@ class GroundedBatch:
     def _build_value(self, claim: ValueClaim) -> ProfileValue:
         value = claim.build_value(self.zone)
         if isinstance(value, Allergy) and value.soft and not any(each.value == value for each in self.known):
-            self.rejected["kept_strict"] += 1  # Only the person's own edit makes an allergy soft.
+            self.cautions.add("kept_strict")  # Only the person's own edit makes an allergy soft.
             return value.replace(soft=False)
         return value
 

@@ -2,7 +2,7 @@
 
 import heapq
 import re
-from collections import Counter, deque
+from collections import deque
 from collections.abc import AsyncIterator, Iterator, Sequence
 from itertools import groupby
 from zoneinfo import ZoneInfo
@@ -174,7 +174,7 @@ def merge_batches(batches: Sequence[GroundedBatch]) -> Extraction:
     statements = (statement for batch in batches for statement in batch.statements)
     return Extraction(
         statements=tuple(sorted(statements, key=lambda statement: (statement.source, statement.start))),
-        rejected=dict(sum((batch.rejected for batch in batches), Counter[str]())),
+        cautions=frozenset(each for batch in batches for each in batch.cautions),
     )
 
 

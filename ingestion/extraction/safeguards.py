@@ -2,7 +2,6 @@
 
 import logging
 import traceback
-from collections import Counter
 from collections.abc import Generator, Sequence
 from contextlib import contextmanager
 
@@ -19,7 +18,7 @@ log = logging.getLogger(__name__)
 
 
 class IsolatedExtractor:
-    """Confines an extractor bug to the text that triggers it, counted as `extractor_error`."""
+    """Confines an extractor bug to the text that triggers it, reported as `extractor_error`."""
 
     def __init__(self, extractor: OfflineExtractor) -> None:
         self._extractor = extractor
@@ -31,7 +30,7 @@ class IsolatedExtractor:
         with isolate_bugs():
             return await self._extractor.extract(texts, author, known)
         if len(texts) <= 1:
-            return Extraction(rejected={"extractor_error": 1})
+            return Extraction(cautions=frozenset({"extractor_error"}))
         results = [await self.extract([text], author, known) for text in texts]
         return Extraction(
             statements=tuple(
@@ -39,7 +38,7 @@ class IsolatedExtractor:
                 for index, result in enumerate(results)
                 for statement in result.statements
             ),
-            rejected=sum((Counter(result.rejected) for result in results), Counter[str]()),
+            cautions=frozenset(each for result in results for each in result.cautions),
         )
 
 

@@ -31,6 +31,7 @@ from memory.journal.uploads import (
 from memory.postgres import SQL, Connection, Postgres, parse_row
 from memory.text_queue.store import READ_TEXT_TASK, schedule_reading
 from parley.errors import RequestError
+from parley.extraction import Caution
 from parley.identity import PersonId, derive_id, new_transaction
 from parley.ports import Clock
 
@@ -159,6 +160,11 @@ class DocumentStore:
         """List which authors of their files a person has said they are, oldest answer first."""
         rows = await self._postgres.fetch_all("speaker_answers", person=person)
         return tuple(parse_row(AnsweredFile, row) for row in rows)
+
+    async def report_cautions(self, file: FileKey, cautions: frozenset[Caution]) -> None:
+        """Add to the warning of a file."""
+        if cautions:
+            await self._update_file("file_cautions", file, cautions=list(cautions))
 
     async def requeue_file(self, file: FileKey, code: str, reason: str) -> bool:
         """Mark a file as queued after a transient error. Return False if it was not being read.

@@ -8,6 +8,7 @@ from typing import Literal, override
 from pydantic import Field, computed_field
 
 from memory.jobs import NewJob
+from parley.extraction import Caution
 from parley.identity import PersonId, ProjectId
 from parley.records import Value
 
@@ -18,6 +19,16 @@ READ_FILE_TASK = "read_file"
 
 PARALLEL_FILES = 32
 """How many files of one upload are in progress at a time, so that a large folder leaves room for other uploads."""
+
+_CAUTIONS: dict[Caution, str] = {
+    "kept_strict": "An intolerance counts as strict until you mark it “Not strict” in your profile.",
+    "unclear_author": "Statements that may be somebody else's were left out of the profile.",
+    "unknown_date": (
+        "The file has no date, so times such as “next week” were not worked out. "
+        "Undo the import, and add the date of writing as its first line."
+    ),
+    "extractor_error": "Some passages could not be read for your profile.",
+}
 
 
 @dataclass(frozen=True)
@@ -169,13 +180,14 @@ class FileStatus(FileContents):
     source: str = ""
     items: int = 0
     done: int = 0
+    cautions: tuple[Caution, ...] = Field(default=(), exclude=True)
     unread: int = Field(default=0, exclude=True)
     unprojected: int = Field(default=0, exclude=True)
 
     @override
     def list_warnings(self) -> list[str]:
         """Add what went wrong during extraction."""
-        warnings = super().list_warnings()
+        warnings = super().list_warnings() + [_CAUTIONS[each] for each in self.cautions]
         if self.unread:
             warnings.append(f"Passages that the LLM could not read: {self.unread:,}. Check them in your profile.")
         return warnings

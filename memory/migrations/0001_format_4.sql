@@ -155,6 +155,8 @@ CREATE TABLE upload_file (
     since          timestamptz,
     until          timestamptz,
     left_out       text[] NOT NULL DEFAULT '{}',
+    -- What its person should know about its extraction: see `Caution` in parley/extraction.py.
+    cautions       text[] NOT NULL DEFAULT '{}',
     -- Its project lacks texts that wait as part of another upload, so it is imported again once they are read.
     shares_later   boolean NOT NULL DEFAULT false,
     -- The bytes of extracted text that came with the file in an export.

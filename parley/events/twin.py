@@ -10,6 +10,7 @@ from parley.drafts import PositionDraft
 from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.chat import ChatEvent
 from parley.events.imports import ImportEvent, Revision
+from parley.extraction import Caution
 from parley.profile.account import ValueStatement
 from parley.profile.assessment import HeldView
 from parley.profile.bookings import Booking
@@ -58,13 +59,12 @@ class ExtractionFinished(Event):
         source: That message, post or choice.
         statements: Their number. If they were cited, erasing one would erase this event and repeat the extraction.
         is_set_aside: It could not be read, so its statements mark it as unread. A redrive reads it again.
-        rejected: The number of LLM results that failed a check, by reason.
     """
 
     kind: Literal["extraction_finished"] = "extraction_finished"
     source: EventId
     statements: int = Field(ge=0, le=10_000)
-    rejected: dict[str, int] = Field(default_factory=dict)
+    cautions: tuple[Caution, ...] = ()
     is_set_aside: bool = False
     cost: Cost = Cost()
 

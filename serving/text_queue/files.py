@@ -51,7 +51,7 @@ class FileReader:
         self._queue, self._stream = TextQueue(adapters.postgres, person.uid), twin_address(person.uid)
 
     async def read(self, batch: Sequence[QueuedText]) -> None:
-        """Extract texts together. The upload of the newest shows the cost. Raises LlmError."""
+        """Extract texts together. The upload of the newest shows the cost and any caution. Raises LlmError."""
         fold, texts = await self._load(batch)
         if not texts:
             return
@@ -66,6 +66,8 @@ class FileReader:
         known = fold.build_profile_without(read_before).current
         with bind_scope(transaction=texts[-1].episode.transaction_id):
             extraction = await self._extractor.extract(sources, self._author, known)
+        if extraction.cautions and (file := await self._queue.find_file(texts[-1].id)):
+            await self._adapters.documents.report_cautions(file, extraction.cautions)
         for queued in group_by_file(batch):
             await self._commit(queued, texts, extraction, None if self._has_llm else "offline")
 

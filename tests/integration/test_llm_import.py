@@ -133,3 +133,10 @@ async def test_chat_and_upload_give_the_same_values(harness: TwinHarness, mode: 
         [(each.value, each.quote, each.origin) for each in await load_statements(harness, uid)] for uid in uids.values()
     ]
     assert chat == note == export and [origin for _, _, origin in chat] == [mode, mode]
+
+
+async def test_an_upload_warns_of_what_was_read_with_caution(harness: TwinHarness) -> None:
+    uid, text = await harness.person("warned"), "A little milk is fine."
+    assert "has no date" in str((await harness.upload(uid, "a.md", "I can't do next Friday.")).warning)
+    model = ScriptedExtraction([claim("allergy", text, "lactose", soft=True)])
+    assert "counts as strict" in str((await import_file(harness, uid, build_file("note", uid, text), model)).warning)

@@ -10,17 +10,18 @@ from unittest.mock import AsyncMock
 import pytest
 import pytest_asyncio
 
+from ingestion.pipeline import DONE, JobOutcome
 from memory.jobs import QueuedJob
 from memory.journal.uploads import READ_FILE_TASK, FileKey
+from memory.text_queue.store import READ_TEXT_TASK
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.events.twin import PreferenceStated
 from parley.llm.model import ProviderModel
-from parley.llm.state import LlmState
 from parley.ports import ChatMessage
 from serving.composition import Adapters
 from serving.llm_connection import LlmConnection
 from serving.workers.pool import WorkerPool
-from serving.workers.scheduler import MAX_LLM_FAILURES, Scheduler
+from serving.workers.scheduler import Scheduler
 from serving.workers.tasks import Dispatcher
 from tests.fakes.extraction import answer_extraction, claim
 from tests.integration.test_items import events
@@ -60,10 +61,12 @@ class JobRig:
         return [await receive(self.harness, uid, build_file("note", uid, note)) for note in notes]
 
     async def run(self, files: Sequence[FileKey]) -> bool:
-        """Run the files' jobs at once, and return whether all are done."""
+        """Run the files' jobs and then their people's, each at once, and return whether all are done."""
         dispatch = Dispatcher(self.adapters)
+        people = {(await self.adapters.documents.get_upload(file.upload)).person for file in files}
         async with asyncio.timeout(120):
             outcomes = await asyncio.gather(*(dispatch(READ_FILE_TASK, dict(file)) for file in files))
+            outcomes += await asyncio.gather(*(dispatch(READ_TEXT_TASK, {"person": each}) for each in people))
         return not any(outcome.again for outcome in outcomes)
 
 
@@ -74,7 +77,7 @@ async def rig(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> AsyncIte
     monkeypatch.setattr(ProviderModel, "complete", rig.complete)
     monkeypatch.setattr(WorkerPool, "_count_slots", AsyncMock(return_value=1))
     monkeypatch.setattr("serving.workers.pool.run_in_worker", lambda _, step, *args, cpus: step(rig.adapters, *args))
-    monkeypatch.setattr("serving.workers.llm_imports._MAX_GATHER_S", 120)
+    monkeypatch.setattr("serving.text_queue.job._MAX_GATHER_S", 120)
     yield rig
     await rig.adapters.llm.close()
 
@@ -108,7 +111,7 @@ async def test_conflicting_files_are_read_in_turn_and_see_each_other(rig: JobRig
 
 async def test_an_oversized_request_is_split_and_a_retry_keeps_finished_ones(rig: JobRig) -> None:
     [file] = await rig.upload("long", ("\n\n" + "The shed is green. " * 80 + "\n\n").join(NOTES))
-    answered, chars_left, crashes = list[str](), list[int](), [OSError("the process was lost")]
+    answered, crashes = list[str](), [OSError("the process was lost")]
 
     async def answer_short(prompt: str) -> dict[str, Any]:
         if len(prompt.partition("<text")[2].partition("</text>")[0]) > 1700:
@@ -116,27 +119,24 @@ async def test_an_oversized_request_is_split_and_a_retry_keeps_finished_ones(rig
         if answered and crashes:
             raise crashes.pop()
         answered.append(prompt)
-        chars_left.append((await rig.adapters.documents.get_upload(file.upload)).files[0].new_chars)
         return await find_allergies(prompt)
 
     rig.answer = answer_short
     assert not await rig.run([file])
     assert await rig.run([file])
     assert [each.origin for each in await load_statements(rig.harness, "long")] == ["llm"] * 3
-    assert len(answered) == len(set(answered)) and chars_left[0] > chars_left[1]
+    assert len(answered) == len(set(answered))
 
 
-async def test_a_job_outlasts_an_outage_but_does_not_pay_for_ever(rig: JobRig, monkeypatch: pytest.MonkeyPatch) -> None:
-    uid, dispatch = await rig.harness.person("patient"), AsyncMock(side_effect=LlmUnavailable("it is down"))
-    states = [LlmState(status="down")] * 50 + [LlmState(status="ok")] * MAX_LLM_FAILURES
-    queued = [QueuedJob(id=1, task="find_names", args={"person": uid}, attempts=0)]
-    monkeypatch.setattr(rig.adapters.llm, "read_state", AsyncMock(side_effect=states))
+@pytest.mark.parametrize("failure", [LlmUnavailable("It is down."), JobOutcome(again=True)])
+async def test_reading_outlasts_any_outage(rig: JobRig, monkeypatch: pytest.MonkeyPatch, failure: object) -> None:
+    uid, dispatch = await rig.harness.person("patient"), AsyncMock(side_effect=[*[failure] * 100, DONE])
+    queued = [QueuedJob(id=1, task=READ_TEXT_TASK, args={"person": uid}, attempts=0)]
     monkeypatch.setattr("serving.workers.scheduler.enqueue", AsyncMock(side_effect=lambda _, jobs: queued.extend(jobs)))
     scheduler = Scheduler(rig.adapters, dispatch)
     for job in queued:
         await scheduler._handle(job)
-    assert (len(queued), dispatch.call_count) == (len(states) + 1, MAX_LLM_FAILURES + 1)
-    assert [each.args for each in await rig.adapters.documents.list_dead_letters(uid)] == [{"person": uid}]
+    assert dispatch.call_count == 101 and not await rig.adapters.documents.list_dead_letters(uid)
 
 
 async def test_waiting_steps_start_when_a_node_joins(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -154,17 +154,3 @@ async def test_waiting_steps_start_when_a_node_joins(harness: TwinHarness, monke
     pool = WorkerPool(harness.adapters.settings)
     await asyncio.wait_for(asyncio.gather(pool.run(AsyncMock()), pool.run(AsyncMock())), 120)
     assert cpus_seen == [1, 2]
-
-
-async def test_large_files_wait_unparsed(rig: JobRig, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("serving.workers.llm_imports._MAX_OPEN_BYTES", 1)
-    monkeypatch.setattr("serving.workers.llm_imports.PARALLEL_FILES", 2)
-    files, states = await rig.upload("hoarder", *NOTES, "The shed is green."), list[str]()
-
-    async def note_states(prompt: str) -> dict[str, Any]:
-        states.extend([(await rig.adapters.documents.get_upload(each.upload)).files[0].state for each in files])
-        return await find_allergies(prompt)
-
-    rig.answer = note_states
-    assert await rig.run(files)
-    assert states[:4].count("queued") == 2 and len(await load_statements(rig.harness, "hoarder")) == 3

@@ -2,7 +2,6 @@
 
 import asyncio
 from bisect import bisect_right
-from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from zoneinfo import ZoneInfo
@@ -20,7 +19,7 @@ from ingestion.extraction.offline.undated import read_undated
 from ingestion.extraction.offline.unread import UnreadFinder
 from ingestion.extraction.offline.values import ExtractionContext, Finding
 from ingestion.extraction.privacy import PrivacyFilter
-from parley.extraction import Author, ExtractedStatement, Extraction, SourceText
+from parley.extraction import Author, Caution, ExtractedStatement, Extraction, SourceText
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Preference
@@ -85,22 +84,22 @@ def _extract(
 ) -> Extraction:
     earlier: list[Statement] = [*known]
     extracted: list[ExtractedStatement] = []
-    rejected = Counter[str]()
+    cautions = set[Caution]()
     for index, source in enumerate(texts):
         unclear_start = find_unclear_start(source, author)
         privacy, offsets = PrivacyFilter(source.text), ByteOffsets(source.text)
-        for start, end, statement in _read_text(source, author, read, earlier, rejected):
+        for start, end, statement in _read_text(source, author, read, earlier, cautions):
             if start >= unclear_start:
-                rejected["unclear_author"] += 1
+                cautions.add("unclear_author")
                 continue
             marked = privacy.apply(statement, start, end)
             extracted.append(ExtractedStatement(statement=marked, source=index, start=offsets[start], end=offsets[end]))
             earlier.append(marked)
-    return Extraction(statements=tuple(extracted), rejected=dict(rejected))
+    return Extraction(statements=tuple(extracted), cautions=frozenset(cautions))
 
 
 def _read_text(
-    source: SourceText, author: Author, read: _SegmentReader, earlier: Sequence[Statement], rejected: Counter[str]
+    source: SourceText, author: Author, read: _SegmentReader, earlier: Sequence[Statement], cautions: set[Caution]
 ) -> Iterator[tuple[int, int, Statement]]:
     """Yield each statement with the characters [start, end) of its quote."""
     dates = [] if source.dated_by == "message" else find_entry_dates(source.text, source.written_at, author.timezone)
@@ -115,7 +114,7 @@ def _read_text(
         context = ExtractionContext(stated_at, ZoneInfo(author.timezone))
         read_segment = partial(read, segment._replace(text=restated or segment.text))
         try:
-            findings = read_undated(read_segment, context, rejected) if dated_by == "upload" else read_segment(context)
+            findings = read_undated(read_segment, context, cautions) if dated_by == "upload" else read_segment(context)
         except ValidationError:  # an endless name or number fits no profile value
             findings = []
         state = partial(Statement, origin="offline", stated_at=stated_at, dated_by=dated_by, valid_from=stated_at)

@@ -1,18 +1,18 @@
 """Read a sentence whose date of writing is unknown, without counting "next week" from the upload."""
 
-from collections import Counter
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import date, timedelta
 
 from ingestion.extraction.offline.values import ExtractionContext, Finding
+from parley.extraction import Caution
 from parley.profile.time import Availability
 
 _OTHER_DAYS = (timedelta(weeks=-5), timedelta(weeks=5))
 
 
 def read_undated(
-    read: Callable[[ExtractionContext], list[Finding]], context: ExtractionContext, rejected: Counter[str]
+    read: Callable[[ExtractionContext], list[Finding]], context: ExtractionContext, cautions: set[Caution]
 ) -> list[Finding]:
     """Read a sentence, unless it has a date that depends on when it was written.
 
@@ -21,7 +21,7 @@ def read_undated(
 
     Args:
         read: Reads the sentence as if it was written at a context's time.
-        rejected: Counts the sentences with such a date, as `unknown_date`.
+        cautions: Gets `unknown_date` if it has such a date.
     """
     findings = read(context)
     if not (dates := _collect_dates(findings)):
@@ -29,7 +29,7 @@ def read_undated(
     for shift in _OTHER_DAYS:
         dates -= _collect_dates(read(replace(context, written_at=context.written_at + shift)))
     if dates:
-        rejected["unknown_date"] += 1
+        cautions.add("unknown_date")
         return []
     return findings
 

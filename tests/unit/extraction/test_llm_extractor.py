@@ -165,7 +165,7 @@ async def test_correct_extraction_is_kept_unchanged_with_its_sentence(
     text = f"Olá again. {sentence}\n\nBye."
     extraction = await extract(text, answer)
     (found,) = extraction.statements
-    assert (found.statement.value, found.statement.private, extraction.rejected) == (expected, False, {})
+    assert (found.statement.value, found.statement.private, extraction.cautions) == (expected, False, set())
     assert text.encode()[found.start : found.end].decode() == found.statement.quote == sentence
 
 
@@ -375,9 +375,9 @@ class BuggyExtractor:
 
 async def test_bug_loses_one_text_and_logs_none_of_its_words(caplog: pytest.LogCaptureFixture) -> None:
     extraction = await IsolatedExtractor(BuggyExtractor()).extract([source("I love fado"), source("Karting")], ANA)
-    assert ([statement.source for statement in extraction.statements], extraction.rejected) == (
+    assert ([statement.source for statement in extraction.statements], extraction.cautions) == (
         [1],
-        {"extractor_error": 1},
+        {"extractor_error"},
     )
     assert {record.levelno for record in caplog.records} == {logging.ERROR}
     assert "fado" not in str([record.__dict__ for record in caplog.records])

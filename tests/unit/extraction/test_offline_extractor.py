@@ -321,4 +321,4 @@ def test_every_quote_is_at_its_byte_offsets(noise: str) -> None:
 def test_prose_beside_a_request_that_names_another_person_is_unclear(text: str, is_own: bool) -> None:
     source = SourceText(text=text, written_at=NOW, dated_by="message", to_twin=True)
     result = OfflineExtractor().extract_sync([source], ANA)
-    assert bool(result.statements) == is_own != ("unclear_author" in result.rejected)
+    assert bool(result.statements) == is_own != ("unclear_author" in result.cautions)
