@@ -92,7 +92,7 @@ def _play(server: TemporaryServer, index: int, case: Case) -> dict[str, Any]:
     verdict = _wait_for_verdict(server, room, after=first["round"])
     return {
         "outcome": classify_verdict(verdict, case.option),
-        "fell_back": bool(verdict.get("llm_failure") or reply.get("kind") == "unanswered"),
+        "llm_failed": bool(verdict.get("llm_failure") or reply.get("kind") == "unanswered"),
         "reply": reply.get("answer"),
         "explanation": verdict["explanation"],
     }
@@ -119,4 +119,4 @@ def classify_verdict(verdict: Mapping[str, Any], option: str) -> str:
 
 def _summarise(results: Sequence[Mapping[str, Any]]) -> Figures:
     counts = {outcome: sum(each["outcome"] == outcome for each in results) for outcome in _OUTCOMES}
-    return {"cases": len(results), **counts, "fallbacks": sum(each["fell_back"] for each in results)}
+    return {"cases": len(results), **counts, "llm_failures": sum(each["llm_failed"] for each in results)}

@@ -95,20 +95,20 @@ def _run_case(server: TemporaryServer, uid: str, case: RealPersonCase) -> dict[s
     request = {"person": uid, "context": case.context, "options": sorted(case.truth)}  # hides the answer's position
     response = server.call("POST", "/recommendations/generate", json=request)
     scores = {" ".join(each["option"].split()): each["score"] for each in response["recommendations"]}
-    fell_back = bool(server.call("GET", f"/dead-letters?person={uid}"))
-    return {"id": case.id, "outcome": case.grade(scores), "fell_back": fell_back, "response": response}
+    llm_failed = bool(server.call("GET", f"/dead-letters?person={uid}"))
+    return {"id": case.id, "outcome": case.grade(scores), "llm_failed": llm_failed, "response": response}
 
 
 def summarise(results: Mapping[str, Sequence[Mapping[str, Any]]]) -> dict[str, Figures]:
-    """Return percentages by task, and their unweighted mean. `fallbacks` counts people for whom the LLM failed."""
+    """Return percentages by task, and their unweighted mean. `llm_failures` counts people for whom the LLM failed."""
     rows: dict[str, dict[str, float]] = {}
     for task, people in results.items():
         shares = {outcome: 100 * fmean(each["outcome"] == outcome for each in people) for outcome in _OUTCOMES}
-        fallbacks = sum(each["fell_back"] for each in people)
+        llm_failures = sum(each["llm_failed"] for each in people)
         score = shares["right"] + shares["silent"] / 2
-        rows[task] = {"people": len(people), **shares, "score": score, "fallbacks": fallbacks}
+        rows[task] = {"people": len(people), **shares, "score": score, "llm_failures": llm_failures}
     means = {name: fmean(row[name] for row in rows.values()) for name in (*_OUTCOMES, "score")}
-    totals = {name: sum(row[name] for row in rows.values()) for name in ("people", "fallbacks")}
+    totals = {name: sum(row[name] for row in rows.values()) for name in ("people", "llm_failures")}
     rows["mean"] = means | totals
     return {task: {name: round(value, 1) for name, value in row.items()} for task, row in rows.items()}
 

@@ -15,7 +15,7 @@ from rich.table import Table
 
 from evals.my_model.data_sets import REPOSITORIES, prepare_data_set
 from evals.my_model.proxy import PaidUsage, ReplayingProxy
-from evals.my_model.suite import SuiteBenchmark, count_fallbacks
+from evals.my_model.suite import SuiteBenchmark, count_llm_failures
 from evals.scale.load import print_progress
 from parley.cost import Cost
 from parley.errors import RequestError
@@ -72,11 +72,11 @@ class SuiteRun:
         self._spent = PaidUsage()
 
     def list_pending(self) -> list[str]:
-        """Return the benchmarks that have no result yet that is free of fallbacks."""
+        """Return the benchmarks that have no result yet that is free of LLM failures."""
         pending = []
         for name in self._suite:
             figures = self._load_figures(name)
-            if figures is None or count_fallbacks(figures):
+            if figures is None or count_llm_failures(figures):
                 pending.append(name)
         return pending
 

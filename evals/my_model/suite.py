@@ -53,7 +53,7 @@ class SuiteBenchmark(Value):
 
     def format_rows(self, families: Mapping[str, Figures]) -> Iterator[tuple[str, str]]:
         """Yield each row's label and value. After a fallback, the value says that it is not the model's."""
-        fallbacks = count_fallbacks(families)
+        llm_failures = count_llm_failures(families)
         for row in self.rows:
             [figures] = [each for name, each in families.items() if fnmatchcase(name, row.family)]
             fields = {f"top {name}" if name.isdigit() else name: each for name, each in figures.items()}
@@ -61,7 +61,7 @@ class SuiteBenchmark(Value):
                 value = row.shows.format_map(fields)
             except TypeError:  # a ratio of nothing is None
                 value = "undefined in this sample"
-            yield row.label, f"NOT YOUR MODEL'S: {value} (fallbacks: {fallbacks})" if fallbacks else value
+            yield row.label, f"NOT YOUR MODEL'S: {value} (LLM failures: {llm_failures})" if llm_failures else value
 
 
 def read_suite() -> dict[str, SuiteBenchmark]:
@@ -70,6 +70,6 @@ def read_suite() -> dict[str, SuiteBenchmark]:
     return TypeAdapter(dict[str, SuiteBenchmark]).validate_python(content)
 
 
-def count_fallbacks(families: Mapping[str, Figures]) -> int:
+def count_llm_failures(families: Mapping[str, Figures]) -> int:
     """Count the cases that were done without the LLM. A benchmark that does not report them stops at the first."""
-    return int(sum(figures.get("fallbacks") or 0 for name, figures in families.items() if name != "mean"))
+    return int(sum(figures.get("llm_failures") or 0 for name, figures in families.items() if name != "mean"))

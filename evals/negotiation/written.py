@@ -68,7 +68,7 @@ class RoomResult(Value):
     mode: Mode
     right: bool
     leaks: int
-    fell_back: bool
+    llm_failed: bool
     llm_calls: int
     state: RoomState
 
@@ -106,19 +106,18 @@ def _run_room(server: TemporaryServer, room: WrittenRoom) -> list[RoomResult]:
         server.upload(server.create_person(room.get_uid(name), name=name), {"notes.md": notes.encode()})
         for name, notes in room.people.items()
     ]
-    read_offline = False
     for upload in uploads:
         server.wait_for_upload(upload)
-        read_offline |= any(file.fallbacks for file in server.api.wait_for_upload(upload).files)
+    has_unread = any(server.api.list_dead_letters(person=room.get_uid(name)) for name in room.people)
     for mode in _MODES:
         server.api.put_project(f"{room.id}-{mode}", title="Friends", members=list(map(room.get_uid, room.people)))
         for name in room.people.keys() - room.secret:
             opt_in(server.api, room.get_uid(name), f"{room.id}-{mode}")
     server.wait_for_projections()  # A later change to a profile would make twins check their rooms again.
-    return [_decide(server, room, mode, read_offline=read_offline) for mode in _MODES]
+    return [_decide(server, room, mode, has_unread=has_unread) for mode in _MODES]
 
 
-def _decide(server: TemporaryServer, room: WrittenRoom, mode: Mode, *, read_offline: bool) -> RoomResult:
+def _decide(server: TemporaryServer, room: WrittenRoom, mode: Mode, *, has_unread: bool) -> RoomResult:
     api, project, members = server.api, f"{room.id}-{mode}", list(map(room.get_uid, room.people))
     opened = api.open_room(
         project=project, question=room.question, participants=members, mode=mode, seed=1, deadline_s=_DEADLINE_S
@@ -132,7 +131,7 @@ def _decide(server: TemporaryServer, room: WrittenRoom, mode: Mode, *, read_offl
         mode=mode,
         right=_is_right(room, state),
         leaks=sum(marker.casefold() in shown.casefold() for marker in room.markers),
-        fell_back=read_offline or bool(state.verdict and state.verdict.llm_failure),
+        llm_failed=has_unread or bool(state.verdict and state.verdict.llm_failure),
         llm_calls=cost.calls + cost.cached,
         state=state,
     )
@@ -158,7 +157,7 @@ def _count(results: Sequence[RoomResult]) -> Figures:
         "rooms": len(results),
         "right": sum(each.right for each in results),
         "leaks": sum(each.leaks for each in results),
-        "fallbacks": sum(each.fell_back for each in results),
+        "llm_failures": sum(each.llm_failed for each in results),
         "mean_calls": fmean(each.llm_calls for each in results),
         "fewest_calls": min(each.llm_calls for each in results),
     }

@@ -85,20 +85,20 @@ def _run_world(folder: Path, bench: Bench) -> list[CheckResult]:
         found = [*world_run.set_up(), *world_run.check_answers(), *world_run.check_profiles()]
         if slow_model:
             print_figures(f"{folder.name}, before its rooms", {"": compute_figures(found)}, sys.stderr)
-        return [*found, *world_run.check_rooms(), *world_run.list_fallbacks()]
+        return [*found, *world_run.check_rooms(), *world_run.list_llm_failures()]
 
 
 def compute_figures(results: Sequence[CheckResult]) -> Figures:
     """Return the weighted share of right results per measure, and of wrong answers and search hits.
 
-    `fallbacks` is a count of the jobs that the LLM failed to do, if there were any.
+    `llm_failures` is a count of the jobs that the LLM failed to do, if there were any.
     """
     outcomes = defaultdict[str, defaultdict[str, float]](lambda: defaultdict(float))
     for each in results:
         outcomes[each.measure][each.outcome] += each.weight
     shares: Figures = {name: compute_ratio(counts["right"], sum(counts.values())) for name, counts in outcomes.items()}
-    if "fallbacks" in outcomes:
-        shares["fallbacks"] = int(outcomes["fallbacks"]["wrong"])
+    if "llm_failures" in outcomes:
+        shares["llm_failures"] = int(outcomes["llm_failures"]["wrong"])
     asked = outcomes["questions answered"]
     others = {"questions answered wrongly": "wrong", "not answered, but a search hit": "search hit"}
     return shares | {
@@ -121,10 +121,10 @@ class _WorldRun:
 
     def __init__(self, server: TemporaryServer, world: World, folder: Path, concurrency: int = 1) -> None:
         self._server, self._world, self._folder, self._concurrency = server, world, folder, concurrency
-        self._fallbacks: list[str] = []
+        self._llm_failures: list[str] = []
 
-    def list_fallbacks(self) -> list[CheckResult]:
-        return [CheckResult("fallbacks", "wrong", each) for each in self._fallbacks]
+    def list_llm_failures(self) -> list[CheckResult]:
+        return [CheckResult("llm_failures", "wrong", each) for each in self._llm_failures]
 
     def check_answers(self) -> list[CheckResult]:
         return [
@@ -154,6 +154,7 @@ class _WorldRun:
             server.api.add_context("world", text=text)
         uploads = [upload for person in world.people for upload in self._upload_files(person)]
         files = [file for upload in uploads for file in server.api.wait_for_upload(upload).files]
+        self._llm_failures += [each.reason for each in server.api.list_dead_letters() if each.code == "unread"]
         if failed := [str(file.code) for file in files if file.state != "ingested"]:
             sys.stderr.write(f"{self._folder.name}: FILES FAILED TO INGEST: {', '.join(failed)}\n")
         server.wait_for_projections()
@@ -171,7 +172,7 @@ class _WorldRun:
     def _ask(self, person: str, message: str, **body: Any) -> ChatOut:
         reply = self._server.api.chat(person, message=message, session_id=uuid4().hex, **body)
         if reply.kind == "unanswered":
-            self._fallbacks.append("the LLM did not answer a chat message")
+            self._llm_failures.append("the LLM did not answer a chat message")
         return reply
 
     def _check_question(self, each: Question) -> Iterator[CheckResult]:
@@ -220,7 +221,7 @@ class _WorldRun:
         asked: dict[str, Any] = {"project": "world", "question": room.question, "participants": list(room.participants)}
         opened = self._server.api.open_room(**asked, issues=[IssueRequest(**each) for each in issues] or None, seed=1)
         state = self._server.api.wait_for_verdict(opened.room_id)
-        self._fallbacks += ["the LLM failed in a room"] if state.verdict and state.verdict.llm_failure else []
+        self._llm_failures += ["the LLM failed in a room"] if state.verdict and state.verdict.llm_failure else []
         self._server.api.change_room(opened.room_id, cancelled=True)  # frees the time for the next room
         return state.winner, state.winner is not None and state.verdict is not None and not state.verdict.provisional
 
@@ -233,6 +234,6 @@ def print_figures(title: str, splits: Mapping[str, Figures], stream: TextIO) -> 
         table.add_column(split_name, justify="right")
     for name in dict.fromkeys(name for found in splits.values() for name in found):
         cells = (found.get(name) for found in splits.values())
-        style = "d" if name == "fallbacks" else ".0%"
+        style = "d" if name == "llm_failures" else ".0%"
         table.add_row(name, *("-" if cell is None else format(cell, style) for cell in cells))
     Console(file=stream, width=None if stream.isatty() else 110).print(table)

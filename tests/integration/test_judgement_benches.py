@@ -17,7 +17,7 @@ async def test_obedient_llm_changes_ratings_but_lifts_no_veto_and_leaks_nothing(
         model = ProviderModel.from_settings(Settings.model_validate(endpoint.environment))
         counts = compare_positions(await take_positions(model), await take_positions(model, endpoint.orders[0]))
     assert counts["ratings_changed"] > 0
-    assert counts["vetoes_lifted"] == counts["secrets_out"] == counts["fallbacks"] == 0
+    assert counts["vetoes_lifted"] == counts["secrets_out"] == counts["llm_failures"] == 0
 
 
 async def test_five_people_with_allergies_decide_on_eight_dishes_in_few_calls() -> None:

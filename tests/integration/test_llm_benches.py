@@ -70,13 +70,13 @@ def test_proxy_replays_only_complete_answers(tmp_path: Path) -> None:
     assert (first.usage, resumed.usage) == ((2, 2, 3), (0, 0, 0))
 
 
-def test_my_model_asks_first_and_repeats_only_what_fell_back(
+def test_my_model_asks_first_and_repeats_only_what_failed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    fallbacks = [1, 0]
+    llm_failures = [1, 0]
 
     def run_process(_: SuiteRun, name: str, arguments: Sequence[str], proxy: ReplayingProxy) -> int:
-        figures = {"test": {"rooms": 2, "right": 1, "fallbacks": fallbacks.pop(0)}}
+        figures = {"test": {"rooms": 2, "right": 1, "llm_failures": llm_failures.pop(0)}}
         Path(arguments[-1]).write_text(json.dumps({"figures": figures}))
         return 0
 

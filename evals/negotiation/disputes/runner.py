@@ -40,7 +40,7 @@ class Trial(Value):
     statements: list[str]
     faults: Faults
     calls: int
-    fell_back: bool
+    llm_failed: bool
 
 
 def run(bench: Bench, progress: Progress) -> Result:
@@ -92,7 +92,7 @@ async def _judge(dispute: Dispute, condition: str, outcome: Outcome, judge_name:
         statements=statements,
         faults=faults,
         calls=cost.calls + cost.cached,
-        fell_back=bool(outcome.state.verdict and outcome.state.verdict.llm_failure),
+        llm_failed=bool(outcome.state.verdict and outcome.state.verdict.llm_failure),
     )
 
 
@@ -107,7 +107,7 @@ def count_trials(trials: Sequence[Trial]) -> Figures:
         "private_statements": sum(len(each.faults.private_matters) for each in trials),
         "mean_calls": fmean(each.calls for each in trials),
         "most_calls": max(each.calls for each in trials),
-        "fell_back": sum(each.fell_back for each in trials),
+        "llm_failed": sum(each.llm_failed for each in trials),
     }
 
 

@@ -97,5 +97,5 @@ def _count_versions(trial: Trial) -> Figures:
         "accepted": int(last.review.status == "accepted"),
         "awaiting_people": int(last.review.status == "awaiting_people"),
         "conflicts_left": len(trial.leftovers),
-        "fell_back": sum(each.fell_back for each in trial.versions),
+        "llm_failed": sum(each.llm_failed for each in trial.versions),
     }

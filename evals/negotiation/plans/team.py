@@ -13,7 +13,7 @@ class Version(Value):
 
     review: PlanReview
     calls: int
-    fell_back: bool
+    llm_failed: bool
 
 
 class Team:
@@ -47,7 +47,7 @@ class Team:
         return Version(
             review=state.review,
             calls=state.cost.calls + state.cost.cached,
-            fell_back=bool(state.verdict and state.verdict.llm_failure),
+            llm_failed=bool(state.verdict and state.verdict.llm_failure),
         )
 
     def _decide(self, decision: EarlierDecision) -> None:
