@@ -12,7 +12,7 @@ from actors.directory import Directory
 from actors.remote import Invocation
 from actors.runtime import LocalActor
 from actors.twin_actor import TwinActor
-from parley.errors import Fenced, RequestError
+from parley.errors import Fenced, LlmUnavailable, RequestError
 from parley.llm.deadline import limit_llm_time
 from parley.llm.job import Job
 from parley.settings import Settings
@@ -33,7 +33,8 @@ class FakeTwin:
             steps.put("queued")
             await asyncio.Future()
 
-        await Job("match", llm=queue_for_ever, offline=AsyncMock()).run(AsyncMock())
+        with pytest.raises(LlmUnavailable):
+            await Job("match", llm=queue_for_ever, offline=AsyncMock()).run(AsyncMock())
         steps.put("finished")
 
     async def fenced(self) -> None:
