@@ -26,7 +26,7 @@ from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
 from actors.chat.retraction import preview_drafts
 from actors.chat.retrieval import Retrieval, RetrievalRequest, Retrieved
 from actors.chat.standing import report_standing
-from actors.chat.tool_schemas import parse_call
+from actors.chat.tool_calls import parse_call
 from actors.chat.toolbox import Toolbox
 from actors.chat.visibility import build_request, redact_memory
 from actors.dependencies import Principal, TwinDependencies

@@ -1,11 +1,16 @@
 """Let an LLM choose tools. They only read, so other people's text in its prompt cannot cause a change."""
 
+from collections.abc import Mapping
+
+from pydantic import ValidationError
+
 from actors.chat.interface import AnswerRequest, ToolRunner
 from actors.chat.prompt import encode_line, list_turns, select_evidence
 from actors.chat.tool_schemas import GUEST_TOOLS, OWNER_TOOLS
 from actors.profile.citations import format_day
+from parley.llm.parser import describe_problem
 from parley.llm.tool_calling import call_tools
-from parley.ports import ChatMessage, ChatModel
+from parley.ports import ChatMessage, ChatModel, Tool
 
 TOOLS_PROMPT = """\
 You choose tools for a person's digital twin. Call all the tools that the last message needs, at \
@@ -41,3 +46,14 @@ async def run_tool_round(
     for call in calls:
         request = await runner.look_up(call, request)
     return request
+
+
+def parse_call(name: str, arguments: Mapping[str, object]) -> Tool:
+    """Return the call that a button makes. Raises ValueError if the tool is unknown, or an argument is invalid."""
+    by_name = {tool.get_name(): tool for tool in OWNER_TOOLS}
+    if name not in by_name:
+        raise ValueError(f"there is no such tool; use one of {', '.join(by_name)}")
+    try:
+        return by_name[name].model_validate(arguments)
+    except ValidationError as cause:
+        raise ValueError(describe_problem(cause)) from None

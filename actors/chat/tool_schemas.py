@@ -1,12 +1,10 @@
 """The tools of a chat, which only read. An LLM calls them, or a button does. The LLM reads these docstrings."""
 
-from collections.abc import Mapping
 from datetime import date
 from typing import Self
 
-from pydantic import Field, ValidationError, model_validator
+from pydantic import Field, model_validator
 
-from parley.llm.parser import describe_problem
 from parley.ports import Tool
 
 _MAX_DAYS = 31
@@ -58,14 +56,3 @@ class ListWaiting(Tool):
 
 GUEST_TOOLS = (SearchMemory, SearchDecisions, CheckCalendar)
 OWNER_TOOLS = (*GUEST_TOOLS, Recommend, ExplainDecision, ListWaiting)
-
-
-def parse_call(name: str, arguments: Mapping[str, object]) -> Tool:
-    """Return the call that a button makes. Raises ValueError if the tool is unknown, or an argument is invalid."""
-    by_name = {tool.get_name(): tool for tool in OWNER_TOOLS}
-    if name not in by_name:
-        raise ValueError(f"there is no such tool; use one of {', '.join(by_name)}")
-    try:
-        return by_name[name].model_validate(arguments)
-    except ValidationError as cause:
-        raise ValueError(describe_problem(cause)) from None

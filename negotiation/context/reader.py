@@ -14,9 +14,9 @@ from negotiation.parsing.context_draft import (
     PLAN_CONTEXT_PROMPT,
     ContextDraft,
     DraftRule,
-    check_citations,
     write_sources,
 )
+from negotiation.parsing.llm import check_citations
 from parley.context import (
     UNCHECKED_DECISIONS,
     ContextCitation,

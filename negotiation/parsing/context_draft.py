@@ -8,8 +8,6 @@ from pydantic import Field
 
 from parley.attributes import PriceUnit
 from parley.context import ContextSource
-from parley.llm.answers import get_numbered, require_numbers
-from parley.llm.quotes import copy_quote
 from parley.records import Value
 
 CONTEXT_PROMPT = """\
@@ -60,15 +58,6 @@ class ContextDraft(Value):
     """The context that bears on the question."""
 
     context: tuple[DraftRule, ...]
-
-
-def check_citations(rules: Sequence[DraftRule], sources: Sequence[ContextSource], issues: int) -> None:
-    """Raise ValueError if a rule misquotes its source, or has the number of no source or of none of the `issues`."""
-    for rule in rules:
-        source = get_numbered(sources, rule.source, "item of `context`")
-        require_numbers(rule.issues, range(1, issues + 1), "issue")
-        if source.value is None and rule.type != "revisited":
-            copy_quote(rule.quote, source.quote)
 
 
 def write_sources(sources: Sequence[ContextSource]) -> list[dict[str, object]]:

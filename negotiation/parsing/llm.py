@@ -1,6 +1,7 @@
 """Parse a question with an LLM. It returns typed values; code checks that what it quotes was written."""
 
 import json
+from collections.abc import Sequence
 from datetime import date, time
 from decimal import Decimal
 from typing import Annotated, Literal, override
@@ -9,7 +10,7 @@ from zoneinfo import ZoneInfo
 from pydantic import Field, create_model
 
 from negotiation.parsing.budget import mark_as_budget
-from negotiation.parsing.context_draft import CONTEXT_PROMPT, DraftRule, check_citations, write_sources
+from negotiation.parsing.context_draft import CONTEXT_PROMPT, DraftRule, write_sources
 from negotiation.parsing.given import (
     check_given,
     check_time,
@@ -43,8 +44,9 @@ from parley.attributes import (
     PriceUnit,
     RoomRules,
 )
+from parley.context import ContextSource
 from parley.errors import LlmTooLarge
-from parley.llm.answers import ask_and_read
+from parley.llm.answers import ask_and_read, get_numbered, require_numbers
 from parley.llm.quotes import copy_quote, find_quote
 from parley.options import Candidate, Goal
 from parley.ports import ChatMessage, ChatModel
@@ -315,6 +317,15 @@ def convert_option(draft: DraftOption, request: ParseRequest) -> Candidate:
     """Convert one option that `request.question` describes. Raises ValueError with what the model has to correct."""
     choice = DraftChoice(type="choice", name="option", options=(draft,))
     return _Converter(request).convert(QuestionDraft(issues=[choice])).issues[0].candidates[0]
+
+
+def check_citations(rules: Sequence[DraftRule], sources: Sequence[ContextSource], issues: int) -> None:
+    """Raise ValueError if a rule misquotes its source, or has the number of no source or of none of the `issues`."""
+    for rule in rules:
+        source = get_numbered(sources, rule.source, "item of `context`")
+        require_numbers(rule.issues, range(1, issues + 1), "issue")
+        if source.value is None and rule.type != "revisited":
+            copy_quote(rule.quote, source.quote)
 
 
 def _halve(issues: tuple[IssueRequest, ...]) -> list[tuple[IssueRequest, ...]] | None:
