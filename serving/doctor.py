@@ -104,7 +104,8 @@ async def require_response(settings: Settings) -> None:
         if key:
             detail = detail.replace(key.get_secret_value(), "[key]")
         advice = "Check the model's name, the API key and any address, which usually ends in /v1."
-        if detail and cause is not error:
+        is_about_key = getattr(cause, "status_code", None) in (401, 403)  # Providers then quote a part of it.
+        if detail and cause is not error and not is_about_key:
             advice += f" Details: {detail[:_MAX_DETAIL_CHARS]}"
         raise RequestError(str(error), 409, advice) from None
 
