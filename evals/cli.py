@@ -434,7 +434,7 @@ def llm_service(
     at_once: Annotated[int, Option(min=1, help="How many of them are open at once.")] = 4,
     ray: Annotated[bool, Option(help="Without Ray, each server runs in one process.")] = True,
 ) -> Benchmark:
-    """Measure tokens, time and fallbacks against a scripted endpoint that is as slow as a hosted LLM.
+    """Measure tokens, time and failures against a scripted endpoint that is as slow as a hosted LLM.
 
     The parts are ballot, chat, import and rooms. A call takes 2 s, plus 1 s for 50 output tokens. In rooms, it takes
     up to 20 s at random, 2 % of requests fail, and the limit is 30,000 tokens a minute.

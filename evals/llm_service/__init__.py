@@ -1,1 +1,1 @@
-"""`python -m evals llm-service`: tokens, time and fallbacks against a scripted imitation of a hosted LLM."""
+"""`python -m evals llm-service`: tokens, time and failures against a scripted imitation of a hosted LLM."""

@@ -20,7 +20,7 @@ type TimedAction = Callable[[], dict[str, float]]
 
 
 class DinnerOutcome(NamedTuple):
-    """A room's first verdict. A twin that is absent from it counts as a fallback."""
+    """A room's first verdict. A twin that is absent from it counts as a failure."""
 
     seconds: float
     fell_back: bool

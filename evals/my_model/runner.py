@@ -36,7 +36,7 @@ def run(suite: Mapping[str, SuiteBenchmark], data: Path, out: Path, *, confirmed
         confirmed: Do not ask before spending.
 
     Returns:
-        The table's values by label, and whether all that ran ended without a failure or a fallback.
+        The table's values by label, and whether all that ran ended without a failure.
 
     Raises:
         ValueError: No LLM is configured, or it does not answer.

@@ -52,7 +52,7 @@ class SuiteBenchmark(Value):
         return PaidUsage(*(count * self.size // self.sample for count in self.usage))
 
     def format_rows(self, families: Mapping[str, Figures]) -> Iterator[tuple[str, str]]:
-        """Yield each row's label and value. After a fallback, the value says that it is not the model's."""
+        """Yield each row's label and value. After a failed call, the value says that it is not the model's."""
         llm_failures = count_llm_failures(families)
         for row in self.rows:
             [figures] = [each for name, each in families.items() if fnmatchcase(name, row.family)]

@@ -63,7 +63,7 @@ async def check_context(model: ChatModel, tokens: int) -> list[str]:
             return []
     raise LlmError(
         f"It refused {tokens:,} tokens or lost their start. It needs a context window of 16,000 tokens or more. "
-        "Start Ollama with OLLAMA_CONTEXT_LENGTH=16384."
+        "For Ollama, set OLLAMA_CONTEXT_LENGTH=16384."
     )
 
 

@@ -6,12 +6,13 @@ from parley.cost import Cost
 from parley.settings.model_choice import ModelChoice
 
 if TYPE_CHECKING:
-    from genai_prices.types import AbstractUsage
+    from genai_prices import Usage
+    from pydantic_ai.usage import RequestUsage
 
 _USUAL_TOKENS = 1_000  # Some providers charge more per token for a very long prompt.
 
 
-def price_request(model: ModelChoice, usage: "AbstractUsage") -> float | None:
+def price_request(model: ModelChoice, usage: "Usage | RequestUsage") -> float | None:
     """Return one request's price in US dollars, or None if the table lacks the model at this provider or address."""
     from genai_prices import calc_price  # slow
 

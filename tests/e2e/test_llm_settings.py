@@ -13,7 +13,7 @@ KEY, OPERA = "sk-never-shown-again", "Für die Oper würde ich meilenweit laufen
 
 
 def reply(request: Request) -> ChatReply:
-    return ChatReply(answer_extraction(request.prompt, [claim("like", OPERA, "opera")]), unchecked=True)
+    return ChatReply(answer_extraction(request.prompt, [claim("like", OPERA, "opera")]))
 
 
 @pytest.fixture
@@ -43,8 +43,9 @@ def test_every_process_follows_the_connection(client: ApiClient, endpoint: Model
 
     client.upload(ada, {"later.md": "The shed is green."})
     assert client.http.get(url).json()["files"] == 0
-    room = client.decide("connected", "What shall we eat: sushi or pizza?", [ada, bo])
-    assert {"parse", "match"} <= {each["job"] for each in room["verdict"]["fallbacks"]}  # The script only extracts.
+    issues = [{"name": "Food", "options": [{"label": "sushi"}, {"label": "pizza"}]}]
+    room = client.decide("connected", "What shall we eat?", [ada, bo], issues=issues)
+    assert room["verdict"]["llm_failure"] == "failed"  # The script only extracts.
 
     client.wait_for_projections()
     client.http.delete("/settings/llm").raise_for_status()

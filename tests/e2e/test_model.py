@@ -101,7 +101,7 @@ class Model:
         if request.tool_names:
             return ChatReply("", calls=[("stay_silent", {})])
         if request.schema_name:
-            return ChatReply(SCRIPTS[request.schema_name](request), unchecked=True)
+            return ChatReply(SCRIPTS[request.schema_name](request))
         if request.prompt.endswith("Which day is it?"):
             return ChatReply("I cannot tell. [unknown] [no statement]")
         cited = [id for id, text in _ID.findall(request.prompt) if "sushi" in text]

@@ -61,7 +61,7 @@ FAST_RETRIES = {
 def reply(request: Request) -> Reply:
     """Play a working LLM. One that kept failing would leave the server degraded."""
     if request.schema_name:
-        return ChatReply(SCRIPTS[request.schema_name](request), unchecked=True)
+        return ChatReply(SCRIPTS[request.schema_name](request))
     return ChatReply("Good question, I am wondering too.")
 
 

@@ -20,7 +20,7 @@ type Clients = dict[str, ApiClient]
 
 def reply(request: Request) -> Reply:
     if request.schema_name and "I ramble." in request.prompt:
-        return ChatReply("a " * SERVER_BUDGET, unchecked=True)
+        return ChatReply("a " * SERVER_BUDGET)
     return Model()(request)
 
 

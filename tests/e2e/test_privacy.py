@@ -155,7 +155,7 @@ def repeat_prompt(request: Request) -> ChatReply:
     if request.tool_names:  # after a reply without a call, the server would stop offering tools
         return ChatReply("", calls=[(request.tool_names[0], {})])
     if answer := echo_answer(request.prompt, request.schema_name, MARKERS):
-        return ChatReply(answer, unchecked=True)
+        return ChatReply(answer)
     if request.schema_name == "ExtractionResponse":
         found = re.finditer(r"I (love|hate|am allergic to) ([\w ]+)", request.body["messages"][-1]["content"])
         kinds = {"love": "like", "hate": "dislike", "am allergic to": "allergy"}
@@ -173,7 +173,7 @@ def repeat_prompt(request: Request) -> ChatReply:
     if request.schema_name == "WrittenValues":
         return ChatReply({"values": [{"text": f"{OWN_EYES} {marks}", "cites": [1]}]})
     if request.schema_name not in ("Ideas", "Judgements", "JudgementsAndChanges"):
-        return ChatReply(request.prompt, unchecked=True, words_per_piece=50)
+        return ChatReply(request.prompt, words_per_piece=50)
     data = json.loads(request.body["messages"][-1]["content"])
     shown = " ".join(str(text) for source in data.get("evidence", {}).values() for text in source.values()) or "Nothing"
     if request.schema_name.startswith("Judgements"):
@@ -184,7 +184,7 @@ def repeat_prompt(request: Request) -> ChatReply:
             unchecked=True,
         )
     pieces = [shown[start : start + 70] for start in range(0, len(shown), 50)]
-    return ChatReply({"ideas": [{"label": each, "contains": pieces[:10]} for each in pieces]}, unchecked=True)
+    return ChatReply({"ideas": [{"label": each, "contains": pieces[:10]} for each in pieces]})
 
 
 @pytest.fixture(scope="module")

@@ -35,7 +35,6 @@ class ChatReply:
 
     content: str | dict[str, Any]
     finish_reason: str = "stop"
-    unchecked: bool = False
     cut_after: int | None = None
     gap_s: float = 0.0
     calls: Sequence[tuple[str, dict[str, Any]]] = ()

@@ -16,7 +16,7 @@ NAMES = [{"text": "Berlin", "type": "GPE"}, {"text": "Atlantis", "type": "GPE"}]
     ("reply", "backend"),
     [
         (ChatReply({"texts": [{"number": 0, "names": NAMES}]}), "llm"),
-        (ChatReply({"texts": 7}, unchecked=True), "spacy"),
+        (ChatReply({"texts": 7}), "spacy"),
     ],
 )
 async def test_llm_names_are_grounded_and_spacy_is_the_fallback(reply: Reply, backend: str) -> None:

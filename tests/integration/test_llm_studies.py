@@ -21,7 +21,7 @@ def answer(request: Request) -> ChatReply:
     if request.tool_names:
         return ChatReply("", calls=[("stay_silent", {})])
     judgement = make_judgement(1, supporting=[1], basis="stated", rating=4)
-    return ChatReply({"judgements": [judgement]}, unchecked=True)
+    return ChatReply({"judgements": [judgement]})
 
 
 def test_outage_stops_the_study_and_a_rerun_makes_no_call(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -41,7 +41,7 @@ def test_outage_stops_the_study_and_a_rerun_makes_no_call(tmp_path: Path, monkey
 
 
 def test_unusable_responses_are_counted_and_replayed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    with ModelEndpoint(lambda _: ChatReply("{unusable}", unchecked=True)) as endpoint:
+    with ModelEndpoint(lambda _: ChatReply("{unusable}")) as endpoint:
         monkeypatch.setenv("OPENAI_BASE_URL", endpoint.base_url)
         first = run_study(STUDY, tmp_path / "first", cache=tmp_path)
     monkeypatch.delenv("OPENAI_BASE_URL")
@@ -66,7 +66,7 @@ async def test_workers_agree_on_the_first_saved_response(tmp_path: Path) -> None
 
 async def test_request_that_a_replayed_failure_cancels_needs_no_endpoint(tmp_path: Path) -> None:
     failed, cancelled = ([ChatMessage(role="user", content=text)] for text in "ab")
-    with ModelEndpoint(lambda _: ChatReply("{unusable}", unchecked=True)) as endpoint:
+    with ModelEndpoint(lambda _: ChatReply("{unusable}")) as endpoint:
         model = ReplayingModel("a", 0, Settings(openai_base_url=endpoint.base_url), ResponseFolder(tmp_path))
         with pytest.raises(LlmError):
             await model.complete(failed, schema=Cost)

@@ -23,7 +23,7 @@ export async function refreshMode() {
   const summary = trouble ?? summarise(server);
   line.hidden = !(isAlwaysShown || trouble);
   redraw(line, summary, () => [
-    trouble ? h("span.fallback", trouble) : summary,
+    trouble ? h("span.caution", trouble) : summary,
     " · ",
     h("a", { href: "#/settings" }, "Settings"),
   ]);

@@ -42,7 +42,7 @@ function renderState({ model, files, running, input_tokens, output_tokens, cost,
         "p",
         `${pluralise(files, "file")} to go. You can leave this page. If the LLM is unavailable, reading waits for it.`,
       ),
-      !tokens_left_today && h("p.fallback", "Reading goes on when your daily LLM budget renews, at 00:00 UTC."),
+      !tokens_left_today && h("p.caution", "Reading goes on when your daily LLM budget renews, at 00:00 UTC."),
       h("progress", { "aria-label": "Reading again" }),
       actions(button("Pause", () => setRunning(false))),
     ];
@@ -61,7 +61,7 @@ function renderState({ model, files, running, input_tokens, output_tokens, cost,
     ),
     tokens > tokens_left_today &&
       h(
-        "p.fallback",
+        "p.caution",
         "That exceeds what is left of your daily budget. Reading will wait there, and go on the next day.",
       ),
     actions(button("Read again", () => setRunning(true), { class: "primary" })),

@@ -149,7 +149,7 @@ function renderRanking(me, { id, summary, needs_rating, recommendations, importi
   return section(
     "Your twin’s advice",
     summary,
-    importing && h("p.fallback", "Some of your files or messages are still being read, so this may change."),
+    importing && h("p.caution", "Some of your files or messages are still being read, so this may change."),
     assumption &&
       actions(
         h("small", assumption),
