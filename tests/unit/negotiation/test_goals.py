@@ -30,7 +30,6 @@ from tests.fakes.judgements import judge_all
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group
 
-ASSUMED = "Assumed: the best-liked option wins."
 MENU = "Which should we drop from the menu: pizza or sushi?"
 DINNER = "Dinner on Friday at 7pm: satay or pizza?"
 
