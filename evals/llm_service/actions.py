@@ -23,7 +23,7 @@ class DinnerOutcome(NamedTuple):
     """A room's first verdict. A twin that is absent from it counts as a failure."""
 
     seconds: float
-    fell_back: bool
+    failed: bool
     is_right: bool
 
 
@@ -33,7 +33,7 @@ def prepare_ballot(server: TemporaryServer, group: str) -> TimedAction:
 
     def vote() -> dict[str, float]:
         outcome = _decide_dinner(server, group, people, list(DISHES), pause_s=0.1)
-        if outcome.fell_back or not outcome.is_right:
+        if outcome.failed or not outcome.is_right:
             raise ValueError(f"the ballot went wrong: {outcome}")
         return {"seconds": outcome.seconds}
 
@@ -49,7 +49,7 @@ def prepare_rooms(server: TemporaryServer, group: str, rooms: int, at_once: int)
         with ThreadPoolExecutor(at_once) as threads:
             outcomes = list(threads.map(decide, projects, projects.values()))
         return {
-            "fell_back": sum(each.fell_back for each in outcomes),
+            "failed": sum(each.failed for each in outcomes),
             "wrong": sum(not each.is_right for each in outcomes),
             "seconds": median(each.seconds for each in outcomes),
             "longest_seconds": max(each.seconds for each in outcomes),
@@ -141,6 +141,6 @@ def _decide_dinner(
     verdict = state["verdict"]
     return DinnerOutcome(
         seconds=time.monotonic() - started,
-        fell_back=bool(verdict["llm_failure"]) or verdict["certificate"]["present"] < len(people),
+        failed=bool(verdict.get("llm_failure") or verdict.get("fallbacks")) or verdict["certificate"]["present"] < len(people),
         is_right=state["winner"] == WINNER and not verdict["provisional"],
     )

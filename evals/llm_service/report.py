@@ -10,7 +10,7 @@ from evals.faithfulness.report import Result
 from scenarios.reporting import Figures
 
 _ROWS = (
-    ("rooms", "fell_back", "Rooms of eight that fell back, of {rooms}", 0),
+    ("rooms", "failed", "Rooms of eight with a failed call, of {rooms}", 0),
     ("rooms", "wrong", "  with a wrong or provisional winner", 0),
     ("rooms", "seconds", "  median seconds", None),
     ("ballot", "tokens", "Five people with allergies, eight dishes: tokens", 1 / 3),

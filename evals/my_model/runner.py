@@ -138,7 +138,7 @@ class SuiteRun:
                 print(f"{name}: {benchmark.note}")
         print(f"All figures are in {self._folder}.")
         if pending := self.list_pending():
-            print(f"Failed, or partly done offline: {', '.join(pending)}. See `parley doctor`, then run this again.")
+            print(f"Failed, in whole or in part: {', '.join(pending)}. See `parley doctor`, then run this again.")
         return rows
 
     def _run_process(self, name: str, arguments: Sequence[str], proxy: ReplayingProxy) -> int:

@@ -165,7 +165,6 @@ def repeat_prompt(request: Request) -> ChatReply:
     if request.schema_name == "FullIdeas":
         return ChatReply(
             {"ideas": [{"label": "A picnic", "text": f"Meet at {OWN_EYES} park.", "notes": [1]}]},
-            unchecked=True,
         )
     marks = " ".join(sorted(set(re.findall(r"zqx[a-z]+", request.prompt))))
     if request.schema_name == "UnrelatedItems":
@@ -181,7 +180,6 @@ def repeat_prompt(request: Request) -> ChatReply:
         reasons = cycle(shown[start : start + 250] for start in range(0, len(shown), 200))
         return ChatReply(
             {"judgements": [each | {"reason": f"{OWN_EYES} {marks} {next(reasons)}"} for each in judgements]},
-            unchecked=True,
         )
     pieces = [shown[start : start + 70] for start in range(0, len(shown), 50)]
     return ChatReply({"ideas": [{"label": each, "contains": pieces[:10]} for each in pieces]})
