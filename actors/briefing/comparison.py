@@ -158,7 +158,7 @@ def _has_several_voices(point: BriefPoint) -> bool:
     return len({quote.person for side in point.sides for quote in side.quotes}) > 1
 
 
-async def _compare_offline(request: ComparisonRequest) -> Comparison:
+def compare_offline(request: ComparisonRequest) -> Comparison:
     """Compare only the tastes and opinions whose subjects have the same words."""
     spellings = dict[tuple[str, ...], str]()
     views = defaultdict[str, dict[str, list[PublicQuote]]](dict)
@@ -185,4 +185,4 @@ def _read_position(value: ProfileValue) -> tuple[str, str] | None:
     return None
 
 
-COMPARE_VIEWS = Job("answer", llm=_compare_with_llm, offline=_compare_offline, cached=False)
+COMPARE_VIEWS = Job("answer", llm=_compare_with_llm, cached=False)

@@ -65,7 +65,9 @@ async def answer_inquiry(
     distinct = {each.text: each for each in policy.list_sources()}
     ranked = await rank_sources(list(distinct.values()), question, similarity)
     read = {each: ranked[each] for each in fit_sources(ranked)}
-    citations, text = await _ANSWER.run(model, profile.name, question, read)
+    citations, text = (
+        await _ANSWER.run(model, profile.name, question, read) if model else _quote_closest(question, read)
+    )
     answer = TwinAnswer(person=profile.person, name=profile.name, text=text, citations=citations)
     echoed = find_echoed(read, [text], [question, *(each.text for each in citations)])
     said = {each.text for each in (*citations, *echoed)}
@@ -92,7 +94,7 @@ async def _answer_with_llm(model: ChatModel, name: str, question: str, cosines: 
     return await ask_and_read(model, messages, InquiryReply, read)
 
 
-async def _quote_closest(name: str, question: str, cosines: Mapping[Source, float]) -> _Reply:
+def _quote_closest(question: str, cosines: Mapping[Source, float]) -> _Reply:
     close = []
     for source, cosine in cosines.items():
         if cosine >= MIN_COSINE or measure_overlap(question, source.text) >= _MIN_OVERLAP:
@@ -100,4 +102,4 @@ async def _quote_closest(name: str, question: str, cosines: Mapping[Source, floa
     return _Reply(tuple(close[:_MAX_OFFLINE_QUOTES]))
 
 
-_ANSWER = Job("answer", llm=_answer_with_llm, offline=_quote_closest, cached=False)
+_ANSWER = Job("answer", llm=_answer_with_llm, cached=False)

@@ -16,8 +16,7 @@ from actors.chat.interface import (
     TextSink,
     discard_text,
 )
-from actors.chat.llm import LlmAnswerGenerator
-from actors.chat.offline.commands import match_targets
+from actors.chat.llm import LlmAnswerGenerator, select_with_llm
 from actors.chat.offline.generator import OfflineAnswerGenerator
 from parley.commands import Command
 from parley.errors import LlmError
@@ -36,12 +35,13 @@ def build_answerer(
     model: ChatModel | None, embedder: Embedder, evidence_tokens: int = EVIDENCE_TOKENS
 ) -> AnswerGenerator:
     """Return a generator that uses the model, if there is one. If that fails, its reply says so."""
-    return _Answerer(model, evidence_tokens, OfflineAnswerGenerator(embedder))
+    offline = OfflineAnswerGenerator(embedder)
+    return _LlmAnswerer(model, evidence_tokens, offline) if model else offline
 
 
 @dataclass(frozen=True)
-class _Answerer:
-    model: ChatModel | None
+class _LlmAnswerer:
+    model: ChatModel
     evidence_tokens: int
     offline: OfflineAnswerGenerator
 
@@ -53,7 +53,7 @@ class _Answerer:
             await sink(text)
 
         try:
-            return await ANSWER.run(self.model, self, request, pass_on)
+            return await ANSWER.run(self.model, self.evidence_tokens, request, pass_on)
         except LlmError as error:
             log.warning("the LLM did not answer a chat message", extra={"code": error.code})
             notice = f"{describe_failure(error)} {NOT_CARRIED_OUT}" if request.command_text else describe_failure(error)
@@ -69,22 +69,8 @@ class _Answerer:
         return await SELECT_TARGETS.run(self.model, request, command, candidates)
 
 
-async def _answer_with_llm(model: ChatModel, answerer: _Answerer, request: AnswerRequest, sink: TextSink) -> Reply:
-    return await LlmAnswerGenerator(model, answerer.evidence_tokens).answer(request, sink)
-
-
-async def _answer_offline(answerer: _Answerer, request: AnswerRequest, sink: TextSink) -> Reply:
-    return await answerer.offline.answer(request, sink)
-
-
-async def _select_with_llm(
-    model: ChatModel, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
-) -> Selection:
-    return await LlmAnswerGenerator(model).select_targets(request, command, candidates)
-
-
-async def _select_offline(request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]) -> Selection:
-    return match_targets(command, candidates)
+async def _answer_with_llm(model: ChatModel, evidence_tokens: int, request: AnswerRequest, sink: TextSink) -> Reply:
+    return await LlmAnswerGenerator(model, evidence_tokens).answer(request, sink)
 
 
 # --- the ability test
@@ -134,5 +120,5 @@ def _build_request(message: str) -> AnswerRequest:
     return AnswerRequest(message, "ana", profile, now, passages, command_text=message)
 
 
-ANSWER = Job("answer", llm=_answer_with_llm, offline=_answer_offline, test=check_ability)
-SELECT_TARGETS = Job("answer", llm=_select_with_llm, offline=_select_offline)
+ANSWER = Job("answer", llm=_answer_with_llm, test=check_ability)
+SELECT_TARGETS = Job("answer", llm=select_with_llm)

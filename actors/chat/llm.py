@@ -82,7 +82,7 @@ class SelectedTargets(Value):
 
 
 class LlmAnswerGenerator:
-    """An `AnswerGenerator` whose methods raise `LlmError` if the model fails."""
+    """Answers chat messages. It raises `LlmError` if the model fails."""
 
     def __init__(self, model: ChatModel, evidence_tokens: int = EVIDENCE_TOKENS) -> None:
         self._model, self._evidence_tokens = model, evidence_tokens
@@ -117,20 +117,6 @@ class LlmAnswerGenerator:
             else:
                 return output.build_reply()
 
-    async def select_targets(
-        self, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
-    ) -> Selection:
-        """Ask the LLM which of the first 150 candidates a command applies to."""
-        numbered = dict(enumerate(candidates[:_MAX_CANDIDATES], 1))
-        lines = "\n".join(_present_target(number, target) for number, target in numbered.items())
-        prompt = SELECTION_PROMPT.format(action=command.action, candidates=lines)
-
-        def read(selected: SelectedTargets) -> Selection:
-            require_numbers(selected.ids, numbered, "candidate")
-            return Selection([numbered[number] for number in sorted(set(selected.ids))], selected.certain)
-
-        return await ask_and_read(self._model, _present_command(prompt, request), SelectedTargets, read)
-
     async def _read_command(self, request: AnswerRequest) -> Command | None:
         def read(detected: DetectedCommand) -> Command | None:
             if (command := detected.command) is None:
@@ -152,6 +138,21 @@ class LlmAnswerGenerator:
             if await output.read(self._model.stream(repair)):
                 raise LlmUnusable(UNUSABLE)
         return output
+
+
+async def select_with_llm(
+    model: ChatModel, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
+) -> Selection:
+    """Ask the LLM which of the first 150 candidates a command applies to. Raises LlmError."""
+    numbered = dict(enumerate(candidates[:_MAX_CANDIDATES], 1))
+    lines = "\n".join(_present_target(number, target) for number, target in numbered.items())
+    prompt = SELECTION_PROMPT.format(action=command.action, candidates=lines)
+
+    def read(selected: SelectedTargets) -> Selection:
+        require_numbers(selected.ids, numbered, "candidate")
+        return Selection([numbered[number] for number in sorted(set(selected.ids))], selected.certain)
+
+    return await ask_and_read(model, _present_command(prompt, request), SelectedTargets, read)
 
 
 def _present_command(prompt: str, request: AnswerRequest) -> list[ChatMessage]:

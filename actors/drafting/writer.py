@@ -22,7 +22,7 @@ from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
 from parley.text.words import split_words
 
-DRAFT = Job("debate", llm=outline_with_llm, offline=outline_offline)
+DRAFT = Job("debate", llm=outline_with_llm)
 
 
 @dataclass(frozen=True)
@@ -39,7 +39,7 @@ class DraftWriter:
             return PositionDraft()
         topic = topic.replace(idea_limits=self._limit_ideas(topic))
         material = DraftMaterial(request, topic.idea_limits)
-        outline = await DRAFT.run(self.model, material)
+        outline = await DRAFT.run(self.model, material) if self.model else await outline_offline(material)
 
         ideas = _word_ideas(outline, topic, request.replace(profile=policy.profile))
         stated = {entry.id: _word_entry(entry, request.profile.timezone, ideas) for entry in outline.stated}

@@ -24,28 +24,25 @@ from parley.records import Evidence
 
 def build_matcher(model: ChatModel | None) -> OptionMatcher:
     """Return a matcher that uses the model, if there is one."""
-    return _Matcher(model, OfflineMatcher())
+    return _LlmMatcher(model) if model else OfflineMatcher()
 
 
 @dataclass(frozen=True)
-class _Matcher:
-    model: ChatModel | None
-    offline: OfflineMatcher
+class _LlmMatcher:
+    model: ChatModel
 
     async def match(self, request: MatchRequest) -> MatchResult:
-        return await MATCH.run(self.model, self.offline, request)
+        return await MATCH.run(self.model, request)
 
     async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
-        return await SUGGEST.run(self.model, self.offline, request, issue, limit)
+        return await SUGGEST.run(self.model, request, issue, limit)
 
 
-async def _match_with_llm(model: ChatModel, _: OfflineMatcher, /, request: MatchRequest) -> MatchResult:
+async def _match_with_llm(model: ChatModel, request: MatchRequest) -> MatchResult:
     return await OptionJudge(request, screen_option).judge(model)
 
 
-async def _suggest_with_llm(
-    model: ChatModel, _: OfflineMatcher, /, request: MatchRequest, issue: str, limit: int
-) -> Suggestions:
+async def _suggest_with_llm(model: ChatModel, request: MatchRequest, issue: str, limit: int) -> Suggestions:
     if request.for_owner and request.in_full:
         return await write_proposals(model, screen_option, request, issue, limit)
     return await suggest_options(model, screen_option, request, issue, limit)
@@ -103,5 +100,5 @@ def _skip_screening(_: MatchRequest, option: MatchOption, entries: Sequence[Prof
     return Screening(checks=tuple(build_check(entry, option.candidate, "unknown") for entry in entries))
 
 
-MATCH = Job("match", llm=_match_with_llm, offline=OfflineMatcher.match, test=check_ability)
-SUGGEST = Job("match", llm=_suggest_with_llm, offline=OfflineMatcher.suggest)
+MATCH = Job("match", llm=_match_with_llm, test=check_ability)
+SUGGEST = Job("match", llm=_suggest_with_llm)

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 from actors.moves.grounding import ground_speech
 from actors.moves.interface import MovePolicy, MoveRequest
-from actors.moves.llm import LlmPolicy, has_use_for_llm, select_evidence
+from actors.moves.llm import choose_moves, has_use_for_llm, select_evidence
 from actors.moves.offline import OfflinePolicy, list_responses, list_term_moves
 from actors.moves.sources import Material
 from parley.arguments import Source
@@ -30,12 +30,12 @@ from parley.terms import Need
 
 def build_policy(model: ChatModel | None) -> MovePolicy:
     """Return a policy that uses the model, if there is one. If that fails, it says nothing."""
-    return _Policy(model)
+    return _LlmPolicy(model) if model else OfflinePolicy()
 
 
 @dataclass(frozen=True)
-class _Policy:
-    model: ChatModel | None
+class _LlmPolicy:
+    model: ChatModel
 
     async def choose(self, request: MoveRequest) -> Speech:
         try:
@@ -48,7 +48,7 @@ async def _choose_with_llm(model: ChatModel, request: MoveRequest) -> Speech:
     """Let the LLM speak about the entries and needs that it may see, and code about the others."""
     if not has_use_for_llm(request):
         return Speech(moves=tuple(list_responses(request)))
-    speech = await LlmPolicy(model).choose(request)
+    speech = await choose_moves(model, request)
     shown = {each.source.id for each in select_evidence(request)}
     hidden_needs = {move.need.key for move in request.turn.moves if move.need and not is_readable(move)}
     made, moves = {move.key for move in speech.moves}, list[Move]()
@@ -91,7 +91,7 @@ async def check_ability(model: ChatModel) -> list[str]:
         LlmError: The model did not answer with a tool call.
     """
     request = _build_request()
-    speech = await LlmPolicy(model).choose(request)
+    speech = await choose_moves(model, request)
     argued = [move for move in ground_speech(speech, request).moves if move.argument and move.argument.text]
     claims = {(move.claim.candidate, move.claim.evidence_id) for move in speech.moves if move.claim}
     offers = {move.commitment.evidence_id for move in speech.moves if move.commitment}
@@ -127,4 +127,4 @@ async def _suggest_nothing(_: Issue) -> Sequence[Candidate]:
     return ()
 
 
-DEBATE = Job("debate", llm=_choose_with_llm, offline=OfflinePolicy().choose, test=check_ability, cached=False)
+DEBATE = Job("debate", llm=_choose_with_llm, test=check_ability, cached=False)

@@ -45,21 +45,15 @@ class CitableWords(NamedTuple):
     entry: ProfileEntry | None
 
 
-class LlmPolicy:
-    """A `MovePolicy` that asks an LLM. It makes no move from an entry outside `select_evidence`."""
+async def choose_moves(model: ChatModel, request: MoveRequest) -> Speech:
+    """Return the moves of one turn from one request. None rests on an entry outside `select_evidence`.
 
-    def __init__(self, model: ChatModel) -> None:
-        self._model = model
-
-    async def choose(self, request: MoveRequest) -> Speech:
-        """Return the moves of one turn from one request.
-
-        Raises:
-            LlmError: The model failed.
-        """
-        turn = _LlmTurn(request)
-        tools = TOOLS if request.material.sources else ANONYMOUS_TOOLS
-        return await turn.prompt.request_moves(self._model, SYSTEM_PROMPT, turn.present(), tools, turn.convert)
+    Raises:
+        LlmError: The model failed.
+    """
+    turn = _LlmTurn(request)
+    tools = TOOLS if request.material.sources else ANONYMOUS_TOOLS
+    return await turn.prompt.request_moves(model, SYSTEM_PROMPT, turn.present(), tools, turn.convert)
 
 
 def select_evidence(request: MoveRequest) -> list[CitableWords]:

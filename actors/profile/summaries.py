@@ -150,6 +150,8 @@ async def summarise_session(
         return None
     if not select_key_sentences(sentences):
         return None
+    if model is None:
+        return _quote_key_sentences(sentences, person_name)
     try:
         return await SUMMARISE.run(model, sentences, person_name)
     except LlmError:
@@ -199,7 +201,7 @@ def _count_substantial_turns(turns: Sequence[Episode[ChatTurn]], sentences: Sequ
 # --- extractive summaries
 
 
-async def _quote_key_sentences(sentences: Sequence[TurnSentence], name: str) -> Summary:
+def _quote_key_sentences(sentences: Sequence[TurnSentence], name: str) -> Summary:
     """Format a summary such as `On 3 May 2026 Ana said: "We book the hut."`."""
     chosen = select_key_sentences(sentences)
     parts: list[str] = []
@@ -282,4 +284,4 @@ def _read_summary(generated: WrittenSummary, sentences: Sequence[TurnSentence], 
     return Summary(text=f"From what {name} said {when}: {text}", evidence=_list_turn_ids(cited))
 
 
-SUMMARISE = Job("answer", llm=_generate_summary, offline=_quote_key_sentences)
+SUMMARISE = Job("answer", llm=_generate_summary)

@@ -92,14 +92,6 @@ def _build_messages(prompt: str, context: Mapping[str, str], items: Sequence[Quo
     ]
 
 
-async def _screen_nothing(items: Sequence[QuotedEntry]) -> list[Screening]:
-    return []
-
-
-async def _judge_nothing(items: Sequence[QuotedEntry], topic: str) -> list[bool]:
-    return []
-
-
 async def check_ability(model: ChatModel) -> list[str]:
     """Have the model screen three entries, and describe what it gets wrong. Raises LlmError."""
     items = [
@@ -116,5 +108,5 @@ async def check_ability(model: ChatModel) -> list[str]:
     return failures
 
 
-SCREEN = Job("review", llm=_screen, offline=_screen_nothing, test=check_ability, cached=False)
-JUDGE_RELEVANCE = Job("review", llm=_judge_relevance, offline=_judge_nothing, cached=False)
+SCREEN = Job("review", llm=_screen, test=check_ability, cached=False)
+JUDGE_RELEVANCE = Job("review", llm=_judge_relevance, cached=False)

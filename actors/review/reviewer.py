@@ -17,6 +17,7 @@ from parley.events.twin import EntriesReviewed
 from parley.identity import derive_id
 from parley.llm.cause import Cause, bind_cause, current_cause
 from parley.llm.deadline import get_llm_time
+from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 
 _BATCH_SIZE = 60
@@ -46,7 +47,7 @@ class Reviewer:
         Raises:
             LlmUnavailable: Call again later for the rest.
         """
-        if self._dependencies.model is None:
+        if (model := self._dependencies.model) is None:
             return
         title = (await self._dependencies.people.get_project(project)).title
         topic = f"{title}\n{await self._dependencies.get_description(project)}".strip()
@@ -56,8 +57,8 @@ class Reviewer:
             judged = set(relevance)
             if is_choosing or project not in self._fold.list_speaking_projects():
                 judged = {id for id, each in relevance.items() if each.is_relevant or each.topic == _hash(topic)}
-            calls = [self._screen(batch) for batch in _batch_new(entries, set(state.screenings))]
-            calls += [self._judge_relevance(batch, project, topic) for batch in _batch_new(entries, judged)]
+            calls = [self._screen(model, batch) for batch in _batch_new(entries, set(state.screenings))]
+            calls += [self._judge_relevance(model, batch, project, topic) for batch in _batch_new(entries, judged)]
             errors = await asyncio.gather(*calls, return_exceptions=True)
         for error in filter(None, errors):
             if isinstance(error, LlmUnavailable) or not isinstance(error, LlmError):
@@ -106,14 +107,16 @@ class Reviewer:
         entries = [each for each in policy.whole.current if policy.follows_mode(each) and not is_always_sensitive(each)]
         return sorted(entries, key=lambda each: (each.quote, each.value.key))
 
-    async def _screen(self, entries: Sequence[ProfileEntry]) -> None:
-        found = await SCREEN.run(self._dependencies.model, self._present(entries))
+    async def _screen(self, model: ChatModel, entries: Sequence[ProfileEntry]) -> None:
+        found = await SCREEN.run(model, self._present(entries))
         await self._save(
             EntriesReviewed(screenings={entry.id: each for entry, each in zip(entries, found, strict=True)})
         )
 
-    async def _judge_relevance(self, entries: Sequence[ProfileEntry], project: str, topic: str) -> None:
-        found = await JUDGE_RELEVANCE.run(self._dependencies.model, self._present(entries), topic)
+    async def _judge_relevance(
+        self, model: ChatModel, entries: Sequence[ProfileEntry], project: str, topic: str
+    ) -> None:
+        found = await JUDGE_RELEVANCE.run(model, self._present(entries), topic)
         relevance = {}
         for entry, is_relevant in zip(entries, found, strict=True):
             relevance[entry.id] = Relevance(is_relevant=is_relevant, topic=_hash(topic))

@@ -87,9 +87,5 @@ def _build_prompt(material: ValuesMaterial) -> list[ChatMessage]:
     ]
 
 
-async def _write_nothing(material: ValuesMaterial) -> CitedTexts:
-    return {}
-
-
-WRITE_VALUES = Job("answer", llm=_write_with_llm, offline=_write_nothing, cached=False)
+WRITE_VALUES = Job("answer", llm=_write_with_llm, cached=False)
 """Its responses are not cached, so that the journal has the only copy. Offline, the profile quotes reasons instead."""

@@ -5,9 +5,9 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
-from ingestion.extraction.llm import LlmExtractor, merge_batches
+from ingestion.extraction.llm import extract_batches
 from ingestion.extraction.offline.extractor import OfflineExtractor, find_plain_allergies
-from ingestion.extraction.safeguards import IsolatedExtractor, isolate_bugs, select_missed_allergies
+from ingestion.extraction.safeguards import extract_in_isolation, isolate_bugs, select_missed_allergies
 from parley.extraction import Author, ExtractedStatement, Extraction, PreferenceExtractor, SourceText
 from parley.llm.job import Job
 from parley.ports import ChatModel
@@ -32,10 +32,12 @@ class _Extractor:
     async def extract(
         self, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
     ) -> Extraction:
-        if all(text.states_nothing and not mentions_allergy(text.text) for text in texts) and not await _find_allergies(
-            texts, author
-        ):
+        is_small_talk = all(text.states_nothing and not mentions_allergy(text.text) for text in texts)
+        if is_small_talk and not await _find_allergies(texts, author):
             return Extraction()
+        if self.model is None:
+            found = await extract_in_isolation(OfflineExtractor(), _blank_repeated_documents(texts), author, known)
+            return found.replace(statements=_assign_to_parts(found.statements, texts))
         return await EXTRACT.run(self.model, texts, author, known)
 
     async def mark_unread(self, texts: Sequence[SourceText], author: Author) -> Extraction:
@@ -57,20 +59,16 @@ async def _extract_with_llm(
     model: ChatModel, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry]
 ) -> Extraction:
     """Add the plainly stated allergies that the LLM has missed."""
-    batches = [batch async for batch in LlmExtractor(model).extract_batches(texts, author, known)]
-    found = merge_batches(batches)
-    statements, allergies = list(found.statements), await _find_allergies(texts, author)
+    batches = await extract_batches(model, texts, author, known)
+    statements = [each for batch in batches for each in batch.statements]
+    cautions = frozenset(each for batch in batches for each in batch.cautions)
+    allergies = await _find_allergies(texts, author)
     dismissed = [span for batch in batches for span in batch.dismissed]
     for file in {text.file for text in texts}:
         stated = [each for each in allergies if texts[each.source].file == file]
         extracted = [each for each in statements if texts[each.source].file == file]
         statements += select_missed_allergies(stated, extracted, dismissed)
-    return found.replace(statements=sorted(statements, key=lambda each: (each.source, each.start)))
-
-
-async def _extract_offline(texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry]) -> Extraction:
-    found = await IsolatedExtractor(OfflineExtractor()).extract(_blank_repeated_documents(texts), author, known)
-    return found.replace(statements=_assign_to_parts(found.statements, texts))
+    return Extraction(statements=sorted(statements, key=lambda each: (each.source, each.start)), cautions=cautions)
 
 
 async def _find_allergies(texts: Sequence[SourceText], author: Author) -> list[ExtractedStatement]:
@@ -176,11 +174,10 @@ async def check_ability(model: ChatModel) -> list[str]:
         LlmError: If the model does not answer.
     """
     texts = [SourceText(text=case.text, question=case.question, written_at=_NOW) for case in _CASES]
-    extraction = await LlmExtractor(model).extract(texts, Author(uid="ana", name="Ana"), [_KARTING])
-    matched = {
-        statement.source for statement in extraction.statements if _CASES[statement.source].matches(statement.statement)
-    }
+    batches = await extract_batches(model, texts, Author(uid="ana", name="Ana"), [_KARTING])
+    found = [each for batch in batches for each in batch.statements]
+    matched = {each.source for each in found if _CASES[each.source].matches(each.statement)}
     return [case.failure for index, case in enumerate(_CASES) if (index in matched) == case.forbidden]
 
 
-EXTRACT = Job("extract", llm=_extract_with_llm, offline=_extract_offline, test=check_ability)
+EXTRACT = Job("extract", llm=_extract_with_llm, test=check_ability)

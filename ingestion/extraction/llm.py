@@ -3,17 +3,17 @@
 import heapq
 import re
 from collections import deque
-from collections.abc import AsyncIterator, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from itertools import groupby
 from zoneinfo import ZoneInfo
 
 from ingestion.extraction.grounding import GroundedBatch, IndexedText, Segment
 from ingestion.extraction.schema import ExtractionResponse
 from parley.errors import LlmTooLarge
-from parley.extraction import Author, Extraction, SourceText
+from parley.extraction import Author, SourceText
 from parley.llm.answers import ask_and_read
 from parley.ports import ChatMessage, ChatModel
-from parley.profile.entries import ProfileEntry, Statement
+from parley.profile.entries import Statement
 from parley.profile.time import Availability
 from parley.text.credentials import has_credentials
 from parley.text.sentences import has_question_mark
@@ -110,72 +110,54 @@ A `constraint` about particular days needs both `since` and `until`.
 Write compact JSON. An empty list of statements is a good answer."""
 
 
-class LlmExtractor:
-    """A `PreferenceExtractor` that asks an LLM. Its methods raise LlmError."""
+async def extract_batches(
+    model: ChatModel, texts: Sequence[SourceText], author: Author, known: Sequence[Statement] = ()
+) -> list[GroundedBatch]:
+    """Return one result per request, in text order. Its statements may supersede `known` entries.
 
-    def __init__(self, model: ChatModel) -> None:
-        self._model = model
+    Requests are sequential, because each must see what the earlier ones found in order to supersede it.
+    A request that is too long, or whose response is cut off, is repeated in two halves. Files whose
+    statements cannot be kept apart are read again in smaller groups.
 
-    async def extract(
-        self, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
-    ) -> Extraction:
-        """Extract the author's statements in text order. They may supersede `known` entries.
-
-        Raises:
-            LlmError: If a request fails or its response is invalid.
-        """
-        return merge_batches([batch async for batch in self.extract_batches(texts, author, known)])
-
-    async def extract_batches(
-        self, texts: Sequence[SourceText], author: Author, known: Sequence[Statement]
-    ) -> AsyncIterator[GroundedBatch]:
-        """Yield one result per request, in text order.
-
-        Requests are sequential, because each must see what the earlier ones found in order to supersede it.
-        A request that is too long, or whose response is cut off, is repeated in two halves. Files whose
-        statements cannot be kept apart are read again in smaller groups.
-        """
-        lasting = [each for each in known if not each.is_one_off]
-        current = {each.value.key: each for each in sorted(lasting, key=lambda each: not each.value.is_soft_limit)}
-        pending = deque(_build_batches(texts))
-        while pending:
-            segments = pending.popleft()
-            try:
-                batch = await self._request(segments, author, _select_known(list(current.values()), segments))
-            except LlmTooLarge:
-                if len(segments) == 1 and len(segments[0].text) < _MIN_SPLIT_CHARS:
-                    raise
-                pending.extendleft(reversed(_halve_batch(segments)))
-                continue
-            if batch.mixes_files and len(files := _split_by_file(segments)) > 1:
-                pending.extendleft(reversed(files))
-                continue
-            for extracted in batch.statements:
-                _update_known(current, extracted.statement)
-            yield batch
-
-    async def _request(self, segments: Sequence[Segment], author: Author, known: Sequence[Statement]) -> GroundedBatch:
-        request = "\n".join(_render_request(segments, author, known))
-        messages = [
-            ChatMessage(role="system", content=_build_instructions(segments, request)),
-            ChatMessage(role="user", content=request),
-        ]
-
-        def ground(response: ExtractionResponse) -> GroundedBatch:
-            batch = GroundedBatch(segments, known, ZoneInfo(author.timezone), mixes_files=response.files_conflict)
-            batch.add_claims(response.statements)
-            return batch
-
-        return await ask_and_read(self._model, messages, ExtractionResponse, ground)
+    Raises:
+        LlmError: If a request fails or its response is invalid.
+    """
+    lasting = [each for each in known if not each.is_one_off]
+    current = {each.value.key: each for each in sorted(lasting, key=lambda each: not each.value.is_soft_limit)}
+    pending, batches = deque(_build_batches(texts)), list[GroundedBatch]()
+    while pending:
+        segments = pending.popleft()
+        try:
+            batch = await _request(model, segments, author, _select_known(list(current.values()), segments))
+        except LlmTooLarge:
+            if len(segments) == 1 and len(segments[0].text) < _MIN_SPLIT_CHARS:
+                raise
+            pending.extendleft(reversed(_halve_batch(segments)))
+            continue
+        if batch.mixes_files and len(files := _split_by_file(segments)) > 1:
+            pending.extendleft(reversed(files))
+            continue
+        for extracted in batch.statements:
+            _update_known(current, extracted.statement)
+        batches.append(batch)
+    return batches
 
 
-def merge_batches(batches: Sequence[GroundedBatch]) -> Extraction:
-    """Combine the results of several requests, with the statements in text order."""
-    statements = (statement for batch in batches for statement in batch.statements)
-    return Extraction(
-        statements=tuple(sorted(statements, key=lambda statement: (statement.source, statement.start))),
-        cautions=frozenset(each for batch in batches for each in batch.cautions),
-    )
+async def _request(
+    model: ChatModel, segments: Sequence[Segment], author: Author, known: Sequence[Statement]
+) -> GroundedBatch:
+    request = "\n".join(_render_request(segments, author, known))
+    messages = [
+        ChatMessage(role="system", content=_build_instructions(segments, request)),
+        ChatMessage(role="user", content=request),
+    ]
+
+    def ground(response: ExtractionResponse) -> GroundedBatch:
+        batch = GroundedBatch(segments, known, ZoneInfo(author.timezone), mixes_files=response.files_conflict)
+        batch.add_claims(response.statements)
+        return batch
+
+    return await ask_and_read(model, messages, ExtractionResponse, ground)
 
 
 def trim_context(message: SourceText) -> SourceText:
@@ -191,7 +173,7 @@ def measure_source(source: SourceText) -> int:
     return len(source.text) + len(source.question) + len(source.context) + _TAG_CHARS
 
 
-def measure_segment(segment: Segment) -> int:
+def _measure_segment(segment: Segment) -> int:
     """Return the characters that a part of a text takes in a request."""
     return measure_source(segment.parent.source) - len(segment.parent.text) + len(segment.text)
 
@@ -204,7 +186,7 @@ def _build_batches(texts: Sequence[SourceText]) -> Iterator[list[Segment]]:
         for segment in _split_segment(whole, MAX_BATCH_CHARS):
             if not segment.text.strip():
                 continue
-            size = measure_segment(segment)
+            size = _measure_segment(segment)
             if batch and total + size > limit:
                 yield batch
                 batch, total = [], 0

@@ -8,7 +8,7 @@ from contextlib import contextmanager
 from ingestion.extraction.grounding import ByteRange
 from ingestion.extraction.offline.extractor import OfflineExtractor
 from parley.errors import TwinError
-from parley.extraction import Author, ExtractedStatement, Extraction, SourceText
+from parley.extraction import Author, Caution, ExtractedStatement, Extraction, SourceText
 from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy
 from parley.text.foods import translate_food
@@ -17,29 +17,23 @@ from parley.text.tables import find_section
 log = logging.getLogger(__name__)
 
 
-class IsolatedExtractor:
-    """Confines an extractor bug to the text that triggers it, reported as `extractor_error`."""
+async def extract_in_isolation(
+    extractor: OfflineExtractor, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
+) -> Extraction:
+    """Extract from all texts, retrying them one by one after an unexpected exception.
 
-    def __init__(self, extractor: OfflineExtractor) -> None:
-        self._extractor = extractor
-
-    async def extract(
-        self, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
-    ) -> Extraction:
-        """Extract from all texts, retrying them one by one after an unexpected exception."""
-        with isolate_bugs():
-            return await self._extractor.extract(texts, author, known)
-        if len(texts) <= 1:
-            return Extraction(cautions=frozenset({"extractor_error"}))
-        results = [await self.extract([text], author, known) for text in texts]
-        return Extraction(
-            statements=tuple(
-                statement.replace(source=index)
-                for index, result in enumerate(results)
-                for statement in result.statements
-            ),
-            cautions=frozenset(each for result in results for each in result.cautions),
-        )
+    That confines an extractor's bug to the text that triggers it, reported as `extractor_error`.
+    """
+    with isolate_bugs():
+        return await extractor.extract(texts, author, known)
+    if len(texts) <= 1:
+        return Extraction(cautions=frozenset({"extractor_error"}))
+    statements, cautions = list[ExtractedStatement](), frozenset[Caution]()
+    for index, text in enumerate(texts):
+        result = await extract_in_isolation(extractor, [text], author, known)
+        statements += [each.replace(source=index) for each in result.statements]
+        cautions |= result.cautions
+    return Extraction(statements=statements, cautions=cautions)
 
 
 def select_missed_allergies(

@@ -185,7 +185,7 @@ async def advise_planner(model: ChatModel, history: RoomHistory, verdict: Verdic
         return PlanAdvised()
 
 
-async def _edit_with_llm(model: ChatModel, prompt: EditorPrompt) -> PlanAdvice | None:
+async def _edit_with_llm(model: ChatModel, prompt: EditorPrompt) -> PlanAdvice:
     contents, parts = [prompt.content], 1
     while True:
         try:
@@ -205,8 +205,4 @@ async def _request_edits(model: ChatModel, prompt: EditorPrompt, content: str) -
     return await ask_and_read(model, messages, PlanEdits, prompt.check)
 
 
-async def _leave_to_templates(prompt: EditorPrompt) -> None:
-    """The review then has quotes, and changes from templates."""
-
-
-EDIT_PLAN = Job("debate", llm=_edit_with_llm, offline=_leave_to_templates, cached=False)
+EDIT_PLAN = Job("debate", llm=_edit_with_llm, cached=False)

@@ -47,7 +47,7 @@ class ContextReader:
 
     async def read(self, proposal: Proposal, sources: Sequence[ContextSource]) -> ProjectContext:
         """Find the rules that bind a proposal. `sources` are oldest first."""
-        if not fit_prompt(sources):
+        if self.model is None or not fit_prompt(sources):
             return build_context(proposal, sources, None)
         try:
             return build_context(proposal, sources, await READ_CONTEXT.run(self.model, proposal, fit_prompt(sources)))
@@ -64,7 +64,7 @@ class ContextReader:
             return context
         judged = (*context.judged, *new.values())
         try:
-            drafts = await READ_CONTEXT.run(self.model, proposal, asked) or ()
+            drafts = await READ_CONTEXT.run(self.model, proposal, asked)
         except LlmError as error:
             return context.replace(llm_failure=error.failure)
 
@@ -78,9 +78,7 @@ class ContextReader:
         return context.replace(judged=judged, rules=rules, precedents=precedents)
 
 
-async def _draft_rules(
-    model: ChatModel, proposal: Proposal, sources: Sequence[ContextSource]
-) -> Sequence[DraftRule] | None:
+async def _draft_rules(model: ChatModel, proposal: Proposal, sources: Sequence[ContextSource]) -> Sequence[DraftRule]:
     return await _request_in_parts(model, proposal, sources, list(_hash_labels(proposal)))
 
 
@@ -133,11 +131,7 @@ async def _request_rules(
     return await ask_and_read(model, messages, ContextDraft, read)
 
 
-async def _leave_unread(proposal: Proposal, sources: Sequence[ContextSource]) -> None:
-    """Only an LLM finds rules in free text."""
-
-
-READ_CONTEXT = Job("parse", llm=_draft_rules, offline=_leave_unread, cached=False)
+READ_CONTEXT = Job("parse", llm=_draft_rules, cached=False)
 
 
 def fit_prompt(sources: Sequence[ContextSource]) -> tuple[ContextSource, ...]:

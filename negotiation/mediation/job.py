@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 
 from negotiation.mediation.interface import MediationRequest, Mediator
-from negotiation.mediation.llm import LlmMediator
+from negotiation.mediation.llm import draft_compromises
 from negotiation.mediation.offline import OfflineMediator
 from negotiation.mediation.slate import write_slate
 from parley.debate import Speech
@@ -14,16 +14,16 @@ from parley.ports import ChatModel
 
 def build_mediator(model: ChatModel | None) -> Mediator:
     """Return a mediator that uses the model, if there is one. If that fails, it says nothing."""
-    return _Mediator(model)
+    return _LlmMediator(model) if model else OfflineMediator()
 
 
 @dataclass(frozen=True)
-class _Mediator:
-    model: ChatModel | None
+class _LlmMediator:
+    model: ChatModel
 
     async def draft(self, request: MediationRequest) -> Speech:
         if not request.extendable:  # Combining listed candidates is arithmetic.
-            return await MEDIATE.offline(request)
+            return await OfflineMediator().draft(request)
         job = WRITE_SLATE if request.slate else MEDIATE
         try:
             return await job.run(self.model, request)
@@ -31,9 +31,5 @@ class _Mediator:
             return Speech(llm_failure=error.failure)
 
 
-async def _draft_with_llm(model: ChatModel, request: MediationRequest) -> Speech:
-    return await LlmMediator(model).draft(request)
-
-
-MEDIATE = Job("debate", llm=_draft_with_llm, offline=OfflineMediator().draft, cached=False)
-WRITE_SLATE = Job("match", llm=write_slate, offline=OfflineMediator().draft, cached=False)
+MEDIATE = Job("debate", llm=draft_compromises, cached=False)
+WRITE_SLATE = Job("match", llm=write_slate, cached=False)

@@ -63,38 +63,32 @@ class DraftCompromise(DraftTool):
     )
 
 
-class LlmMediator:
-    """Drafts with an LLM."""
+async def draft_compromises(model: ChatModel, request: MediationRequest) -> Speech:
+    """Return first drafts as `propose` moves and revisions of the leader as `amend` moves, from one request.
 
-    def __init__(self, model: ChatModel) -> None:
-        self._model = model
-
-    async def draft(self, request: MediationRequest) -> Speech:
-        """Return first drafts as `propose` moves and revisions of the leader as `amend` moves, from one request.
-
-        Raises:
-            LlmError: The model failed.
-        """
-        if request.proposal.is_secret:
-            request = request.replace(leader=None, ruled_out=())
-        prompt = DebatePrompt(request)
-        has_drafted = any(move.speaker == MEDIATOR and move.choices for move in request.moves)
-        revised = request.leader.id if request.leader and has_drafted and not request.has_only_searched else None
-        ballots = [
-            {"name": request.proposal.get_name(person), "scores": prompt.present_stances(position.index_stances())}
-            for person, position in request.positions.items()
-            if not position.secret
-        ]
-        ruled_out = sorted(sorted(prompt.numbers[part] for part in each.parts) for each in request.ruled_out)
-        data = {
-            "own_words": prompt.present_own_words(),
-            "ballots": ballots,
-            "ruled_out": ruled_out,
-            "task": "revise" if revised else "draft",
-        }
-        convert = partial(_convert_draft, prompt, revised)
-        speech = await prompt.request_moves(self._model, SYSTEM_PROMPT, data, [DraftCompromise], convert)
-        return speech.replace(moves=speech.moves[:MAX_DRAFTS])
+    Raises:
+        LlmError: The model failed.
+    """
+    if request.proposal.is_secret:
+        request = request.replace(leader=None, ruled_out=())
+    prompt = DebatePrompt(request)
+    has_drafted = any(move.speaker == MEDIATOR and move.choices for move in request.moves)
+    revised = request.leader.id if request.leader and has_drafted and not request.has_only_searched else None
+    ballots = [
+        {"name": request.proposal.get_name(person), "scores": prompt.present_stances(position.index_stances())}
+        for person, position in request.positions.items()
+        if not position.secret
+    ]
+    ruled_out = sorted(sorted(prompt.numbers[part] for part in each.parts) for each in request.ruled_out)
+    data = {
+        "own_words": prompt.present_own_words(),
+        "ballots": ballots,
+        "ruled_out": ruled_out,
+        "task": "revise" if revised else "draft",
+    }
+    convert = partial(_convert_draft, prompt, revised)
+    speech = await prompt.request_moves(model, SYSTEM_PROMPT, data, [DraftCompromise], convert)
+    return speech.replace(moves=speech.moves[:MAX_DRAFTS])
 
 
 def _convert_draft(prompt: DebatePrompt, revised: str | None, draft: DraftCompromise) -> Move:

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 from typing import override
 
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
-from negotiation.parsing.llm import LlmQuestionParser
+from negotiation.parsing.llm import request_issues
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from negotiation.parsing.verification import restore_written_values
 from parley.errors import LlmError
@@ -16,12 +16,12 @@ from parley.ports import ChatModel
 
 def build_parser(model: ChatModel | None) -> QuestionParser:
     """Return a parser that uses the model, if there is one. Only a question without given issues depends on it."""
-    return _Parser(model)
+    return _LlmParser(model) if model else OfflineQuestionParser()
 
 
 @dataclass(frozen=True)
-class _Parser(QuestionParser):
-    model: ChatModel | None
+class _LlmParser(QuestionParser):
+    model: ChatModel
 
     @override
     async def parse(self, request: ParseRequest) -> ParsedQuestion:
@@ -30,11 +30,12 @@ class _Parser(QuestionParser):
         except LlmError:
             if not request.issues:
                 raise
-        return await PARSE.offline(request)  # The planner has said what to vote on. Code adds the times and prices.
+        # The planner has said what to vote on. Code adds the times and prices.
+        return await OfflineQuestionParser().parse(request)
 
 
 async def _parse_with_llm(model: ChatModel, request: ParseRequest) -> ParsedQuestion:
-    parsed = await LlmQuestionParser(model).parse(request)
+    parsed = await request_issues(model, request)
     return await asyncio.to_thread(restore_written_values, parsed, request)
 
 
@@ -52,12 +53,12 @@ TASKS = (
 
 async def check_ability(model: ChatModel) -> list[str]:
     """Describe each check that the model fails. Makes two calls, plus repairs. Raises LlmError."""
-    parser = LlmQuestionParser(model)
     people = {"ana": "Ana", "ben": "Ben", "cleo": "Cleo"}
     now = datetime(2026, 3, 4, 9, tzinfo=UTC)
     results: dict[str, bool] = {}
     for question, check in ((DINNER, _check_dinner), (TASKS, _check_tasks)):
-        results |= check(await parser.parse(ParseRequest(question=question, participants=people, asked_at=now)))
+        request = ParseRequest(question=question, participants=people, asked_at=now)
+        results |= check(await request_issues(model, request))
     return [failure for failure, passed in results.items() if not passed]
 
 
@@ -85,4 +86,4 @@ def _check_tasks(parsed: ParsedQuestion) -> dict[str, bool]:
     }
 
 
-PARSE = Job("parse", llm=_parse_with_llm, offline=OfflineQuestionParser().parse, test=check_ability)
+PARSE = Job("parse", llm=_parse_with_llm, test=check_ability)

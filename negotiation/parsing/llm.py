@@ -4,7 +4,7 @@ import json
 from collections.abc import Sequence
 from datetime import date, time
 from decimal import Decimal
-from typing import Annotated, Literal, override
+from typing import Annotated, Literal
 from zoneinfo import ZoneInfo
 
 from pydantic import Field, create_model
@@ -20,7 +20,7 @@ from negotiation.parsing.given import (
     may_be_proposal,
     merge_issue,
 )
-from negotiation.parsing.interface import Budget, Intent, ParsedQuestion, ParseRequest, QuestionParser
+from negotiation.parsing.interface import Budget, Intent, ParsedQuestion, ParseRequest
 from negotiation.parsing.issues import (
     TimeWindow,
     When,
@@ -283,34 +283,27 @@ _PROMPT_WITH_CONTEXT = f"""{SYSTEM_PROMPT}
 and add none from it. A reference to the context, such as "from the shortlist", is not `unused`."""
 
 
-class LlmQuestionParser(QuestionParser):
-    """Asks the model, and once more if its answer fails a check. Raises LlmError after that."""
+async def request_issues(model: ChatModel, request: ParseRequest) -> ParsedQuestion:
+    """Ask the model, and once more if its answer fails a check. Raises LlmError after that."""
+    check_given(request.issues)
+    try:
+        return await _ask(model, request)
+    except LlmTooLarge:
+        if request.context:  # The caller has it read separately.
+            return await request_issues(model, request.replace(context=()))
+        if (halves := _halve(request.issues)) is None:
+            raise
+    first, second = [await request_issues(model, request.about(request.question, *half)) for half in halves]
+    return _join(first, second, is_one_issue=len(request.issues) == 1)
 
-    def __init__(self, model: ChatModel) -> None:
-        self._model = model
 
-    @override
-    async def parse(self, request: ParseRequest) -> ParsedQuestion:
-        check_given(request.issues)
-        try:
-            return await self._ask(request)
-        except LlmTooLarge:
-            if request.context:  # The caller has it read separately.
-                return await self.parse(request.replace(context=()))
-            if (halves := _halve(request.issues)) is None:
-                raise
-        first, second = [await self.parse(request.about(request.question, *half)) for half in halves]
-        return _join(first, second, is_one_issue=len(request.issues) == 1)
-
-    async def _ask(self, request: ParseRequest) -> ParsedQuestion:
-        prompt, schema = (
-            (_PROMPT_WITH_CONTEXT, _DraftWithContext) if request.context else (SYSTEM_PROMPT, QuestionDraft)
-        )
-        messages = [
-            ChatMessage(role="system", content=prompt),
-            ChatMessage(role="user", content=_write_input(request)),
-        ]
-        return await ask_and_read(self._model, messages, schema, lambda draft: _Converter(request).convert(draft))
+async def _ask(model: ChatModel, request: ParseRequest) -> ParsedQuestion:
+    prompt, schema = (_PROMPT_WITH_CONTEXT, _DraftWithContext) if request.context else (SYSTEM_PROMPT, QuestionDraft)
+    messages = [
+        ChatMessage(role="system", content=prompt),
+        ChatMessage(role="user", content=_write_input(request)),
+    ]
+    return await ask_and_read(model, messages, schema, lambda draft: _Converter(request).convert(draft))
 
 
 def convert_option(draft: DraftOption, request: ParseRequest) -> Candidate:

@@ -34,6 +34,8 @@ from parley.questions.plan import (
 from parley.questions.request import IssueRequest, ItemRequest, PlanRequest
 from parley.schedule import Interval
 
+READ_PLAN = Job("parse", llm=read_with_llm)
+
 
 async def parse_plan(
     given: PlanRequest, request: ParseRequest, model: ChatModel | None, previous: Proposal | None = None
@@ -59,7 +61,9 @@ async def parse_plan(
     check_time(given.title, given.start, given.end)
     request = request.about(given.text)
     earlier, dates = previous.plan if previous else None, _make_dates(given, request.timezone)
-    reading = await READ_PLAN.run(model, request, earlier) if request.question else PlanReading()
+    reading = PlanReading()
+    if model and request.question:
+        reading = await READ_PLAN.run(model, request, earlier or Plan(), restore_candidate)
     typed = await _type_items(given.items, request, model, earlier or Plan())
     items = identify_items([*reading.items, *typed], earlier or Plan())
     if len(items) > MAX_PLAN_ITEMS:
@@ -92,17 +96,6 @@ async def parse_plan(
         timezone=request.timezone,
         parsed_by="model" if model else "rules",
     )
-
-
-async def _read_with_llm(model: ChatModel, request: ParseRequest, previous: Plan | None) -> PlanReading:
-    return await read_with_llm(model, request, previous or Plan(), restore_candidate)
-
-
-async def _leave_unread(request: ParseRequest, previous: Plan | None) -> PlanReading:
-    return PlanReading(unread=(request.question,))
-
-
-READ_PLAN = Job("parse", llm=_read_with_llm, offline=_leave_unread)
 
 
 async def _type_items(

@@ -230,7 +230,7 @@ def _keep_latest(remarks: Iterable[Remark]) -> list[Remark]:
     return kept
 
 
-async def _write_with_llm(model: ChatModel, prompt: MinutesPrompt) -> Minutes | None:
+async def _write_with_llm(model: ChatModel, prompt: MinutesPrompt) -> Minutes:
     try:
         return await ask_and_read(model, prompt.build_messages(), RecordPoints, prompt.check_points)
     except LlmTooLarge:
@@ -239,11 +239,7 @@ async def _write_with_llm(model: ChatModel, prompt: MinutesPrompt) -> Minutes | 
         return await _write_with_llm(model, prompt)
 
 
-async def _write_nothing(prompt: MinutesPrompt) -> Minutes | None:
-    return None
-
-
-_WRITE_MINUTES = Job("debate", llm=_write_with_llm, offline=_write_nothing, cached=False)
+_WRITE_MINUTES = Job("debate", llm=_write_with_llm, cached=False)
 
 
 async def write_minutes(model: ChatModel, proceedings: Proceedings, earlier: Iterable[Minutes]) -> RecordWritten:

@@ -1,4 +1,4 @@
-"""A language job: work that an LLM does, or offline code on a server that has none."""
+"""A language job: work that an LLM does, within its caller's deadline."""
 
 from collections.abc import Awaitable, Callable
 from dataclasses import KW_ONLY, dataclass
@@ -14,12 +14,11 @@ type AbilityTest = Callable[[ChatModel], Awaitable[list[str]]]
 
 @dataclass(frozen=True)
 class Job[**P, R]:
-    """Two implementations of one function, with parameters `P` and result `R`.
+    """A function that asks an LLM, with parameters `P` and result `R`.
 
     Attributes:
         name: Shown by `parley doctor`. Jobs of the same name share one ability test.
         llm: Takes the model first. Raises `LlmError` if the model fails or its output is unusable.
-        offline: Runs if there is no model.
         test: Run by `parley doctor`.
         cached: Store responses with the person's data and reuse them. Set it to False if a response can be about
             other people, whose erasure would not reach it.
@@ -28,21 +27,16 @@ class Job[**P, R]:
     name: str
     _: KW_ONLY
     llm: Callable[Concatenate[ChatModel, P], Awaitable[R]]
-    offline: Callable[P, Awaitable[R]]
     test: AbilityTest | None = None
     cached: bool = True
 
-    def bind(self, model: ChatModel) -> ChatModel:
-        """Apply this job's cache policy to a model."""
-        return model.uncached if isinstance(model, CachedModel) and not self.cached else model
-
-    async def run(self, model: ChatModel | None, /, *args: P.args, **kwargs: P.kwargs) -> R:
-        """Do the job with the model, or offline if the server has none.
+    async def run(self, model: ChatModel, /, *args: P.args, **kwargs: P.kwargs) -> R:
+        """Do the job with the model.
 
         Raises:
             LlmUnavailable: The LLM is down or over budget, or the task's deadline has passed.
             LlmError: It refused, or its answer was unusable.
         """
-        if model is None:
-            return await self.offline(*args, **kwargs)
-        return await wait_for_llm(self.llm(self.bind(model), *args, **kwargs))
+        if isinstance(model, CachedModel) and not self.cached:
+            model = model.uncached
+        return await wait_for_llm(self.llm(model, *args, **kwargs))

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 
-from actors.briefing.comparison import COMPARE_VIEWS, ComparisonRequest
+from actors.briefing.comparison import COMPARE_VIEWS, ComparisonRequest, compare_offline
 from actors.briefing.inquiries import TwinAnswer
 from actors.briefing.members import MemberBrief
 from actors.twin import Twin
@@ -40,7 +40,8 @@ async def get_brief(replica: Replica, access: Access, id: Uid, body: BriefIn) ->
         project.members, lambda uid: replica.twin(uid).call(Twin.brief, id, topic, body.period), MemberBrief, replica
     )
     decisions, left_out = await _select_decisions(id, topic, replica)
-    compared = await COMPARE_VIEWS.run(model, ComparisonRequest(topic, description, members, decisions))
+    views = ComparisonRequest(topic, description, members, decisions)
+    compared = await COMPARE_VIEWS.run(model, views) if model else compare_offline(views)
     notes = await list_context(replica, access, id)
     facts = BriefFacts(
         description=description,

@@ -23,6 +23,7 @@ from negotiation.mediation.interface import MediationRequest
 from negotiation.mediation.job import MEDIATE, WRITE_SLATE
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.job import PARSE
+from negotiation.parsing.verification import restore_candidate
 from negotiation.plans.reading import READ_PLAN
 from negotiation.record import llm as record
 from parley.arguments import Source
@@ -31,6 +32,7 @@ from parley.context import ContextSource
 from parley.llm.job import Job
 from parley.matching import MatchRequest
 from parley.ports import ChatModel
+from parley.questions.plan import Plan
 from parley.records import Evidence
 from tests.fakes.right_answers import find_right_answer
 from tests.unit.actors.world import PROJECT
@@ -102,7 +104,7 @@ async def prepare_runs() -> dict[Job[..., Any], JobRun]:
         READ_CONTEXT: (proposal, [ContextSource(source="1", quote=_RULE)]),
         MEDIATE: (mediation,),
         WRITE_SLATE: (mediation.replace(slate={"dinner": 2}),),
-        READ_PLAN: (ParseRequest(question="We go hiking.", asked_at=now), None),
+        READ_PLAN: (ParseRequest(question="We go hiking.", asked_at=now), Plan(), restore_candidate),
     }
     return {
         **{job: _bind(job, each) for job, each in arguments.items()},

@@ -1,11 +1,12 @@
 """Answer offline with a command, a lookup, search results, or what the chat can do."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from actors.chat.confirmation import PROFILE_LINK
-from actors.chat.interface import AnswerRequest, Reply, TextSink
+from actors.chat.interface import AnswerRequest, CommandTarget, Reply, Selection, TextSink
 from actors.chat.offline.availability import search_calendar
-from actors.chat.offline.commands import read_command
+from actors.chat.offline.commands import match_targets, read_command
 from actors.chat.offline.decisions import asks_for_decision, look_up_decisions, search_with_decisions
 from actors.chat.offline.lookup import ProfileLookup, asks_about_limits, simplify_question
 from actors.chat.tool_schemas import ListWaiting
@@ -57,6 +58,12 @@ class OfflineAnswerGenerator:
         if reply.text:
             await sink(reply.text)
         return reply
+
+    async def select_targets(
+        self, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
+    ) -> Selection:
+        """Choose what a command applies to by its words."""
+        return match_targets(command, candidates)
 
     async def search(self, request: AnswerRequest) -> Reply | None:
         """Return what resembles the message, if anything, without interpreting it."""

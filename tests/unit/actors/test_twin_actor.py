@@ -34,7 +34,7 @@ class FakeTwin:
             await asyncio.Future()
 
         with pytest.raises(LlmUnavailable):
-            await Job("match", llm=queue_for_ever, offline=AsyncMock()).run(AsyncMock())
+            await Job("match", llm=queue_for_ever).run(AsyncMock())
         steps.put("finished")
 
     async def fenced(self) -> None:

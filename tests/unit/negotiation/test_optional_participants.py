@@ -6,7 +6,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from negotiation.parsing.interface import ParseRequest
-from negotiation.parsing.llm import LlmQuestionParser
+from negotiation.parsing.llm import request_issues
 from negotiation.parsing.offline.parser import parse_question
 from parley.errors import LlmError, RequestError
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
@@ -36,10 +36,10 @@ def test_offline_reads_the_forms_and_reports_anything_else(remark: str, optional
 
 async def test_llm_must_quote_the_question() -> None:
     answer = {"issues": [{"type": "open_time", "name": "day"}], "optional": [{"person": "cleo", "quote": "can skip"}]}
-    parser = LlmQuestionParser(AsyncMock(complete=AsyncMock(return_value=json.dumps(answer))))
-    assert (await parser.parse(make_request("Cleo can skip it."))).optional == ("cleo",)
+    model = AsyncMock(complete=AsyncMock(return_value=json.dumps(answer)))
+    assert (await request_issues(model, make_request("Cleo can skip it."))).optional == ("cleo",)
     with pytest.raises(LlmError):
-        await parser.parse(make_request(""))
+        await request_issues(model, make_request(""))
 
 
 async def test_absent_optional_people_hold_nothing_up() -> None:

@@ -13,7 +13,7 @@ from negotiation.options.milp import Program, Solution
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import resolve_package
 from negotiation.options.tasks.planning import plan_tasks
-from negotiation.parsing.llm import LlmQuestionParser
+from negotiation.parsing.llm import request_issues
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from parley.errors import RequestError
 from parley.options import make_option
@@ -293,7 +293,7 @@ async def test_an_llm_gives_the_same_tasks_after_correcting_a_name() -> None:
             return schema(issues=[design, build], period={"start": MONDAY, "end": "2030-02-17"}).model_dump_json()
 
     request = make_request(question=SPLIT)
-    parsed = await LlmQuestionParser(ScriptedModel()).parse(make_parse_request(request, ENVIRONMENT))
+    parsed = await request_issues(ScriptedModel(), make_parse_request(request, ENVIRONMENT))
     assert build_room_config(request, ENVIRONMENT, parsed).proposal == configure(question=SPLIT).proposal
 
 

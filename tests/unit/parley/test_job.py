@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 import pytest
 
@@ -32,15 +32,10 @@ async def greet_with_llm(model: ChatModel, name: str) -> str:
     return f"{await model.complete([])} {name}"
 
 
-async def greet_offline(name: str) -> str:
-    return f"Hello {name}"
+GREET = Job("greet", llm=greet_with_llm)
 
 
-GREET = Job("greet", llm=greet_with_llm, offline=greet_offline)
-
-
-async def test_only_a_server_without_a_model_works_offline() -> None:
-    assert await GREET.run(None, "Ana") == "Hello Ana"
+async def test_a_job_returns_the_answer_or_raises_the_failure() -> None:
     assert await GREET.run(Model("Ahoy"), "Ana") == "Ahoy Ana"
     with pytest.raises(LlmError, match="refused"):
         await GREET.run(Model(LlmError("refused")), "Ana")
@@ -51,6 +46,10 @@ async def test_a_late_answer_is_an_outage() -> None:
         await GREET.run(Model(None), "Ana")
 
 
-def test_a_job_can_bypass_the_cache() -> None:
+async def test_a_job_can_bypass_the_cache() -> None:
+    async def get_model(model: ChatModel) -> ChatModel:
+        return model
+
     cached = CachedModel(fresh := Model("Fresh"), None, "model")
-    assert (GREET.bind(cached), replace(GREET, cached=False).bind(cached)) == (cached, fresh)
+    assert await Job("echo", llm=get_model).run(cached) is cached
+    assert await Job("echo", llm=get_model, cached=False).run(cached) is fresh

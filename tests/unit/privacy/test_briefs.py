@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from actors.briefing.comparison import COMPARE_VIEWS, BriefPoint, ComparisonRequest
+from actors.briefing.comparison import COMPARE_VIEWS, BriefPoint, ComparisonRequest, compare_offline
 from actors.briefing.inquiries import TwinAnswer
 from actors.briefing.members import MemberBrief
 from parley.errors import LlmError
@@ -56,7 +56,7 @@ def cite(prompt: Any, words: str) -> list[int]:
 
 
 async def test_offline_equal_subjects_are_compared_until_they_are_taken_back(band: Group) -> None:
-    points = (await COMPARE_VIEWS.run(None, await gather(band))).points
+    points = compare_offline(await gather(band)).points
     assert {each.subject: list_sides(each) for each in points} == {
         "coffee or tea": {"For tea": ["ana"], "For coffee": ["ben"]},
         "jazz": {"For": ["ana", "ben"]},
@@ -64,7 +64,7 @@ async def test_offline_equal_subjects_are_compared_until_they_are_taken_back(ban
     }
     assert AGAINST in str(points)
     await band.allow("ben", entries={await band.find_entry("ben", "karaoke"): "counts"})
-    assert "karaoke" not in str(await COMPARE_VIEWS.run(None, await gather(band)))
+    assert "karaoke" not in str(compare_offline(await gather(band)))
 
 
 async def test_a_point_needs_the_words_of_several_members(band: Group) -> None:

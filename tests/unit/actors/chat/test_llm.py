@@ -9,7 +9,7 @@ import pytest
 
 from actors.chat.interface import AnswerRequest, CommandTarget, discard_text
 from actors.chat.job import build_answerer, check_ability
-from actors.chat.llm import LlmAnswerGenerator
+from actors.chat.llm import LlmAnswerGenerator, select_with_llm
 from actors.chat.prompt import build_messages, select_evidence
 from parley.commands import Command
 from parley.errors import LlmError, LlmTooLarge, LlmUnavailable, LlmUnusable
@@ -96,9 +96,9 @@ async def test_a_command_is_read_from_the_owners_words_alone() -> None:
 
 
 async def test_an_invented_target_fails_the_whole_selection() -> None:
-    generator, tea = LlmAnswerGenerator(ScriptedModel('{"ids": [1, 5]}')), CommandTarget("t", "Tea", frozenset())
+    model, tea = ScriptedModel('{"ids": [1, 5]}'), CommandTarget("t", "Tea", frozenset())
     with pytest.raises(LlmUnusable):
-        await generator.select_targets(make_request("Drop it"), Command(action="forget", quote="Drop it"), [tea])
+        await select_with_llm(model, make_request("Drop it"), Command(action="forget", quote="Drop it"), [tea])
 
 
 async def test_an_answer_that_breaks_off_is_replaced() -> None:
