@@ -313,7 +313,7 @@ class ProfileFold:
                 post = event.post or state.posts.get(event.copy_of or "")
                 if post:
                     state.posts[event_id] = post
-            case WordsPosted() if event.project:
+            case WordsPosted(needs_extraction=True):
                 state.unextracted += (event_id,)
             case MessageSent(role="person"):
                 self._add_message(episode, event)

@@ -44,12 +44,14 @@ class WordsPosted(ProjectScoped):
     Attributes:
         context: The project's messages that lead up to it. The last is the one that it answers.
         pasted: The parts of `text` that other people wrote.
+        needs_extraction: False if it comes from the export of a server that has already read it.
     """
 
     kind: Literal["words_posted"] = "words_posted"
     text: str
     context: tuple[EventId, ...] = ()
     pasted: tuple[ByteRange, ...] = ()
+    needs_extraction: bool = True
 
 
 class ExtractionFinished(Event):

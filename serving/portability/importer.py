@@ -230,7 +230,7 @@ class ExportImporter:
             case Forgotten():
                 return event.replace(projects=())
             case WordsPosted():
-                return event.replace(project=None, context=())
+                return event.replace(project=None, context=(), needs_extraction=is_waiting)
             case ProjectScoped():
                 return event.replace(project=None)
             case _:

@@ -5,6 +5,7 @@ import json
 import re
 from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass, replace
+from io import BytesIO
 from typing import Any
 from unittest.mock import Mock
 from zoneinfo import ZoneInfo
@@ -31,6 +32,8 @@ from parley.ports import ChatMessage, NewMemory
 from serving.composition import Adapters
 from serving.erasure.receipts import ErasureTarget
 from serving.ingestion_composition import build_ingestion_stores
+from serving.portability.export import write_export
+from serving.portability.importer import ExportImporter
 from serving.projection.projector import Projector
 from serving.text_queue.job import MAX_FAILURES_IN_A_ROW, QueueReader
 from serving.workers.hosts import build_projector_dependencies
@@ -246,6 +249,19 @@ async def test_no_result_is_firm_against_an_allergy_that_was_just_posted(ana: Wr
         ana.model.error = None
         await ana.drain()
     assert (await count())[:2] == (2 if is_down else 1, False)
+
+
+async def test_only_a_post_that_still_waits_is_read_after_an_export(ana: Writer) -> None:
+    await ana.write("posts", JAZZ)
+    await ana.drain()
+    await ana.append(WordsPosted(project=ana.project, text=SUSHI))
+    adapters, moved = ana.harness.adapters, await create_writer(ana.harness, FlakyModel())
+    await write_export(adapters, lambda _: make_handle(ana.twin), ana.uid, archive := BytesIO())
+    await ExportImporter(archive, moved.uid, adapters).run()
+    await ana.harness.project_everything()
+    await moved.drain()
+    assert await moved.list_subjects() == ["bebop", "raw fish"]
+    assert len(moved.model.prompts) == 1 and JAZZ not in moved.model.prompts[0]
 
 
 async def test_small_files_share_a_request(ana: Writer) -> None:
