@@ -1,6 +1,6 @@
 """Named entity recognition with the 18 OntoNotes types.
 
-    extractor = make_extractor(settings)
+    extractor = EntityExtractor(select_backends(settings))
     for extraction in await extractor.extract(["Ana Brandt moved to Porto in May."]):
         extraction.mentions     # Mention(type="PERSON", text="Ana Brandt", start=0, end=10, score=0.8), ...
         extraction.extractor    # "gemini", "llm" or "spacy"; "none" if all failed
@@ -8,7 +8,7 @@
 Gemini comes first if its key or base URL is set, then the configured LLM. spaCy is the last resort.
 """
 
-from ingestion.entities.chain import EntityExtractor, make_extractor
+from ingestion.entities.chain import EntityExtractor, select_backends
 from ingestion.entities.kinds import TYPES, EntityBackend, EntityExtraction, EntityType, Mention
 
-__all__ = ["TYPES", "EntityBackend", "EntityExtraction", "EntityExtractor", "EntityType", "Mention", "make_extractor"]
+__all__ = ["TYPES", "EntityBackend", "EntityExtraction", "EntityExtractor", "EntityType", "Mention", "select_backends"]

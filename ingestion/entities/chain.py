@@ -2,38 +2,27 @@
 
 import asyncio
 import logging
-import time
-from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from collections.abc import Sequence
 
-from ingestion.entities.kinds import EntityBackend, EntityExtraction, Mention
+from ingestion.entities.kinds import EntityBackend, EntityExtraction
 from ingestion.entities.llm import GeminiExtractor, LlmEntityExtractor
 from ingestion.entities.spacy_pipeline import SpacyExtractor
-from parley.errors import LlmUnavailable, NerError
+from parley.errors import LlmError, LlmUnavailable, NerError
 from parley.llm.limiter import TrafficStore
 from parley.llm.metered import UsageMeter
 from parley.ports import ChatModel
-from parley.resilience.breaker import CircuitBreaker
 from parley.settings import Settings
 
-FAILURE_THRESHOLD = 3  # consecutive failures that open a backend's circuit breaker
-COOLDOWN_S = 60.0
 MAX_BATCH_TEXTS = 64  # however short they are
 
 log = logging.getLogger(__name__)
 
 
-@dataclass(frozen=True)
-class _Tier:
-    extractor: EntityBackend
-    breaker: CircuitBreaker
-
-
 class EntityExtractor:
-    """Finds named entities with the first backend that works. Each has its own circuit breaker."""
+    """Finds named entities with the first backend that works."""
 
-    def __init__(self, extractors: Sequence[EntityBackend], monotonic: Callable[[], float] = time.monotonic) -> None:
-        self._tiers = [_Tier(each, CircuitBreaker(FAILURE_THRESHOLD, COOLDOWN_S, monotonic)) for each in extractors]
+    def __init__(self, backends: Sequence[EntityBackend]) -> None:
+        self._backends = backends
 
     async def extract(self, texts: Sequence[str]) -> list[EntityExtraction]:
         """Return one result per text, in order. If every backend fails, it is marked `failed`.
@@ -44,64 +33,40 @@ class EntityExtractor:
             LlmUnavailable: The LLM is down or over budget. Names are not urgent, so ask again later.
         """
         texts = [text.encode("utf-8", "replace").decode() for text in texts]
-        results: dict[int, tuple[str, list[Mention]]] = {}
-        for tier in self._tiers:
+        results: dict[int, EntityExtraction] = {}
+        for backend in self._backends:
             pending = [index for index in range(len(texts)) if index not in results]
-            if not pending:
-                break
-            results |= await self._run_tier(tier, texts, pending)
-        return [
-            EntityExtraction(
-                mentions=tuple(sorted(results[index][1], key=lambda each: each.start)), extractor=results[index][0]
-            )
-            if index in results
-            else EntityExtraction(mentions=(), extractor="none", failed=True)
-            for index in range(len(texts))
-        ]
+            results |= await _run_backend(backend, texts, pending)
+        failure = EntityExtraction(mentions=(), extractor="none", failed=True)
+        return [results.get(index, failure) for index in range(len(texts))]
 
     async def close(self) -> None:
         """Close all backends."""
-        for tier in self._tiers:
-            await tier.extractor.close()
+        for backend in self._backends:
+            await backend.close()
 
-    async def _run_tier(
-        self, tier: _Tier, texts: Sequence[str], pending: Sequence[int]
-    ) -> dict[int, tuple[str, list[Mention]]]:
-        """Return the backend's name and mentions by text index, omitting failed batches."""
-        slots = asyncio.Semaphore(tier.extractor.parallel)
 
-        async def ask(batch: Sequence[int]) -> dict[int, tuple[str, list[Mention]]]:
-            async with slots:
-                found = await self._run_batch(tier, [texts[index] for index in batch])
-            return {} if found is None else {
-                index: (tier.extractor.name, mentions) for index, mentions in zip(batch, found, strict=True)
-            }  # fmt: skip
+async def _run_backend(
+    backend: EntityBackend, texts: Sequence[str], pending: Sequence[int]
+) -> dict[int, EntityExtraction]:
+    """Return the results by text index, omitting failed batches."""
+    slots, results = asyncio.Semaphore(backend.parallel), dict[int, EntityExtraction]()
 
-        answers = await asyncio.gather(
-            *(ask(batch) for batch in _split_batches(texts, pending, tier.extractor.batch_chars))
-        )
-        return {index: answer for each in answers for index, answer in each.items()}
-
-    async def _run_batch(self, tier: _Tier, texts: Sequence[str]) -> list[list[Mention]] | None:
-        """Return None if the backend fails or its circuit breaker is open."""
-        if not tier.breaker.allow_request():
-            return None
-        name = tier.extractor.name
+    async def run_batch(batch: Sequence[int]) -> None:
         try:
-            found = await tier.extractor.find(texts)
-            if len(found) != len(texts):
-                raise NerError(f"{name} answered for {len(found)} of {len(texts)} texts")
+            async with slots:
+                found = await backend.find([texts[index] for index in batch])
+            for index, mentions in zip(batch, found, strict=True):
+                results[index] = EntityExtraction(mentions=tuple(mentions), extractor=backend.name)
         except LlmUnavailable:
             raise
-        except NerError as cause:
-            log.warning("Entity backend failed", extra={"extractor": name, "code": cause.code, "reason": cause})
+        except (NerError, LlmError) as cause:
+            log.warning("Entity backend failed", extra={"extractor": backend.name, "code": cause.code, "reason": cause})
         except Exception:
-            log.exception("Unexpected error in an entity backend", extra={"extractor": name})
-        else:
-            tier.breaker.record_success()
-            return found
-        tier.breaker.record_failure()
-        return None
+            log.exception("Unexpected error in an entity backend", extra={"extractor": backend.name})
+
+    await asyncio.gather(*map(run_batch, _split_batches(texts, pending, backend.batch_chars)))
+    return results
 
 
 def _split_batches(texts: Sequence[str], indices: Sequence[int], max_chars: int) -> list[list[int]]:
@@ -132,8 +97,3 @@ def select_backends(
     if model and not is_gemini:
         backends.append(LlmEntityExtractor(model))
     return [*backends, SpacyExtractor()]
-
-
-def make_extractor(settings: Settings, model: ChatModel | None = None) -> EntityExtractor:
-    """Build the extractor on the result of `select_backends`. spaCy loads on first use."""
-    return EntityExtractor(select_backends(settings, model))

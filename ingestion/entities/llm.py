@@ -5,7 +5,7 @@ import logging
 from collections.abc import Iterator, Sequence
 
 from ingestion.entities.kinds import EntityType, Mention, split_texts
-from parley.errors import LlmError, LlmOverBudget, LlmTooLarge, LlmUnavailable, NerError
+from parley.errors import LlmError, LlmOverBudget, LlmTooLarge, NerError
 from parley.llm.answers import ask
 from parley.llm.endpoint import LlmEndpoint
 from parley.llm.limiter import TrafficStore
@@ -59,13 +59,8 @@ class LlmEntityExtractor:
         self._model = model
 
     async def find(self, texts: Sequence[str]) -> list[list[Mention]]:
-        """Return the mentions of each text, in order. Raises `NerError` or `LlmUnavailable`."""
-        try:
-            return await _request_mentions(self._model, texts)
-        except LlmUnavailable:
-            raise
-        except LlmError as cause:
-            raise NerError(f"The LLM failed: {cause}", retryable=cause.retryable) from cause
+        """Return the mentions of each text, in order. Raises `LlmError`."""
+        return await _request_mentions(self._model, texts)
 
     async def close(self) -> None:
         """Do nothing: the model belongs to the caller."""

@@ -5,15 +5,15 @@ import logging
 import time
 from collections.abc import Sequence
 from contextlib import suppress
-from functools import cache, cached_property, partial
+from functools import cached_property, partial
 from importlib import import_module
 from typing import Any
 
 from actors.directory import Directory
 from actors.ray_calls import ActorUnavailable
 from actors.twin import Twin
-from ingestion.entities import EntityExtraction, EntityExtractor, make_extractor
-from ingestion.entities.chain import select_backends
+from ingestion.entities import EntityExtraction, EntityExtractor, select_backends
+from ingestion.entities.spacy_pipeline import SpacyExtractor
 from ingestion.events.mentions import MentionTagger
 from ingestion.live_calendars import LiveCalendars
 from ingestion.parsers.base import RejectedInputError
@@ -44,7 +44,6 @@ from serving.workers.values import VALUES_TASK
 log = logging.getLogger(__name__)
 
 _MAX_JOB_S = 30.0  # Then the next job takes over, so that a long import does not add up its failed attempts.
-_get_entity_extractor = cache(make_extractor)
 
 
 class Dispatcher:
@@ -119,11 +118,11 @@ class Dispatcher:
         else:
             llm = adapters.llm
             extractor = EntityExtractor(select_backends(llm.settings, model, llm.traffic, llm.meter))
-            in_worker = partial(self._pool.run, _extract_entities, can_wait=True)
+            with_spacy = partial(self._pool.run, _extract_with_spacy, can_wait=True)
+            extract_bulk = extractor.extract if adapters.settings.has_gemini else with_spacy
+            tagger = MentionTagger(adapters.journal, adapters.names, extractor.extract, extract_bulk)
             try:
-                await MentionTagger(adapters.journal, adapters.names, extractor.extract, in_worker).tag_next_batch(
-                    person
-                )
+                await tagger.tag_next_batch(person)
             finally:
                 await extractor.close()
         return DONE
@@ -164,12 +163,12 @@ async def _read_files_offline(adapters: Adapters, person: str) -> bool:
 
 
 async def _tag_mentions(adapters: Adapters, person: str) -> bool:
-    tagger = MentionTagger(adapters.journal, adapters.names, partial(_extract_entities, adapters))
+    tagger = MentionTagger(adapters.journal, adapters.names, partial(_extract_with_spacy, adapters))
     return await tagger.tag_next_batch(person)
 
 
-async def _extract_entities(adapters: Adapters, texts: Sequence[str]) -> list[EntityExtraction]:
-    return await _get_entity_extractor(adapters.settings).extract(texts)
+async def _extract_with_spacy(adapters: Adapters, texts: Sequence[str]) -> list[EntityExtraction]:
+    return await EntityExtractor([SpacyExtractor()]).extract(texts)
 
 
 async def _reconcile(adapters: Adapters) -> JobOutcome:

@@ -9,7 +9,7 @@ import pytest_asyncio
 
 from actors.chat.retrieval import RetrievalRequest
 from actors.chat.visibility import redact_memory
-from ingestion.entities import make_extractor
+from ingestion.entities import EntityExtractor, select_backends
 from ingestion.events.mentions import MentionTagger
 from parley.errors import RetrievalError
 from parley.events.twin import Forgotten
@@ -47,7 +47,9 @@ async def import_notes(harness: TwinHarness, uid: str) -> None:
 
 async def extract_entities(harness: TwinHarness, uid: str) -> None:
     adapters = harness.adapters
-    tagger = MentionTagger(adapters.journal, adapters.names, make_extractor(adapters.settings).extract)
+    tagger = MentionTagger(
+        adapters.journal, adapters.names, EntityExtractor(select_backends(adapters.settings)).extract
+    )
     await tagger.tag_next_batch(uid)
     await harness.project_everything()
 

@@ -5,7 +5,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from ingestion.entities import EntityExtractor, make_extractor
+from ingestion.entities import EntityExtractor, select_backends
 from ingestion.entities.llm import MAX_PART_CHARS, GeminiExtractor
 from parley.cost import Cost
 from parley.errors import LlmOverBudget, NerError
@@ -123,7 +123,7 @@ async def test_busy_endpoint_is_retried(connect: Connect) -> None:
 
 async def test_gemini_is_preferred() -> None:
     with GeminiEndpoint([EntityReply({0: [("Ana", "PERSON")]})]) as endpoint:
-        extractor = make_extractor(settings(endpoint))
+        extractor = EntityExtractor(select_backends(settings(endpoint)))
         [extraction] = await extractor.extract(["Ana pays 20 euros."])
         await extractor.close()
 
@@ -133,7 +133,7 @@ async def test_gemini_is_preferred() -> None:
 
 async def test_falls_back_to_spacy() -> None:
     with GeminiEndpoint([ErrorReply(503)]) as endpoint:
-        extractor = make_extractor(settings(endpoint))
+        extractor = EntityExtractor(select_backends(settings(endpoint)))
         [extraction] = await extractor.extract(["Maria Lindqvist moved to Berlin."])
         await extractor.close()
 

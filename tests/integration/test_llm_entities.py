@@ -2,8 +2,7 @@
 
 import pytest
 
-from ingestion.entities import make_extractor
-from ingestion.entities.chain import select_backends
+from ingestion.entities import EntityExtractor, select_backends
 from parley.errors import LlmUnavailable
 from parley.llm.model import ProviderModel
 from parley.settings import Settings
@@ -23,7 +22,7 @@ async def test_llm_names_are_grounded_and_spacy_is_the_fallback(reply: Reply, ba
     with ModelEndpoint(lambda _: reply) as endpoint:
         settings = Settings.model_validate({"OPENAI_BASE_URL": endpoint.base_url})
         model = ProviderModel.from_settings(settings)
-        [result] = await make_extractor(settings, model).extract(["I moved to Berlin."])
+        [result] = await EntityExtractor(select_backends(settings, model)).extract(["I moved to Berlin."])
         await model.close()
 
     assert result.extractor == backend
@@ -35,7 +34,7 @@ async def test_names_wait_for_an_llm_that_is_down() -> None:
         settings = Settings.model_validate({"OPENAI_BASE_URL": endpoint.base_url})
         model = ProviderModel.from_settings(settings)
         with pytest.raises(LlmUnavailable):
-            await make_extractor(settings, model).extract(["I moved to Berlin."])
+            await EntityExtractor(select_backends(settings, model)).extract(["I moved to Berlin."])
         await model.close()
 
 

@@ -12,6 +12,7 @@ import pytest_asyncio
 
 from ingestion.pipeline import DONE, JobOutcome
 from memory.jobs import QueuedJob
+from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.uploads import READ_FILE_TASK, FileKey
 from memory.text_queue.store import READ_TEXT_TASK
 from parley.errors import LlmTooLarge, LlmUnavailable
@@ -24,6 +25,7 @@ from serving.workers.pool import WorkerPool
 from serving.workers.scheduler import Scheduler
 from serving.workers.tasks import Dispatcher
 from tests.fakes.extraction import answer_extraction, claim
+from tests.fakes.gemini_endpoint import EntityReply, GeminiEndpoint
 from tests.integration.test_items import events
 from tests.integration.test_llm_import import build_file, load_statements, receive
 from tests.integration.twin_fixtures import TwinHarness, open_harness
@@ -154,3 +156,16 @@ async def test_waiting_steps_start_when_a_node_joins(harness: TwinHarness, monke
     pool = WorkerPool(harness.adapters.settings)
     await asyncio.wait_for(asyncio.gather(pool.run(AsyncMock()), pool.run(AsyncMock())), 120)
     assert cpus_seen == [1, 2]
+
+
+async def test_gemini_is_charged_for_the_names_of_a_bulk_import(rig: JobRig, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("ingestion.pipeline._MAX_MESSAGES_AT_ONCE", 1)
+    uid = await rig.harness.person("bulk")
+    file = await receive(rig.harness, uid, build_file("export", uid, *NOTES))
+    with GeminiEndpoint([EntityReply({0: []})] * 2) as endpoint:
+        gemini = rig.adapters.settings.gemini.replace(base_url=endpoint.base_url)
+        rig.adapters = replace(rig.adapters, settings=rig.adapters.settings.model_copy(update={"gemini": gemini}))
+        await Dispatcher(rig.adapters)(READ_FILE_TASK, dict(file))
+        await Dispatcher(rig.adapters)(EXTRACT_ENTITIES_TASK, {"person": uid})
+    assert NOTES[0] in endpoint.requests[-1].texts
+    assert (await rig.adapters.ledger.get_cost_today(uid)).calls == len(endpoint.requests)

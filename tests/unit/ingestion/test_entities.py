@@ -5,7 +5,6 @@ from collections.abc import Sequence
 import pytest
 
 from ingestion.entities import EntityExtractor, EntityType, Mention
-from ingestion.entities.chain import FAILURE_THRESHOLD
 from ingestion.entities.spacy_pipeline import SpacyExtractor
 from parley.errors import NerError
 
@@ -85,18 +84,6 @@ async def test_when_all_fail_the_text_is_marked() -> None:
 async def test_lone_surrogate_keeps_offsets() -> None:
     [found] = await EntityExtractor([FakeBackend("first")]).extract(["\ud800 Ana, see http://x\udc00y.org"])
     assert [(each.type, each.text, each.start) for each in found.mentions] == [("PERSON", "Ana", 2)]
-
-
-async def test_repeated_failures_open_breaker() -> None:
-    now = [0.0]
-    first = FakeBackend("first", failures=FAILURE_THRESHOLD)
-    chain = EntityExtractor([first, FakeBackend("second")], monotonic=lambda: now[0])
-    for _ in range(FAILURE_THRESHOLD + 2):
-        await chain.extract(["Ana"])
-    assert first.calls == FAILURE_THRESHOLD
-    now[0] = 3600.0
-    [found] = await chain.extract(["Ana"])
-    assert found.extractor == "first"
 
 
 async def test_closing_closes_every_extractor() -> None:
