@@ -137,17 +137,14 @@ class IngestionPipeline:
 
     async def import_file(self, place: FileKey) -> JobOutcome:
         """Parse one queued file, and append its events to the journal."""
-        job = await self._stores.documents.start_file(place)
+        documents = self._stores.documents
+        job = await documents.start_file(place)
         if job is None:
             return DONE
         if job.attempts > self._stores.tries:
             reason = "The worker crashed on every attempt to import this file."
-            await self._stores.documents.dead_letter_file(job, "worker_lost", reason)
+            await documents.dead_letter_file(job, "worker_lost", reason)
             return DONE
-        return await self._attempt(job)
-
-    async def _attempt(self, job: FileJob) -> JobOutcome:
-        documents = self._stores.documents
         try:
             with bind_scope(transaction=job.transaction_id, twin=job.person):
                 await _FileImport(self._stores, job).run()
@@ -239,7 +236,9 @@ class _FileImport:
             await self._append_drafts(appointments)
             await self._report_progress(len(document.events))
         if not self.stores.has_llm:
-            await self._extract_offline([*(sources if is_new else ()), *(() if is_bulk else own.values())], upload)
+            passages = sources if is_new else ()
+            messages = () if is_bulk else own.values()
+            await self._extract_offline([*passages, *messages], upload)
         imported = await self._append_document(head, sources, document, upload)
         for batch in batched(chunks, _CHUNKS_PER_COMMIT):
             await self._append_chunks(batch, imported, is_own=bool(sources))
@@ -284,9 +283,9 @@ class _FileImport:
         The first attempt thus settles how the text is read. A second reading would bring back removed entries.
         """
         first, *others = drafts
-        found = [
-            each.replace(source=index) for index, text in enumerate(sources) for each in self.statements.get(text, ())
-        ]
+        found: list[ExtractedStatement] = []
+        for index, text in enumerate(sources):
+            found += [each.replace(source=index) for each in self.statements.get(text, ())]
         stated = build_statement_drafts(document, upload, found)
         statements = [draft.event.statement for draft in stated]
         quotes = [(each.span.start, each.span.end) for each in statements if each.private and each.span]
@@ -434,10 +433,11 @@ class _FileImport:
                 sizes[build_item_id(item)] = measure_source(trim_context(source) if is_bulk else source)
 
         async def queue(connection: Connection, events: Sequence[Episode]) -> None:
-            revisions = {str(each.id): each.event.revision for each in select(events, ItemImported)}
-            new = {
-                id: sizes[each.item] for id, each in revisions.items() if each.item in sizes and not each.arrived_late
-            }
+            new: dict[str, int] = {}
+            for each in select(events, ItemImported):
+                revision = each.event.revision
+                if revision.item in sizes and not revision.arrived_late:
+                    new[str(each.id)] = sizes[revision.item]
             await add_texts(connection, self.job.person, new, "waiting" if deferred else "offline")
 
         await self._append_versions(versions, len(batch), queue)
@@ -466,9 +466,8 @@ class _FileImport:
         for draft in select((each.drafts[0] for each in versions), ItemImported):
             item = draft.event
             is_erased = stored.get(draft.key, item.text) != item.text
-            is_never_read = (
-                item.deferred and item.is_own_writing and (item.revision.item, item.revision.digest) not in current
-            )
+            is_current = (item.revision.item, item.revision.digest) in current
+            is_never_read = item.deferred and item.is_own_writing and not is_current
             if not (is_never_read or is_erased or (item.revision.item, item.text) in private):
                 shareable.append(draft)
         await self._share(shareable)

@@ -109,9 +109,8 @@ class Reviewer:
 
     async def _screen(self, model: ChatModel, entries: Sequence[ProfileEntry]) -> None:
         found = await SCREEN.run(model, self._present(entries))
-        await self._save(
-            EntriesReviewed(screenings={entry.id: each for entry, each in zip(entries, found, strict=True)})
-        )
+        screenings = {entry.id: each for entry, each in zip(entries, found, strict=True)}
+        await self._save(EntriesReviewed(screenings=screenings))
 
     async def _judge_relevance(
         self, model: ChatModel, entries: Sequence[ProfileEntry], project: str, topic: str

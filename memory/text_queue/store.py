@@ -62,9 +62,8 @@ async def add_texts(connection: Connection, person: str, sizes: Mapping[str, int
 
 async def mark_texts(connection: Connection, ids: Collection[str], state: TextState | None) -> None:
     """Give texts another state. None takes them off the queue."""
-    await connection.execute(
-        SQL["mark_queued_texts" if state else "remove_queued_texts"], {"ids": [*ids], "state": state}
-    )
+    query = SQL["mark_queued_texts" if state else "remove_queued_texts"]
+    await connection.execute(query, {"ids": [*ids], "state": state})
 
 
 async def move_texts(connection: Connection, person: str, old: TextState, state: TextState) -> None:
@@ -119,15 +118,13 @@ class TextQueue:
 
     async def has_older(self, ids: Collection[str], before: datetime) -> bool:
         """Return whether a text other than `ids` is due that was written `before` a time."""
-        return (
-            await self._postgres.fetch_one("has_older_text", person=self._person, ids=[*ids], before=before) is not None
-        )
+        row = await self._postgres.fetch_one("has_older_text", person=self._person, ids=[*ids], before=before)
+        return row is not None
 
     async def list_keys(self, ids: Collection[str]) -> list[str]:
         """List the event keys of these texts and their context: earlier messages, or the rest of a document."""
-        return [
-            key for (key,) in await self._postgres.fetch_all("keys_of_queued_texts", person=self._person, ids=[*ids])
-        ]
+        rows = await self._postgres.fetch_all("keys_of_queued_texts", person=self._person, ids=[*ids])
+        return [key for (key,) in rows]
 
     async def find_file(self, id: str) -> QueuedFile | None:
         """Return the file of a text. None for a message, and for what was erased."""

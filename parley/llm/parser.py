@@ -69,7 +69,8 @@ class _Shaper:
         if not values or any(each != values[0] for each in values):
             raise ValueError(complaint)
         answer = _unpack(values[0])
-        if answer in (None, {}) or (isinstance(answer, dict) and self._arrange(answer, root).keys() & fields.keys()):
+        has_known_field = isinstance(answer, dict) and any(name in fields for name in self._arrange(answer, root))
+        if has_known_field or answer in (None, {}):
             return self._shape(answer, root)
         lists = [name for name in root.get("required", fields) if "items" in fields[name]]
         if len(lists) != 1 or isinstance(answer, str):
@@ -199,7 +200,10 @@ def _to_scalar(value: Any, choices: list[JsonSchema]) -> Any:
     if isinstance(value, str):
         require_storable(value)
         value = _ALL_BOLD.sub(r"\1", value)
-    return next(filter(None, (_find_choice(value, each) for each in choices)), value)
+    for schema in choices:
+        if choice := _find_choice(value, schema):
+            return choice
+    return value
 
 
 def _find_choice(value: Any, schema: JsonSchema) -> str | None:

@@ -75,6 +75,7 @@ async def get_rereading(replica: Replica, access: Access, uid: Uid) -> Rereading
     files = queued or await queue.measure("offline")
     cost = estimate_cost(files.values())
     spent = await adapters.ledger.get_cost_today(uid)
+    budget = int(llm.settings.model.tokens_per_day * BUDGET_SHARES[Priority.BACKGROUND])
     return RereadingOut(
         model=llm.name,
         files=len(files),
@@ -82,9 +83,7 @@ async def get_rereading(replica: Replica, access: Access, uid: Uid) -> Rereading
         input_tokens=cost.tokens_read,
         output_tokens=cost.tokens_written,
         cost=llm.compute_dollars(cost),
-        tokens_left_today=max(
-            0, int(llm.settings.model.tokens_per_day * BUDGET_SHARES[Priority.BACKGROUND]) - spent.tokens
-        ),
+        tokens_left_today=max(0, budget - spent.tokens),
     )
 
 

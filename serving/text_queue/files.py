@@ -155,7 +155,8 @@ class _ProfileUpdate:
         for text, statements in found.items():
             marked = [apply_private_marks(each, fold) for each in statements]
             old = text.select_own(self._index)
-            added, retracted = [each for each in marked if each.value.key not in self._removed_keys], list[str]()
+            added = [each for each in marked if each.value.key not in self._removed_keys]
+            retracted: list[str] = []
             if old or is_rereading:
                 added, retracted = merger.merge(old, added)
             if any(each.private for each in marked):

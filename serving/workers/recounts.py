@@ -40,9 +40,8 @@ class RoomChecks:
 
     async def run_job(self, stream: str, first: int, last: int) -> None:
         """Check the rooms after the events of a stream with the versions `first` to `last`."""
-        await self._recounts.handle_events(
-            await self._adapters.journal.read(stream, after=first - 1, limit=last - first + 1)
-        )
+        events = await self._adapters.journal.read(stream, after=first - 1, limit=last - first + 1)
+        await self._recounts.handle_events(events)
 
     async def follow_queues(self) -> None:
         """Recount the open rooms that were counted while text was waiting which has now been read."""
