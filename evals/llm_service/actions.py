@@ -141,6 +141,7 @@ def _decide_dinner(
     verdict = state["verdict"]
     return DinnerOutcome(
         seconds=time.monotonic() - started,
-        failed=bool(verdict.get("llm_failure") or verdict.get("fallbacks")) or verdict["certificate"]["present"] < len(people),
+        failed=bool(verdict.get("llm_failure") or verdict.get("fallbacks"))
+        or verdict["certificate"]["present"] < len(people),
         is_right=state["winner"] == WINNER and not verdict["provisional"],
     )
