@@ -39,9 +39,7 @@ SlowModel = Annotated[bool, Option("--slow-model", help="Send requests at once a
 Concurrency = Annotated[int, Option(min=1, help="Number of cases to run at once.")]
 Details = Annotated[Path | None, Option(help="Write each case's result to this file, as JSON lines.")]
 Plots = Annotated[Path, Option(help="Folder for the charts.")]
-Baseline = Annotated[
-    Path | None, Option(exists=True, resolve_path=True, help="A checkout to compare with, such as of acfb02cf.")
-]
+Baseline = Annotated[Path | None, Option(exists=True, resolve_path=True, help="A checkout to compare with.")]
 Parts = Annotated[list[str] | None, Option(metavar="PART", help="Run only this part. Repeatable.")]
 _PLOTS = Path("out/bench")
 
@@ -471,11 +469,14 @@ def my_model(
 
 
 @register
-def footprint(baseline: Annotated[Path | None, Option(help="Another checkout to compare with.")] = None) -> Benchmark:
+def footprint(
+    baseline: Annotated[Path | None, Option(help="Another checkout to compare with.")] = None,
+    scripted_llm: Annotated[bool, Option(help="Measure only the first answer, from a scripted LLM.")] = False,
+) -> Benchmark:
     """Measure a default server's start-up time, memory and idle CPU. --limit sets the rounds (3)."""
     from evals.footprint import run
 
-    return Benchmark(partial(run, baseline))
+    return Benchmark(partial(run, baseline, with_llm=scripted_llm))
 
 
 @app.command()

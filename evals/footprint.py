@@ -15,9 +15,11 @@ from statistics import median
 import psutil
 
 from evals.bench import Bench
+from evals.llm_service.endpoint import ScriptedService
 from parley.processes import ProcessId, list_process_tree
 from parley.settings import REPOSITORY
 from scenarios.reporting import Figures, Progress
+from scenarios.temporary_server import Installation
 
 _ROUNDS = 3
 _SETTLE_S = 10  # for the background work that a command leaves behind
@@ -31,8 +33,8 @@ type _Footprint = dict[str, Figures]
 class _Installation:
     """A checkout with default settings, whose state is kept in an empty folder."""
 
-    def __init__(self, checkout: Path, folder: Path) -> None:
-        self.folder = folder
+    def __init__(self, checkout: Path, folder: Path, llm: dict[str, str]) -> None:
+        self.folder, self._python = folder, Installation.from_checkout(checkout).python
         inherited = {name: os.environ[name] for name in _INHERITED if name in os.environ}  # noqa: TID251
         own = {
             "PYTHONPATH": str(checkout),
@@ -40,12 +42,12 @@ class _Installation:
             "PARLEY_SERVE__PORT": "0",
             "PARLEY_ENV_FILE": "",
         }
-        self._environment = inherited | own
+        self._environment = inherited | own | llm
 
     def run(self, *arguments: str) -> float:
         """Run a `parley` command, and return the seconds that it took."""
         started = time.monotonic()
-        command = [sys.executable, "-m", "serving", *arguments]
+        command = [self._python, "-m", "serving", *arguments]
         subprocess.run(
             command, cwd=self.folder, env=self._environment, stdin=subprocess.DEVNULL, stdout=sys.stderr, check=True
         )
@@ -94,12 +96,18 @@ def _run_example(parley: _Installation) -> _Footprint:
     return {"first answer": first_answer, "later": later}
 
 
-def _measure(checkout: Path) -> _Footprint:
-    with tempfile.TemporaryDirectory() as folder:
+def _ask_llm(parley: _Installation) -> _Footprint:
+    start_s, answer_s = parley.run("people", "add", "ana"), parley.run("chat", "ana", "Hello!")
+    return {"first answer": {"start_seconds": start_s, "seconds": start_s + answer_s, "MB": parley.measure_memory_mb()}}
+
+
+def _measure(checkout: Path, *, with_llm: bool) -> _Footprint:
+    llm = ScriptedService(lambda _: ("answer", "Hello. [chat] [no statement]"))
+    with tempfile.TemporaryDirectory() as folder, llm:
         Path(folder).chmod(0o711)  # Under root, Postgres may run as another user.
-        parley = _Installation(checkout.resolve(), Path(folder))
+        parley = _Installation(checkout.resolve(), Path(folder), llm.environment if with_llm else {})
         try:
-            return _run_example(parley)
+            return _ask_llm(parley) if with_llm else _run_example(parley)
         finally:
             parley.run("stop")
 
@@ -115,16 +123,19 @@ def _divide(ours: Figures, theirs: Figures) -> Figures:
     return {name: (ours[name] or 0) / value if value else None for name, value in theirs.items()}
 
 
-def run(baseline: Path | None, bench: Bench, progress: Progress) -> tuple[_Footprint, dict[str, _Footprint]]:
+def run(
+    baseline: Path | None, bench: Bench, progress: Progress, *, with_llm: bool = False
+) -> tuple[_Footprint, dict[str, _Footprint]]:
     """Return this checkout's medians and, with a `baseline` checkout, its medians and the ratios.
 
     The checkouts take turns, so that a change in the machine's load affects both.
+    `with_llm` measures only the first answer, from a scripted endpoint without delay.
     """
     our_rounds, their_rounds = [], []
     for _ in range(bench.limit or _ROUNDS):
-        our_rounds.append(_measure(REPOSITORY))
+        our_rounds.append(_measure(REPOSITORY, with_llm=with_llm))
         if baseline:
-            their_rounds.append(_measure(baseline))
+            their_rounds.append(_measure(baseline, with_llm=with_llm))
     ours = _take_medians(our_rounds)
     if baseline is None:
         return ours, {}
