@@ -20,8 +20,6 @@ from parley.records import Value
 from parley.settings import Settings
 from parley.settings.model_choice import NO_LLM
 
-_CANCELLATION_STEPS = 32  # iterations of the event loop; each level of nested tasks takes about three
-
 
 class SavedResponse(Value):
     """An LLM's response, or the `error` that made it unusable."""
@@ -94,10 +92,6 @@ class ReplayingModel:
         return saved.text
 
     async def _send(self, messages: Sequence[ChatMessage], schema: type[Value] | None) -> SavedResponse:
-        # An unusable response makes a twin cancel its other requests, which are then never saved.
-        # When that response is replayed, let the cancellation arrive before they are sent again.
-        for _ in range(_CANCELLATION_STEPS):
-            await asyncio.sleep(0)
         if not self._settings.has_model:
             self.outage = LlmUnavailable(NO_LLM)
         if self.outage:

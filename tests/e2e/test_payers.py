@@ -28,6 +28,7 @@ def reply(request: Request) -> Reply:
 def people(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Clients]:
     settings = {"PARLEY_AUTH__ISSUER": "local", "PARLEY_MODEL__SERVER_TOKENS_PER_DAY": str(SERVER_BUDGET)}
     settings |= {"PARLEY_INGESTION__VALUES_DELAY_S": "3600", **SINGLE_PROCESS, **NO_ENTITIES}
+    settings["PARLEY_MODEL__NAME"] = "openai-chat:gpt-6-luna"  # which has a price
     with (
         ModelEndpoint(reply) as endpoint,
         running_server(tmp_path_factory.mktemp("payers"), OPENAI_BASE_URL=endpoint.base_url, **settings) as server,

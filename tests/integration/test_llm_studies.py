@@ -1,12 +1,12 @@
 """LLM twins in a study, against an endpoint with scripted answers."""
 
-import asyncio
 from pathlib import Path
 
 import pytest
 
 from parley.cost import Cost, collect_costs
-from parley.errors import LlmError
+from parley.errors import LlmUnusable
+from parley.llm import answers
 from parley.ports import ChatMessage
 from parley.settings import Settings
 from scenarios.studies import Study, run_study
@@ -64,16 +64,10 @@ async def test_workers_agree_on_the_first_saved_response(tmp_path: Path) -> None
         assert (await ResponseFolder(tmp_path).setdefault("key", SavedResponse(text=text))).text == "first"
 
 
-async def test_request_that_a_replayed_failure_cancels_needs_no_endpoint(tmp_path: Path) -> None:
-    failed, cancelled = ([ChatMessage(role="user", content=text)] for text in "ab")
+async def test_an_unusable_answer_is_replayed_without_an_endpoint(tmp_path: Path) -> None:
     with ModelEndpoint(lambda _: ChatReply("{unusable}")) as endpoint:
-        model = ReplayingModel("a", 0, Settings(openai_base_url=endpoint.base_url), ResponseFolder(tmp_path))
-        with pytest.raises(LlmError):
-            await model.complete(failed, schema=Cost)
-        await model.close()
-    model = ReplayingModel("a", 0, Settings(), ResponseFolder(tmp_path))
-    with pytest.RaisesGroup(LlmError):
-        async with asyncio.TaskGroup() as group:
-            for messages in (cancelled, failed):
-                group.create_task(model.complete(messages, schema=Cost))
-    assert model.outage is None
+        for settings in (Settings(openai_base_url=endpoint.base_url), Settings()):
+            model = ReplayingModel("a", 0, settings, ResponseFolder(tmp_path))
+            with pytest.raises(LlmUnusable):
+                await answers.ask(model, [ChatMessage(role="user", content="a")], Cost)
+            await model.close()
