@@ -265,9 +265,9 @@ class TwinChat:
 
 def _find_command(reply: Reply, request: AnswerRequest, message: MessageSent) -> Command | None:
     """Return the owner's command. A request for secrecy that the privacy filter found stands if an LLM misses it."""
-    if not request.command_text or reply.kind == "unanswered":
+    if not request.command_text:
         return None
-    if reply.command is None and message.private:
+    if reply.command is None and (message.private or reply.kind == "unanswered"):
         return find_named_secret(request.command_text)
     return reply.command
 

@@ -17,8 +17,9 @@ from actors.chat.interface import (
     discard_text,
 )
 from actors.chat.llm import LlmAnswerGenerator, select_with_llm
+from actors.chat.offline.commands import match_targets
 from actors.chat.offline.generator import OfflineAnswerGenerator
-from parley.commands import Command
+from parley.commands import Command, find_named_secret
 from parley.errors import LlmError
 from parley.llm.job import Job
 from parley.ports import ChatModel, Embedder
@@ -56,7 +57,9 @@ class _LlmAnswerer:
             return await ANSWER.run(self.model, self.evidence_tokens, request, pass_on)
         except LlmError as error:
             log.warning("the LLM did not answer a chat message", extra={"code": error.code})
-            notice = f"{describe_failure(error)} {NOT_CARRIED_OUT}" if request.command_text else describe_failure(error)
+            notice = describe_failure(error)
+        if request.command_text and not find_named_secret(request.command_text):
+            notice += f" {NOT_CARRIED_OUT}"
         found = await self.offline.search(request) or Reply(kind="search")
         reply = found.replace(kind="unanswered", text=f"{notice}\n{found.text}".strip())
         if not sent:  # Otherwise the final answer replaces what was streamed.
@@ -66,7 +69,12 @@ class _LlmAnswerer:
     async def select_targets(
         self, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
     ) -> Selection:
-        return await SELECT_TARGETS.run(self.model, request, command, candidates)
+        try:
+            return await SELECT_TARGETS.run(self.model, request, command, candidates)
+        except LlmError:
+            if command.action != "keep_private":
+                raise
+            return match_targets(command, candidates)  # Secrecy only adds caution, so it need not wait.
 
 
 async def _answer_with_llm(model: ChatModel, evidence_tokens: int, request: AnswerRequest, sink: TextSink) -> Reply:

@@ -100,19 +100,23 @@ async def test_an_import_that_ends_during_the_answer_is_still_mentioned(world: T
 
 
 @pytest.mark.parametrize("calls_answered", [0, 1, 2])
-@pytest.mark.parametrize(
-    ("action", "message"), [("forget", "Forget the jazz."), ("keep_private", "Keep jazz private.")]
-)
-async def test_a_command_that_the_llm_fails_on_is_not_carried_out_and_says_so(
-    action: str, message: str, calls_answered: int
-) -> None:
-    script = script_command(action, message, "jazz")[:calls_answered]
+async def test_without_the_llms_answer_nothing_is_forgotten_and_the_reply_says_so(calls_answered: int) -> None:
+    script = script_command("forget", "Forget the jazz.", "jazz")[:calls_answered]
     world = make_world(ScriptedModel(*script, LlmUnavailable("down")))
     await world.upload("ana", "notes.md", "I love jazz.")
-    answer = await send(world, message)
+    answer = await send(world, "Forget the jazz.")
     assert "The LLM is unavailable." in answer.text and "I have not done that." in answer.text
+    assert (await (await world.twin("ana")).profile()).current
+
+
+@pytest.mark.parametrize("calls_answered", [0, 1, 2])
+async def test_a_request_for_secrecy_holds_without_the_llms_answer(calls_answered: int) -> None:
+    script = script_command("keep_private", "Keep jazz private.", "jazz")[:calls_answered]
+    world = make_world(ScriptedModel(*script, *[LlmUnavailable("down")] * 2))
+    await world.upload("ana", "notes.md", "I love jazz.")
+    answer = await send(world, "Keep jazz private.")
     [entry] = (await (await world.twin("ana")).profile()).current
-    assert not entry.private
+    assert entry.private and "not done" not in answer.text
 
 
 async def test_a_guest_gets_only_shared_search_results_when_the_llm_fails() -> None:
