@@ -91,15 +91,15 @@ class RoomIn(_RoomQuestion):
 
 
 class PreviewIn(_RoomQuestion):
-    """The body of POST /rooms. Before there is a project, give only the question, and yourself as the participant."""
+    """The body of POST /rooms. Without a project, give only the question, its issues, and yourself as participant."""
 
     project: ProjectId | None = None
 
     @model_validator(mode="after")
     def _check_without_project(self) -> Self:
-        others = self.model_fields_set - {"project", "question", "participants"}
+        others = self.model_fields_set - {"project", "question", "issues", "participants"}
         if self.project is None and (others or len(self.participants) > 1):
-            raise ValueError("without a project, give only the question and one participant")
+            raise ValueError("without a project, give only the question, its issues and one participant")
         return self
 
 
