@@ -107,7 +107,9 @@ class OpenAIEmbedder:
             rows = sorted(response.parse().data, key=lambda row: row.index or 0)  # some providers omit an index of 0
         except openai.APIStatusError as cause:
             raise classify_error(cause.status_code, cause, parse_retry_after(cause.response.headers)) from cause
-        except (openai.OpenAIError, TimeoutError, TypeError, AttributeError, ValueError) as cause:
+        except TimeoutError as cause:
+            raise LlmError(f"{self._model} took too long.", retryable=True) from cause
+        except (openai.OpenAIError, TypeError, AttributeError, ValueError) as cause:
             raise LlmError(f"{self._model} gave no readable answer.", retryable=True) from cause
         return [row.embedding for row in rows]
 

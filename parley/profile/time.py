@@ -3,6 +3,7 @@
 One such value can make an exception to another, so `parley.profile.agenda` checks them all at once, with the calendar.
 """
 
+import re
 from datetime import datetime, time, timedelta
 from typing import ClassVar, Literal, Self, override
 from zoneinfo import ZoneInfo
@@ -15,7 +16,6 @@ from parley.profile.description import describe_interval, describe_recurrence, j
 from parley.profile.extracted import ExtractedClaim, parse_day
 from parley.records import Value
 from parley.schedule import Interval, Recurrence, ZoneName
-from parley.text.words import fold_text
 
 _STATES = {
     "unavailable": "Unavailable",
@@ -119,7 +119,7 @@ class Repeat(Value):
 
     def build_recurrence(self) -> Recurrence:
         """Convert to a `Recurrence`, raising `ValueError` if the rule, hours or date are invalid."""
-        start, end = map(_parse_time, fold_text(self.hours).split("-")) if self.hours else (None, None)
+        start, end = map(_parse_time, re.split("[-\u2010-\u2015]", self.hours)) if self.hours else (None, None)
         first_day = parse_day(self.first_day) if self.first_day else None
         return Recurrence(rrule=self.rrule.removeprefix("RRULE:"), first_day=first_day, start_time=start, end_time=end)
 

@@ -129,7 +129,7 @@ def test_only_a_plausible_time_of_saving_counts(part: str, tag: str, day: str) -
 @pytest.mark.parametrize("when", ["next week", "tomorrow", "next Friday", "next month", "this weekend"])
 def test_relative_absence_in_undated_text_is_left_out(when: str) -> None:
     extraction = extract(f"I am away {when}.")
-    assert (extraction.statements, extraction.rejected) == ((), {"unknown_date": 1})
+    assert (extraction.statements, extraction.cautions) == ((), {"unknown_date"})
 
 
 @pytest.mark.parametrize("when", ["on 16 March 2027", "on 16 March", "on Fridays", "until 3 March 2027"])

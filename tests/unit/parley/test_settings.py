@@ -7,7 +7,7 @@ import pytest
 from openai.types.shared import chat_model
 
 from parley.settings import load_settings
-from parley.settings.groups import ModelSettings
+from parley.settings.groups import DEFAULT_MODELS
 
 
 @pytest.mark.parametrize(
@@ -46,5 +46,5 @@ def test_sharing_keeps_other_settings_and_accepts_an_ipv6_address(monkeypatch: p
 
 def test_the_sdk_knows_the_default_model_and_announces_no_shutdown() -> None:
     known, notices = inspect.getsource(chat_model).split("Deprecated values:")
-    default = f'"{ModelSettings().name}"'
+    default = f'"{DEFAULT_MODELS["openai"]}"'
     assert default in known and default not in notices
