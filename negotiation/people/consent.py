@@ -128,7 +128,10 @@ class ConsentLog:
     def find_vote_consent(self, id: str, target: Target) -> Consent:
         """Return what a yes to a candidate covers in the vote with this journal ID. It never covers a booking."""
         doubts, violations = {*get_args(PendingReason)}, set[str]()
-        stance, ballot = self._find_stance(id, target), self._bases[id].findings.ballot
+        findings = self._bases[id].findings
+        if findings.position and not findings.position.importing:
+            doubts.remove("import")  # Text that waits now may be newer than the vote.
+        stance, ballot = self._find_stance(id, target), findings.ballot
         if stance and not (stance.veto and stance.veto.booked):
             doubts.update(stance.unknown_constraints)
             violations.update(stance.violations)

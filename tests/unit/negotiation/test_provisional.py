@@ -70,6 +70,15 @@ async def test_a_person_whose_constraints_may_be_missing_is_asked(ana: ScriptedT
     assert summarise(await harness.room(ana, *FANS).run()) == ("a", False)
 
 
+@pytest.mark.parametrize(("was_waiting", "provisional"), [(False, True), (True, False)])
+async def test_a_vote_does_not_cover_text_that_came_after_it(was_waiting: bool, provisional: bool) -> None:
+    harness = make_harness()
+    await harness.room(ScriptedTwin("ana", importing=was_waiting), *FANS).run()
+    await harness.submit(harness.paper.parse_vote("ana", None, {"a": 5}))
+    await harness.submit(ProfileChanged(person="ana"))
+    assert summarise(await harness.room(ScriptedTwin("ana", importing=True), *FANS).run()) == ("a", provisional)
+
+
 async def test_an_absent_persons_no_says_nothing_about_the_next_winner() -> None:
     harness, ana = make_harness(), ScriptedTwin("ana", fails_in=frozenset({"position", "sealed"}))
     await harness.submit(harness.paper.parse_answer((await harness.room(ana, *FANS).run()).questions[0], "no"))
