@@ -49,6 +49,7 @@ class FileImport:
     reviews: list[models.UploadReview] = field(default_factory=list)
     costs: list[PricedCost] = field(default_factory=list)
     _unsent: list[models.FileStatus] = field(default_factory=list)
+    _reported_delays: set[str] = field(default_factory=set)
 
     def run(self, paths: Sequence[Path], *, interactive: bool) -> None:
         """Upload files and folders, and wait until they are read. If `interactive`, ask the open questions.
@@ -66,6 +67,7 @@ class FileImport:
             task = progress.add_task("Processing", total=len(uploads) if len(files) > 1 else None)  # it counts files
             for index, upload in enumerate(uploads):
                 while not (status := self.client.get_upload(upload)).done:
+                    self._report_delays(status.files, progress.console)
                     finished = sum(file.state in ("ingested", "failed") for file in status.files)
                     description = _describe_progress(status.files)
                     progress.update(
@@ -136,6 +138,13 @@ class FileImport:
         else:
             yield response.upload_id
 
+    def _report_delays(self, files: Sequence[models.FileStatus], console: Console) -> None:
+        """Print each reason once. The progress bar has no room for it, and appears only in a terminal."""
+        for file in files:
+            if file.state == "reading" and file.reason and file.reason not in self._reported_delays:
+                self._reported_delays.add(file.reason)
+                console.out(file.reason, highlight=False)
+
     def _record(self, status: models.UploadStatus) -> None:
         self.files += status.files
         self.skipped += status.left_out
@@ -154,7 +163,7 @@ class FileImport:
 
 def _describe_progress(files: Sequence[models.FileStatus]) -> str:
     if not (running := [file.progress for file in files if file.progress]):
-        return next((file.reason for file in files if file.state == "reading" and file.reason), "Waiting")
+        return "Waiting"
     left = [f"{max(1, round(sum(each.seconds_left for each in running) / 60))} min"]
     if tokens := round(sum(each.tokens_left for each in running), -3):
         left.append(f"{tokens:,} tokens")

@@ -113,6 +113,17 @@ def test_it_waits_through_every_stage(
     assert not unfinished
 
 
+def test_it_says_once_why_it_waits_also_without_a_terminal(
+    server: FakeServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    server.details = {"reason": "Waiting for the LLM."}
+    waiting = server.build_status(["a.md", "b.md"], "reading") | {"done": False}
+    unfinished, build_status = [waiting, waiting], server.build_status
+    monkeypatch.setattr(server, "build_status", lambda *args: unfinished.pop() if unfinished else build_status(*args))
+    assert run_import(write_files(tmp_path, "a.md", "b.md")) == 0
+    assert capsys.readouterr().err.count("Waiting for the LLM.") == 1
+
+
 def test_undecodable_name_is_sanitised(server: FakeServer, tmp_path: Path) -> None:
     assert run_import(write_files(tmp_path, "a.md", b"caf\xe9.md")) == 0
     assert server.sent == ["a.md", "caf\ufffd.md"]
