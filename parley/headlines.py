@@ -42,7 +42,8 @@ def write_headline(move: Move, proposal: Proposal, option: Option | None) -> str
 def name_candidate(candidate: Candidate) -> str:
     """Return a label for use inside a sentence. The title of a written proposal is a sentence itself."""
     label = escape_label(candidate.label)
-    return f"“{label}”" if candidate.text else label
+    is_quoted = label != candidate.label
+    return f"“{label}”" if candidate.text and not is_quoted else label
 
 
 def _describe_package(move: Move, proposal: Proposal, amended: Option | None) -> str:
