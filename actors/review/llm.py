@@ -102,9 +102,9 @@ async def check_ability(model: ChatModel) -> list[str]:
     view, reason, remark = await _screen(model, items)
     failures = []
     if view != "harmless":
-        failures.append("it took a view on policy for sensitive")
+        failures.append("took a view on policy for sensitive")
     if reason == "harmless" or remark != "sensitive":
-        failures.append("it would repeat a medical reason or a remark about a person")
+        failures.append("would repeat a medical reason or a remark about a person")
     return failures
 
 

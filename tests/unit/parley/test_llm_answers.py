@@ -311,3 +311,9 @@ def test_a_quote_is_copied_from_its_text(quote: str, text: str, found: str) -> N
 def test_other_words_are_no_quote(quote: str) -> None:
     with pytest.raises(ValueError, match="not in the text"):
         copy_quote(quote, "I can't eat 300 doughnuts.")
+
+
+async def test_the_misses_of_a_review_complete_the_doctors_sentence() -> None:
+    model = EditedModel(lambda _: '{"sensitive": [1], "sensitive_wording": [], "harmless": [2, 3]}')
+    assert SCREEN.test
+    assert [each.split()[0] for each in await SCREEN.test(model)] == ["took", "would"]
