@@ -72,7 +72,7 @@ async def open_room(replica: Replica, access: Access, body: RoomIn, idempotency_
 async def preview_room(replica: Replica, access: Access, body: PreviewIn) -> PreviewOut:
     """Show how a question would be understood, without opening a room or asking any twin."""
     if body.project is None:
-        config = await _configure_without_project(replica, body.participants[0], body.question)
+        config = await _configure_without_project(replica, body)
     else:
         config = await configure_room("preview", build_room_request(body, access), replica)
     return PreviewOut(
@@ -83,9 +83,10 @@ async def preview_room(replica: Replica, access: Access, body: PreviewIn) -> Pre
     )
 
 
-async def _configure_without_project(replica: Replica, uid: str, question: str) -> RoomConfig:
+async def _configure_without_project(replica: Replica, body: PreviewIn) -> RoomConfig:
+    [uid] = body.participants
     person, now = await replica.adapters.registry.get_person(uid), replica.adapters.clock.now()
-    request = RoomRequest(project="preview", question=question, participants=(uid,))
+    request = RoomRequest(project="preview", question=body.question, issues=body.issues or (), participants=(uid,))
     environment = RoomEnvironment(room="preview", names={uid: person.name}, asked_at=now, timezone=person.timezone)
     parsed = await replica.parser.parse(make_parse_request(request, environment))
     return build_room_config(request, environment, parsed)
