@@ -286,7 +286,7 @@ class SealedPosition(Value):
         needs_period: `hours` is only one week's or month's, because they have none.
         named_limits: The evidence IDs of their limits on work, if all of those may be named.
         importing: Some of the person's text has yet to be read.
-        has_unread: The room is about food or a place, and the person has unread sentences to check.
+        has_unread: The person has unread text to check, which may state a limit that matters in this room.
         quotes: What the review of a plan may repeat. Their choice says nothing about a secret ballot.
         llm_failure: Why the twin has only checked typed limits.
         terms_digest: Changes when the twin has other facts, conditions or offers to put to the room.

@@ -38,10 +38,7 @@ UNCLEAR_AUTHOR = (
 )
 STILL_COUNTS = 'It still counts in group decisions, but is never named. To turn it off, say "do not use this".'
 VETOES_NOTHING = "It is not used in group decisions, so it rules nothing out."
-MESSAGE_WAITS = (
-    "The LLM could not read your message yet, so I have recorded nothing from it. It waits in the queue. "
-    "To rule something out now, use the form for limits."
-)
+MESSAGE_WAITS = "Your message waits in the queue, unread. To rule something out now, use the form for limits."
 IMPORT_RUNNING = "An import is still running, so I may not know everything yet."
 _NOT_STRICT = "A limit that is not strict rules nothing out. If it should, say so."
 _KEPT_STRICT = "To be safe, I treat an intolerance as strict until you mark it “Not strict” in your profile."

@@ -95,9 +95,8 @@ class Voter:
         evaluation = await self._evaluate(policy, proposal)
         permissions, has_news = _resolve_permissions(policy, evaluation), _has_news(evaluation, policy)
         position = await asyncio.to_thread(build_position, evaluation, permissions, has_news=has_news)
-        position = position.replace(
-            terms_digest=_digest_terms(policy), has_unread=bool(policy.whole.unread and find_topics(proposal))
-        )
+        has_unread = any(each.failed or find_topics(proposal) for each in policy.whole.unread)
+        position = position.replace(terms_digest=_digest_terms(policy), has_unread=has_unread)
         material = await self._gather_material(policy, proposal, {} if position.secret else position.index_stances())
         position = position.replace(has_argument=bool(material.relevant))
         named = collect_named(list_stances(position)) | {

@@ -1563,7 +1563,7 @@ class ProfileOut(Model):
     """Measurements of their writing style."""
     entries: list[ProfileEntryOut]
     unread: list[UnreadSentence]
-    """Until these are dismissed, rooms about food or a place are provisional."""
+    """Until these are dismissed, rooms about food or a place are provisional; if one `failed`, all are."""
     values: list[ValueStatement]
     """The current account of their values and trade-offs."""
     manner: Manner

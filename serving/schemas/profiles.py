@@ -106,7 +106,7 @@ class ProfileOut(Schema):
     style: dict[str, Any] = Field(description="Measurements of their writing style.")
     entries: list[ProfileEntryOut]
     unread: list[UnreadSentence] = Field(
-        description="Until these are dismissed, rooms about food or a place are provisional."
+        description="Until these are dismissed, rooms about food or a place are provisional; if one `failed`, all are."
     )
     values: list[ValueStatement] = Field(description="The current account of their values and trade-offs.")
     manner: Manner = Field(description="The twin's speaking style, based on their writing and ratings.")

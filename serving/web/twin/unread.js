@@ -40,8 +40,10 @@ export function renderUnread(me, sentences, reload) {
       h("h2", "Are these limits of yours?"),
       h(
         "p",
-        "Your twin could not read these sentences, which may state an allergy, a diet or an access need. " +
-          "Until you have entered or dismissed them, results about food or a place are provisional.",
+        sentences.some((each) => each.failed)
+          ? "Your twin could not read these texts. Until you have entered their limits or dismissed them, your groups’ results are provisional."
+          : "Your twin could not read these sentences, which may state an allergy, a diet or an access need. " +
+              "Until you have entered or dismissed them, results about food or a place are provisional.",
       ),
       h("ul.rows", sentences.slice(0, MAX_ROWS).map(renderRow)),
       sentences.length > 1 && actions(quietButton(`Dismiss all ${sentences.length}`, () => dismiss(sentences))),

@@ -12,12 +12,15 @@ import pytest
 from actors.matching.job import build_matcher
 from actors.moves.job import build_policy
 from actors.remote import Invocation
+from ingestion.extraction.job import build_extractor
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import build_submission_drafts
 from negotiation.mediation.job import build_mediator
 from negotiation.parsing.job import build_parser
 from negotiation.understanding import describe_understanding
 from parley.errors import LlmError, LlmRefusal, LlmUnavailable, LlmUnusable
+from parley.events.chat import MessageSent
+from parley.journal import select
 from parley.llm.deadline import get_llm_time, limit_llm_time
 from parley.ports import ChatMessage
 from parley.questions.request import IssueRequest, OptionRequest
@@ -27,6 +30,7 @@ from parley.rooms.submissions import CloseRequested, ProfileChanged, RoomCancell
 from parley.verdicts import Verdict
 from serving.schemas.problems import Problem
 from tests.fakes.judgements import judge_all
+from tests.unit.actors.chat.support import send
 from tests.unit.actors.world import PROJECT
 from tests.unit.privacy.group import Group, list_ruled_out
 
@@ -210,3 +214,14 @@ async def test_a_remote_call_has_its_own_callers_deadline() -> None:
         limited = Invocation.of(Target.read)
         assert await unlimited.run(Target()) is None
     assert await limited.run(Target()) == 0
+
+
+async def test_text_that_the_llm_refused_makes_a_result_on_any_topic_provisional(scene: Scene) -> None:
+    world, scene.error, scene.fails_on = scene.world, LlmRefusal("refused"), "Fridays"
+    world.dependencies = replace(world.dependencies, extractor=build_extractor(cast(Any, scene)))
+    await send(world, "Fridays are out for me.")
+    [message] = select(await world.dependencies.journal.read("twin/ana"), MessageSent)
+    scene.twins["ana"], scene.error = await world.twin("ana"), None
+    await scene.twins["ana"].set_messages_aside([str(message.id)])
+    room = await scene.decide("sushi", "maki", question="What shall we call the app?", topics=())
+    assert [each.kind for each in (await scene.read(room, "ana")).verdict.pending] == ["unread"]
