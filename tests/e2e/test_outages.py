@@ -21,8 +21,6 @@ from tests.e2e.server import (
     ApiClient,
     RunningServer,
     assert_problem,
-    get_winner,
-    make_options,
     running_server,
     wait_for,
 )
@@ -49,7 +47,10 @@ CLAIMS = (
     *(claim("like", f"love {thing}", thing) for thing in ("sushi", "bouldering", "sourdough")),
     claim("dislike", "hate gazpacho", "gazpacho"),
 )
-SCRIPTS = test_model.SCRIPTS | {"ExtractionResponse": lambda request: answer_extraction(request.prompt, CLAIMS)}
+SCRIPTS = test_model.SCRIPTS | {
+    "ExtractionResponse": lambda request: answer_extraction(request.prompt, CLAIMS),
+    "EntityResponse": lambda _: EntityReply({0: [("Reykjavik", "GPE")]}).text,
+}
 FAST_RETRIES = {
     "PARLEY_MODEL__RETRIES": "0",
     "PARLEY_INGESTION__RETRY_S": "0.2",
@@ -120,15 +121,17 @@ def owner(outage_server: RunningServer) -> Iterator[ApiClient]:
     assert [word for word in WORDS if word.lower() in logs] == []
 
 
-def test_llm_outage_falls_back_to_offline_mode(owner: ApiClient, relays: Relays) -> None:
+def test_in_an_llm_outage_chat_searches_and_an_import_waits(owner: ApiClient, relays: Relays) -> None:
     ana, ben = owner.create_group("lunch", {"ana": {"a.md": "I love sushi."}, "ben": {}})
     with relays["model"].cut_at("wondering"):
         last = owner.stream_chat(ana, QUESTION)[-1]
         assert last.kind == "done" and "sushi" in last.json["answer"]
-        owner.upload(ben, {"b.md": "I hate gazpacho."})
-        assert owner.list_preferences(ben) == ["dislike gazpacho"]
-        issues = [{"name": "food", "options": make_options("Gazpacho", "Sushi")}]
-        assert get_winner(owner.decide("lunch", "What do we eat?", [ana, ben], issues=issues)) == "Sushi"
+        assert last.json["answer"].startswith("The LLM is unavailable.")
+        upload = owner.post_upload(ben, {"b.md": "I hate gazpacho."}).json()["upload_id"]
+        wait_for(lambda: "Waiting for the LLM" in owner.http.get(f"/uploads/{upload}").text, "the upload says why")
+        assert owner.list_preferences(ben) == []
+    owner.wait_for_upload(upload)
+    assert owner.list_preferences(ben) == ["dislike gazpacho"]
     wait_for(lambda: (owner.ask(ana, QUESTION)["cost"] or {}).get("calls"), "the model is asked again")
 
 
@@ -141,7 +144,7 @@ def test_gemini_outage_falls_back_to_another_entity_extractor(
     owner.wait_for_upload(upload := owner.post_upload("cleo", {"d.md": "I met Olga."}).json()["upload_id"])
     owner.wait_for_entities("cleo")
     cost = owner.http.get(f"/uploads/{upload}").json()["cost"]
-    assert cost["calls"] and cost["dollars"] is None  # Only Gemini's calls have no price.
+    assert cost["calls"] and cost["dollars"] is None  # The scripted LLM has no price.
     meanwhile, afterwards = read_events(outage_server, "cleo", EntitiesFound)
     assert "Reykjavik" in [each.text for each in meanwhile.mentions]
     assert "gemini" in afterwards.extractor and "gemini" not in meanwhile.extractor

@@ -9,6 +9,7 @@ from actors.chat.offline.availability import search_calendar
 from actors.chat.offline.commands import match_targets, read_command
 from actors.chat.offline.decisions import asks_for_decision, look_up_decisions, search_with_decisions
 from actors.chat.offline.lookup import ProfileLookup, asks_about_limits, simplify_question
+from actors.chat.offline.search import SEARCH_LABEL
 from actors.chat.tool_schemas import ListWaiting
 from actors.chat.workspace import join_results
 from actors.matching.similarity import SimilarityService
@@ -66,8 +67,11 @@ class OfflineAnswerGenerator:
         return match_targets(command, candidates)
 
     async def search(self, request: AnswerRequest) -> Reply | None:
-        """Return what resembles the message, if anything, without interpreting it."""
+        """Return the entries that the message plainly asks for, or else what resembles it, if anything."""
         query = to_first_person(request.message.strip()[:_MAX_QUESTION_CHARS], [request.profile.name])
+        entries = ProfileLookup(request).answer(query)
+        if entries and entries.evidence:
+            return entries.replace(text=f"{SEARCH_LABEL}\n{entries.text}")
         return await search_everything(query, request, self._similarity)
 
     async def _compose_reply(self, request: AnswerRequest) -> Reply:
