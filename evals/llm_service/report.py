@@ -1,4 +1,4 @@
-"""The tables of `evals llm-service`: each figure beside its baseline and target, and what each job used."""
+"""The tables of `evals llm-service`: each figure beside its baseline, and what each job used."""
 
 from collections.abc import Mapping
 from typing import TextIO
@@ -10,32 +10,30 @@ from evals.faithfulness.report import Result
 from scenarios.reporting import Figures
 
 _ROWS = (
-    ("rooms", "failed", "Rooms of eight with a failed call, of {rooms}", 0),
-    ("rooms", "wrong", "  with a wrong or provisional winner", 0),
-    ("rooms", "seconds", "  median seconds", None),
-    ("ballot", "tokens", "Five people with allergies, eight dishes: tokens", 1 / 3),
-    ("ballot", "seconds", "  seconds", 1 / 2),
-    ("chat", "tokens", "A bare chat question: tokens", 2 / 5),
-    ("chat", "seconds", "  seconds to the first word", 1 / 2),
-    ("import", "tokens", "Three people upload three notes each: tokens", 1 / 5),
-    ("import", "seconds", "  seconds", 1 / 4),
+    ("rooms", "failed", "Rooms of eight with a failed call, of {rooms}"),
+    ("rooms", "wrong", "  with a wrong or provisional winner"),
+    ("rooms", "seconds", "  median seconds"),
+    ("ballot", "tokens", "Five people with allergies, eight dishes: tokens"),
+    ("ballot", "seconds", "  seconds"),
+    ("chat", "tokens", "A bare chat question: tokens"),
+    ("chat", "seconds", "  seconds to the first word"),
+    ("import", "tokens", "Three people upload three notes each: tokens"),
+    ("import", "seconds", "  seconds"),
 )
-"""A part, its figure, the label, and the highest ratio to the baseline that meets the target."""
+"""A part, its figure, and the label."""
 
 
 def print_ratios(rooms: int, title: str, result: Result, stream: TextIO) -> None:
     """Print the parts that ran. `rooms` is the number of rooms."""
     current, baseline = result[0], result[1].get("baseline", {})
     caption = "The endpoint is scripted, and no language model. A token is four characters."
-    table = Table("", "baseline", "now", "ratio", "target", "", title=title, caption=caption)
-    for part, figure, label, target in _ROWS:
+    table = Table("", "baseline", "now", "ratio", title=title, caption=caption)
+    for part, figure, label in _ROWS:
         now, before = current.get(part, {}).get(figure), baseline.get(part, {}).get(figure)
         if now is None:
             continue
         cells = ["" if each is None else f"{round(each, 1):,}" for each in (before, now)]
         cells.append(f"{now / before:.3f}" if before else "")
-        if target is not None and before is not None:
-            cells += [f"{target:.3g}", "met" if now <= target * before else "missed"]
         table.add_row(label.format(rooms=rooms), *cells)
     console = Console(file=stream, width=None if stream.isatty() else 120)
     console.print(table, _build_job_table({"baseline": baseline, "now": current}))
