@@ -46,7 +46,7 @@ from parley.identity import derive_id, new_transaction, twin_address
 from parley.journal import Episode, select
 from serving.composition import Adapters
 from serving.portability.manifest import FORMAT, JOURNAL, MANIFEST, ExportedUpload, Manifest, ManifestHeader
-from serving.portability.older_exports import OLDER_FORMAT, convert_episode, find_text_state
+from serving.portability.older_exports import OLDER_FORMATS, convert_episode, find_text_state
 
 _MB = 1024 * 1024
 _MAX_EVENT_BYTES = 4 * _MB
@@ -130,7 +130,7 @@ class ExportImporter:
         known = {each.key for each in await journal.read_selection(stream, (), [each.key for each in texts])}
         for text in texts:
             state = self.manifest.text_queue.get(text.version)
-            if self.manifest.format == OLDER_FORMAT:
+            if self.manifest.format in OLDER_FORMATS:
                 state = find_text_state(text.event, self.manifest.backlog.get(text.version))
             if state and text.key not in known:
                 sizes[_IMPORTED_STATES.get(state, state)][str(text.id)] = len(text.event.text) + _MARKUP_CHARS
@@ -239,9 +239,9 @@ class ExportImporter:
 
 def _parse_manifest(data: bytes) -> Manifest:
     version = ManifestHeader.model_validate_json(data).format
-    if version not in (OLDER_FORMAT, FORMAT):
+    if version not in (*OLDER_FORMATS, FORMAT):
         raise RequestError(
-            f"The export has format {version}, and this version of Parley reads only {OLDER_FORMAT} and {FORMAT}.",
+            f"The export has format {version}, and this Parley reads only {OLDER_FORMATS[0]} to {FORMAT}.",
             422,
             "Unpack it and upload what is in `files/`. Its `profile.md` lists the entries from chats and forms.",
         )

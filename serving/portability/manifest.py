@@ -12,7 +12,7 @@ from memory.text_queue.store import TextState
 MANIFEST, JOURNAL = "parley.json", "journal.jsonl"
 
 
-FORMAT = 3
+FORMAT = 4
 """The version of the archive's layout and events."""
 
 
@@ -61,7 +61,7 @@ class Manifest(ManifestHeader):
 
     Attributes:
         text_queue: By event version, the state of each text that no LLM has read.
-        backlog: Only in an export of 0.2.0: by event version, who read each message of a large import.
+        backlog: Only in an older export: by event version, who read each message of a large import.
     """
 
     at: datetime

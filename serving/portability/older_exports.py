@@ -12,8 +12,8 @@ from parley.profile.withheld import fingerprint_sentence
 
 type Payload = dict[str, Any]
 
-OLDER_FORMAT = 2
-"""The `format` in the manifest of such an export."""
+OLDER_FORMATS = (2, 3)
+"""The `format` in the manifest of such an export, and of an unreleased version after it."""
 
 
 def convert_episode(episode: Payload) -> Episode | None:
