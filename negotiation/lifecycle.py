@@ -50,7 +50,7 @@ def find_close_reason(history: RoomHistory, verdict: Verdict, members: Collectio
         return "organiser"
     if has_noted_deadline(history):
         return "deadline"
-    if verdict.waiting_for:
+    if verdict.waiting_for == "llm" or (verdict.waiting_for == "text" and history.get_config().model):
         return None
     if not history.get_config().wait_for_people:
         return "twins"

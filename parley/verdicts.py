@@ -136,7 +136,7 @@ class RoundResult(Value):
 
     @property
     def waiting_for(self) -> Awaited | None:
-        """What the room needs, apart from people, before it closes by itself."""
+        """What the count lacked, apart from people. With an LLM, the room does not close by itself meanwhile."""
         if self.llm_failure == "unavailable":
             return "llm"
         return "text" if any(each.kind == "import" for each in self.pending) else None

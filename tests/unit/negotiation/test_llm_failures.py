@@ -225,3 +225,11 @@ async def test_text_that_the_llm_refused_makes_a_result_on_any_topic_provisional
     await scene.twins["ana"].set_messages_aside([str(message.id)])
     room = await scene.decide("sushi", "maki", question="What shall we call the app?", topics=())
     assert [each.kind for each in (await scene.read(room, "ana")).verdict.pending] == ["unread"]
+
+
+async def test_without_an_llm_a_running_import_does_not_hold_a_room() -> None:
+    group = await Group.create(ana="I love pizza.", ben="I love pizza.")
+    group.world.dependencies = replace(group.world.dependencies, is_importing=lambda _: asyncio.sleep(0, True))
+    group.twins["ana"] = await group.world.twin("ana")
+    state = await group.read(await group.decide("pizza", "sushi"), "ana")
+    assert (state.status, [each.kind for each in state.verdict.pending]) == ("closed", ["import"])
