@@ -45,8 +45,7 @@ from actors.voting.evaluation import Evaluator
 from actors.voting.recommendation import Adviser, PrivateAdviser
 from actors.voting.views import Views
 from parley.answers import Answer
-from parley.arguments import Source
-from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
+from parley.ballots import Ballot, CountedBallot, SealedCandidates
 from parley.conflicts import ConflictCause, ConflictQuery
 from parley.cost import Cost, collect_costs
 from parley.debate import Speech, Turn
@@ -72,6 +71,7 @@ from parley.journal import Draft, Episode, select_events
 from parley.llm.cause import Cause, Priority, bind_cause
 from parley.llm.deadline import wait_for_llm
 from parley.log import bind_scope
+from parley.messages import Source
 from parley.options import Option
 from parley.profile.account import describe_account
 from parley.profile.entries import Change, Profile, ProfileEntry
@@ -702,7 +702,7 @@ class Twin:
         async with self._enter_room(proposal) as policy:
             return (await self._voter.propose_candidates(policy, proposal))[0]
 
-    async def take_position(self, proposal: Proposal) -> SealedPosition:
+    async def take_position(self, proposal: Proposal) -> Ballot:
         """Return the person's position on a proposal, after journaling what it discloses."""
         # Ask first, or an import that ends meanwhile is missed.
         importing = await self.has_waiting_text()
@@ -713,7 +713,7 @@ class Twin:
             await self._log_disclosure(record)
         return position.replace(importing=importing, booking_version=policy.booking_version)
 
-    async def preview_position(self, proposal: Proposal) -> SealedPosition:
+    async def preview_position(self, proposal: Proposal) -> Ballot:
         """Return the position that the twin would take now, for the server's own use. Nothing is logged."""
         async with self._enter_room(proposal) as policy:
             return (await self._voter.take_position(policy, proposal))[0]
@@ -754,8 +754,8 @@ class Twin:
         )
         await self._dependencies.journal.append_batched(draft, self.fence)
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
-        """Cast a sealed ballot with one stance per option. Raises VoteError.
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
+        """Cast a sealed ballot with one rating per option. Raises VoteError.
 
         Args:
             proposal: The room's question and its issues.

@@ -11,12 +11,12 @@ from graph.debates import build_debate_facts
 from graph.mentions import build_mention_facts
 from graph.ontology import Relation, document, proposal, topic, twin, user, vote
 from graph.rows import AS_OF, PRECEDENCE
-from parley.ballots import SealedBallot
+from parley.ballots import CountedBallot
 from parley.events.base import Event
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, CalendarCovered, DocumentImported, EntitiesFound, FileEvent
 from parley.events.project import DocumentShared
-from parley.events.room import BallotCast, BallotsUnsealed, PoolBuilt, RoomOpened, VerdictReached
+from parley.events.room import BallotCounted, BallotsUnsealed, PoolBuilt, ResultReached, RoomOpened
 from parley.events.twin import (
     Corrected,
     Disclosed,
@@ -302,7 +302,7 @@ def build_proposal_nodes(episodes: Sequence[Episode]) -> list[Entity]:
     for opening in select(episodes, RoomOpened):
         asked = opening.event.config.proposal
         nodes.append(_build_proposal_node(asked, opening, room=asked.room, status="open", people=asked.participants))
-        for episode in select(episodes, VerdictReached):
+        for episode in select(episodes, ResultReached):
             if episode.event.closed_by is None:
                 continue
             verdict = episode.event.verdict
@@ -350,16 +350,16 @@ def _build_twin_node(person: str, names: Mapping[str, str] | None) -> Entity:
     return twin(person, (names or {}).get(person, person))
 
 
-def _select_unsealed_ballots(episodes: Sequence[Episode], since: int) -> list[Episode[BallotCast]]:
+def _select_unsealed_ballots(episodes: Sequence[Episode], since: int) -> list[Episode[BallotCounted]]:
     """Return the ballots that were unsealed at the stream version `since` or later."""
     unsealings = [each.version for each in select(episodes, BallotsUnsealed)]
     known_until = max((version for version in unsealings if version < since), default=0)
     open_until = max(unsealings, default=0)
-    return [each for each in select(episodes, BallotCast) if known_until < each.version < open_until]
+    return [each for each in select(episodes, BallotCounted) if known_until < each.version < open_until]
 
 
 def _build_vote_facts(
-    asked: Proposal, episode: Episode[BallotCast], labels: Mapping[str, str], names: Mapping[str, str] | None
+    asked: Proposal, episode: Episode[BallotCounted], labels: Mapping[str, str], names: Mapping[str, str] | None
 ) -> list[Fact]:
     ballot, proposal_id = episode.event.ballot, asked.id
     node = _build_vote_node(ballot, proposal_id, episode.version)
@@ -390,10 +390,10 @@ def _build_vote_facts(
     return [voted, on]
 
 
-def _build_vote_node(ballot: SealedBallot, proposal_id: str, number: int) -> Entity:
+def _build_vote_node(ballot: CountedBallot, proposal_id: str, number: int) -> Entity:
     """Use the confidence in the chosen option, or the mean over all options if none was chosen."""
-    chosen = ballot.find_stance(ballot.choice)
-    considered = [chosen] if chosen else list(ballot.stances)
-    confidence = sum(stance.confidence for stance in considered) / max(1, len(considered))
-    scores = [(stance.option, stance.score) for stance in ballot.stances]
+    chosen = ballot.find_rating(ballot.choice)
+    considered = [chosen] if chosen else list(ballot.ratings)
+    confidence = sum(rating.confidence for rating in considered) / max(1, len(considered))
+    scores = [(rating.option, rating.score) for rating in ballot.ratings]
     return vote(ballot.person, proposal_id, number, choice=ballot.choice, confidence=confidence, scores=scores)

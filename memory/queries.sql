@@ -212,7 +212,7 @@ WHERE kind = 'recommended' AND key = %(key)s;
 
 -- name: twin_scores
 SELECT b.stream, ballot ->> 'person',
-       (SELECT jsonb_object_agg(s ->> 'option', s -> 'score') FROM jsonb_array_elements(ballot -> 'stances') s)
+       (SELECT jsonb_object_agg(s ->> 'option', s -> 'score') FROM jsonb_array_elements(ballot -> 'ratings') s)
 FROM (SELECT u.stream, u.version
       FROM (SELECT DISTINCT ON (stream) stream, version, recorded_at FROM event
             WHERE kind = 'unsealed' ORDER BY stream, version) u

@@ -6,12 +6,12 @@ from uuid import uuid4
 from negotiation.changes_of_mind import derive_change_id
 from negotiation.journal import build_submission_drafts
 from negotiation.state import RoomHistory, RoundRecord
-from parley.arguments import Comment, Withdrawal
 from parley.ballots import Move
 from parley.debate import MEDIATOR
 from parley.errors import RequestError
 from parley.identity import derive_id
 from parley.journal import Draft
+from parley.messages import Message, Withdrawal
 from parley.ports import Clock
 from parley.text.credentials import has_credentials
 
@@ -20,8 +20,8 @@ MAX_COMMENTS = 50
 
 
 def compose_comment(
-    place: str, person: str, text: str, replies_to: str | None, key: str | None, latest: Comment | None
-) -> Comment:
+    place: str, person: str, text: str, replies_to: str | None, key: str | None, latest: Message | None
+) -> Message:
     """Return a comment for the room or project with the ID `place`. A retry gets the same ID.
 
     Args:
@@ -36,7 +36,7 @@ def compose_comment(
     if not key and latest and (latest.person, latest.text, latest.replies_to) == (person, text, replies_to):
         return latest
     id = str(derive_id("comment", place, person, key or uuid4(), replies_to, text))
-    return Comment(id=id, person=person, text=text, replies_to=replies_to)
+    return Message(id=id, person=person, text=text, replies_to=replies_to)
 
 
 def build_reply_error() -> RequestError:
@@ -46,7 +46,7 @@ def build_reply_error() -> RequestError:
 
 def write_comment(
     history: RoomHistory, person: str, text: str, replies_to: str | None = None, key: str | None = None
-) -> Comment:
+) -> Message:
     """Apply `compose_comment` in a room. The caller checks that its person has a seat.
 
     Raises:
@@ -55,15 +55,15 @@ def write_comment(
     proposal = history.get_config().proposal
     latest = next((each for each in reversed(proposal.comments) if each.person == person), None)
     comment = compose_comment(proposal.room, person, text, replies_to, key, latest)
-    written = sum(each.person == person for each in history.get_submissions().select(Comment))
+    written = sum(each.person == person for each in history.get_submissions().select(Message))
     if written >= MAX_COMMENTS and comment.id not in history.said_at:
         raise RequestError(f"You have written {MAX_COMMENTS} comments here.", 409, "Continue in a new room.")
     return comment
 
 
-def find_own_remark(history: RoomHistory, id: str, person: str | None) -> Comment | Move | None:
+def find_own_remark(history: RoomHistory, id: str, person: str | None) -> Message | Move | None:
     """Return a person's comment or their twin's move, from any round. A `person` of None stands for anybody."""
-    for comment in history.get_submissions().select(Comment):
+    for comment in history.get_submissions().select(Message):
         if comment.id == id and person in (None, comment.person):
             return comment
     for record in reversed(history.rounds):
@@ -80,16 +80,16 @@ def _list_announcements(record: RoundRecord) -> Iterator[Move]:
             yield Move(id=derive_change_id(person, change), speaker=person, kind="answer", evidence=change.reasons)
 
 
-def write_withdrawal(remark: Comment | Move) -> Withdrawal:
+def write_withdrawal(remark: Message | Move) -> Withdrawal:
     """Return the withdrawal of a remark by its author. For a move, it covers all that the move rests on."""
-    if isinstance(remark, Comment):
+    if isinstance(remark, Message):
         return Withdrawal(person=remark.person, remark=remark.id)
     return Withdrawal(person=remark.speaker, remark=remark.id, sources=remark.evidence)
 
 
-def build_remark_drafts(history: RoomHistory, remark: Comment | Withdrawal, clock: Clock) -> list[Draft]:
+def build_remark_drafts(history: RoomHistory, remark: Message | Withdrawal, clock: Clock) -> list[Draft]:
     """Build the event of a comment or withdrawal, unless the room has it. Raises RequestError (409)."""
-    if isinstance(remark, Comment):
+    if isinstance(remark, Message):
         name, is_stored = remark.id, remark.id in history.said_at
     else:
         name = derive_id("withdrawal", remark.person, remark.remark, *remark.sources).hex

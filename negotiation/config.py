@@ -15,7 +15,7 @@ from negotiation.parsing.given import MAX_ISSUES, check_issues
 from negotiation.parsing.interface import ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.parsing.offline.parser import parse_question
 from negotiation.parsing.tasks import link_tasks
-from negotiation.voting.registry import get_rule
+from negotiation.rules.registry import get_rule
 from parley.attributes import RoomRules, Topic
 from parley.context import ProjectContext
 from parley.errors import RequestError
@@ -26,6 +26,7 @@ from parley.questions import Issue
 from parley.questions.request import IssueRequest
 from parley.questions.yes_no import type_standard_answers
 from parley.records import Value
+from parley.results import Rule
 from parley.rooms.config import (
     CONCURRENT_TWINS,
     DEBATE_TOKENS,
@@ -39,7 +40,6 @@ from parley.rooms.lifecycle import check_deadline
 from parley.schedule import Period
 from parley.text.words import find_duplicate
 from parley.topics import find_topics
-from parley.verdicts import Rule
 
 MAX_QUESTION_LENGTH = 2000
 MAX_NAME_LENGTH = 60

@@ -6,8 +6,8 @@ from heapq import merge
 from negotiation.changes_of_mind import announce_changes
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader, Visibility
-from parley.arguments import Comment
 from parley.debate import MEDIATOR
+from parley.messages import Message
 from parley.options import derive_option_id
 from parley.public.conversation import Remark, Wording
 from parley.public.moves import PublicArgument, PublicMove
@@ -40,11 +40,11 @@ class Conversation:
         shown = {each.id for each in ordered}
         return [each.replace(replies_to=[id for id in each.replies_to if id in shown]) for each in ordered]
 
-    def shows_comment(self, comment: Comment) -> bool:
+    def shows_comment(self, comment: Message) -> bool:
         """Return whether the reader may see a comment. Somebody who has left still sees their own."""
         return self._reader.insider or comment.person == self._reader.person
 
-    def publish_comment(self, comment: Comment) -> Remark:
+    def publish_comment(self, comment: Message) -> Remark:
         """Return a comment or position, without its content if it has been withdrawn."""
         if comment.id in self._withdrawn:
             comment = comment.replace(is_withdrawn=True)
@@ -88,13 +88,13 @@ class Conversation:
             replies_to=argument.replies_to,
         )
 
-    def _list_comments(self) -> Iterator[Comment]:
+    def _list_comments(self) -> Iterator[Message]:
         """Yield all comments but the positions that a later one has replaced."""
         listed = self._withdrawn.union(each.id for each in self._config.proposal.comments)
-        return (each for each in self._history.get_submissions().select(Comment) if each.id in listed)
+        return (each for each in self._history.get_submissions().select(Message) if each.id in listed)
 
 
-def publish_comment(comment: Comment, label: str, reader: str | None) -> Remark:
+def publish_comment(comment: Message, label: str, reader: str | None) -> Remark:
     """Return a comment of a room or project under its author's name `label`, for the person with the ID `reader`."""
     remark = Remark(
         id=comment.id,

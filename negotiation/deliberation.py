@@ -18,9 +18,9 @@ from negotiation.options.amendments import add_candidates, list_amendable
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import resolve_package
 from negotiation.people.approvals import Approvals
-from negotiation.people.mandate import Mandate
+from negotiation.people.mandate import OwnVote
 from negotiation.state import RoundRecord
-from parley.ballots import Move, ProposalVersion, SealedBallot, SealedPosition
+from parley.ballots import Ballot, CountedBallot, Move, ProposalVersion
 from parley.cost import Cost, collect_costs
 from parley.debate import MAX_MOVES_PER_TURN, MEDIATOR, DebateView, MoveRejected, Speech, Stage, Turn
 from parley.disclosure import anonymise_move
@@ -49,11 +49,11 @@ class Deliberation:
     journal: RoomJournal
     config: RoomConfig
     participants: Mapping[str, Participant]
-    mandates: Mapping[str, Mandate]
+    mandates: Mapping[str, OwnVote]
     mediator: Mediator
     deadline: RoundDeadline
     proposal: Proposal
-    positions: Mapping[str, SealedPosition]
+    positions: Mapping[str, Ballot]
     standing: Standing
 
     async def run(self, runner: DebateRunner) -> bool:
@@ -157,12 +157,12 @@ class Deliberation:
     def _awaits_opinions(self) -> bool:
         """Whether most people have no known opinion on the organiser's list, which leaves nothing to mediate."""
         ballots = self.standing.ballots.values()
-        silent = sum(not any(each.is_clear for each in ballot.stances) for ballot in ballots)
+        silent = sum(not any(each.is_clear for each in ballot.ratings) for ballot in ballots)
         may_settle = self.config.wait_for_people or not self.standing.is_deadlocked
         return may_settle and not self.config.proposal.open_issues and 2 * silent >= len(ballots)
 
     @cached_property
-    def _ballots(self) -> Mapping[str, SealedBallot]:
+    def _ballots(self) -> Mapping[str, CountedBallot]:
         """The ballots of those who debate."""
         return {person: self.standing.ballots[person] for person in self._present[:MAX_SPEAKERS]}
 
@@ -171,7 +171,7 @@ class Deliberation:
         """The twins that could debate: first those with news, then those with an argument, and otherwise by lot."""
 
         def rank(person: str) -> tuple[bool, bool, UUID]:
-            position = self.positions.get(person) or SealedPosition(person=person)
+            position = self.positions.get(person) or Ballot(person=person)
             return not position.has_news, not position.has_argument, derive_id("speaker", self.config.seed, person)
 
         return sorted(self.standing.ballots.keys() & self.participants.keys(), key=rank)
@@ -253,11 +253,11 @@ class Deliberation:
             return Speech(moves=tuple(restate)) if restate else await self._call_mediator(view)
         is_present = speaker in self.participants and speaker in self.standing.ballots
         if is_present and ("debate", speaker) not in self._record.absences:
-            stances = self.positions[speaker].stances if speaker in self.positions else ()
+            ratings = self.positions[speaker].ratings if speaker in self.positions else ()
             turn = Turn(
                 **dict(view),
                 ballot=self.standing.ballots[speaker],
-                stances=stances,
+                ratings=ratings,
                 stage=stage,
                 restate=tuple(restate),
             )

@@ -3,11 +3,11 @@
 from negotiation.mediation.standing import Standing
 from negotiation.options.amendments import list_amendable
 from negotiation.state import RoomHistory
-from parley.arguments import Comment
 from parley.context_checks import fill_shortlists
 from parley.drafts import DraftTopic, PositionDraft, split_lines
 from parley.errors import RequestError
 from parley.identity import derive_id
+from parley.messages import Message
 from parley.questions.base import ListIssue
 
 _MAX_ALTERNATIVES = 3  # from one person, to a list that the organiser gave
@@ -42,12 +42,12 @@ def _has_been_deadlocked(history: RoomHistory) -> bool:
         is_shown = (record.is_unsealed or record.tally) and not history.is_withheld(record)
         if not (config.has_debate and is_shown) or history.get_submissions(record).version != version:
             continue
-        if Standing(config, record.options, record.sealed_ballots).is_deadlocked:
+        if Standing(config, record.options, record.counted).is_deadlocked:
             return True
     return False
 
 
-def find_position(history: RoomHistory, person: str) -> Comment | None:
+def find_position(history: RoomHistory, person: str) -> Message | None:
     """Return the position that a person has sent, unless they have withdrawn it."""
     comments = history.get_config().proposal.comments
     return next((each for each in comments if each.is_position and each.person == person), None)
@@ -72,7 +72,7 @@ def choose_text(history: RoomHistory, person: str, edited: str | None, draft: Po
     return draft.text
 
 
-def build_position(history: RoomHistory, person: str, text: str, draft: PositionDraft) -> Comment:
+def build_position(history: RoomHistory, person: str, text: str, draft: PositionDraft) -> Message:
     """Return the position with this text. If nothing has changed, it is the one that the person has already sent.
 
     It releases the entries of `draft`, and of the position that it replaces, whose whole line is in the text.
@@ -86,8 +86,8 @@ def build_position(history: RoomHistory, person: str, text: str, draft: Position
         stated += last.released
         evidence.update(last.evidence)
     released = {each.id: each for each in stated if each.text in lines}
-    room, earlier = history.get_config().proposal.room, len(history.get_submissions().select(Comment))
-    position = Comment(
+    room, earlier = history.get_config().proposal.room, len(history.get_submissions().select(Message))
+    position = Message(
         id=str(derive_id("position", room, person, str(earlier), text)),
         person=person,
         text=text,

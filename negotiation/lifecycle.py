@@ -14,10 +14,11 @@ from negotiation.outcomes.conflicts import is_current
 from negotiation.outcomes.turnout import has_doubted_vote
 from negotiation.people.participation import can_leave
 from negotiation.state import RoomHistory
-from parley.arguments import Comment, Withdrawal
 from parley.errors import RequestError
 from parley.identity import is_pseudonym
+from parley.messages import Message, Withdrawal
 from parley.outcomes import Question
+from parley.results import Result
 from parley.rooms.lifecycle import CloseReason
 from parley.rooms.submissions import (
     CloseRequested,
@@ -32,12 +33,11 @@ from parley.rooms.submissions import (
     Submission,
     Vote,
 )
-from parley.verdicts import Verdict
 
 _HOW_TO_REOPEN = "Reopen it first, or ask its organiser to. If its result is not possible for you, tell your twin why."
 
 
-def find_close_reason(history: RoomHistory, verdict: Verdict, members: Collection[str]) -> CloseReason | None:
+def find_close_reason(history: RoomHistory, verdict: Result, members: Collection[str]) -> CloseReason | None:
     """Return why `verdict`, the result of the current round, closes the room. None: the room stays open.
 
     Only `members`, who have access to the room, are awaited.
@@ -57,7 +57,7 @@ def find_close_reason(history: RoomHistory, verdict: Verdict, members: Collectio
     return "answered" if _has_all_answers(history, verdict, members) else None
 
 
-def _has_all_answers(history: RoomHistory, verdict: Verdict, members: Collection[str]) -> bool:
+def _has_all_answers(history: RoomHistory, verdict: Result, members: Collection[str]) -> bool:
     """A reopened room does not wait for its turnout a second time."""
     reopenings = history.list_since_closing(Reopened)
     if reopenings:
@@ -67,7 +67,7 @@ def _has_all_answers(history: RoomHistory, verdict: Verdict, members: Collection
     )
 
 
-def list_lasting_questions(verdict: Verdict, closed_by: CloseReason) -> list[Question]:
+def list_lasting_questions(verdict: Result, closed_by: CloseReason) -> list[Question]:
     """Return the questions that stay open when a verdict closes its room. An answer to one reopens the room.
 
     Where people had their chance to answer, those are only the questions on which the outcome rests.
@@ -94,7 +94,7 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
         return []
     if isinstance(submission, CloseRequested) and submission.accept is not None:
         _check_acceptable(history, submission.accept)
-    if isinstance(submission, Comment) and submission.is_position:
+    if isinstance(submission, Message) and submission.is_position:
         return _admit_position(history, submission, now)
     match history.status:
         case "draft":
@@ -109,7 +109,7 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
             raise RequestError("The room was cancelled.", 409, "Open a new one.")
 
 
-def _admit_position(history: RoomHistory, position: Comment, now: datetime) -> list[Submission]:
+def _admit_position(history: RoomHistory, position: Message, now: datetime) -> list[Submission]:
     if not takes_position(history, position.person, now):
         raise RequestError("The room takes no position from you now.", 409, "Send it while the room is open.")
     if history.status == "closed":

@@ -9,7 +9,7 @@ from negotiation.state import RoomHistory, RoundRecord
 from negotiation.tally.plans import find_acceptance
 from negotiation.view import RoundView
 from negotiation.visibility import Visibility
-from parley.ballots import ObjectionKind, SealedBallot, SealedPosition, SealedStance
+from parley.ballots import Ballot, CountedBallot, ObjectionKind, Rating
 from parley.context import describe_checks
 from parley.options import NO_OPINION
 from parley.plan_findings import PlanAdvice
@@ -26,7 +26,7 @@ from parley.public.plans import (
 )
 from parley.public.verdicts import PublicVerdict
 from parley.questions.plan import Plan
-from parley.verdicts import Verdict
+from parley.results import Result
 
 _KINDS: dict[str, ObjectionKind] = {"constraint": "violated", "unavailable": "unavailable", "opposed": "dislike"}
 
@@ -42,10 +42,10 @@ def build_review(history: RoomHistory, record: RoundRecord, published: RoundView
     if verdict is None:
         return review
     shown = published.publish_verdict(verdict)
-    if not record.sealed_ballots:
+    if not record.counted:
         return review.replace(explanation=_explain(shown))
 
-    positions = dict[str, SealedPosition]()
+    positions = dict[str, Ballot]()
     for each in history.rounds[: record.number]:
         positions |= each.positions
     dossier, advice = Dossier(published.visibility, positions, verdict), _find_advice(published.visibility, verdict)
@@ -63,7 +63,7 @@ def build_review(history: RoomHistory, record: RoundRecord, published: RoundView
     )
 
 
-def _find_status(history: RoomHistory, verdict: Verdict | None) -> PlanStatus:
+def _find_status(history: RoomHistory, verdict: Result | None) -> PlanStatus:
     if not history.is_settled:
         return "in_review"
     if verdict is None or verdict.outcome in ("no_opinion", "incomplete"):
@@ -80,7 +80,7 @@ def _explain(verdict: PublicVerdict) -> str:
     return " ".join(dict.fromkeys([*summary, *describe_checks(verdict.context)]))
 
 
-def _find_advice(visibility: Visibility, verdict: Verdict) -> PlanAdvice | None:
+def _find_advice(visibility: Visibility, verdict: Result) -> PlanAdvice | None:
     """Return what the LLM wrote if the reader may still see all that it read, whatever it has cited."""
     advised = visibility.record.advised
     if advised is None or advised.advice is None or not visibility.shows_prose:
@@ -109,7 +109,7 @@ def _list_omissions(dossier: Dossier, advice: PlanAdvice) -> Iterator[Omission]:
 
 
 def _build_response(person: str, dossier: Dossier, visibility: Visibility, verdict: PublicVerdict) -> TwinResponse:
-    ballot = visibility.record.sealed_ballots.get(person)
+    ballot = visibility.record.counted.get(person)
     if not visibility.names(person) or (ballot and not visibility.shows(person)):
         return TwinResponse(person=person, response="secret")
     is_asked = any(each.person == person for each in verdict.questions)
@@ -121,20 +121,20 @@ def _build_response(person: str, dossier: Dossier, visibility: Visibility, verdi
 
 
 def _classify(
-    ballot: SealedBallot, stance: SealedStance | None, objections: Sequence[PublicObjection], plan: Plan
+    ballot: CountedBallot, rating: Rating | None, objections: Sequence[PublicObjection], plan: Plan
 ) -> ResponseKind:
-    """`stance` is None if the project's context took the plan off the ballot."""
+    """`rating` is None if the project's context took the plan off the ballot."""
     decisive = [each for each in objections if each.kind != "unknown"]
     if decisive:
         leaves_nothing = len({each.item for each in decisive}) == len(plan.items) > 1
         return "accept_if" if all(each.change for each in decisive) and not leaves_nothing else "reject"
-    if stance is None:
+    if rating is None:
         return "unknown" if objections else "no_opinion"
-    if stance.veto or (ballot.own and ballot.choice != stance.option):
+    if rating.veto or (ballot.own and ballot.choice != rating.option):
         return "reject"
-    if stance.unknown_constraints:
+    if rating.unknown_constraints:
         return "unknown"
-    return "accept" if stance.is_clear and stance.score > NO_OPINION else "no_opinion"
+    return "accept" if rating.is_clear and rating.score > NO_OPINION else "no_opinion"
 
 
 def _write_report(findings: Sequence[ItemFinding], omissions: Sequence[Omission], proposal: Proposal) -> Iterator[str]:

@@ -35,18 +35,18 @@ from negotiation.round_context import ProjectRecords, RoundContext
 from negotiation.state import RoomHistory
 from negotiation.tally.certificate import build_blank_certificate
 from negotiation.withdrawal.permissions import PermissionResolver, load_taken_back
-from parley.arguments import Withdrawal
 from parley.ballots import Absence
 from parley.debate import StopReason
 from parley.errors import BookingConflict, ClosingConflict, Fenced, RequestError, TwinError
-from parley.events.room import RecordWritten, RoundFailed, Submitted, VerdictReached
+from parley.events.room import RecordWritten, ResultReached, RoundFailed, Submitted
 from parley.identity import is_pseudonym
 from parley.llm.deadline import limit_llm_time
+from parley.messages import Withdrawal
 from parley.ports import Participant
 from parley.processes import ServerFailed
+from parley.results import Result
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import CountRetried, DeadlinePassed, Left, Reopened
-from parley.verdicts import Verdict
 
 log = logging.getLogger(__name__)
 
@@ -113,7 +113,7 @@ class Room:
         self._context = RoundContext(journal, project)
         self._mediator = mediator or OfflineMediator()
 
-    async def run(self) -> Verdict:
+    async def run(self) -> Result:
         """Resume the room from its journal, count what is new, and return its latest verdict. It may still be open.
 
         An unexpected exception is journalled and raised. Its third occurrence ends the round as `failed`.
@@ -227,7 +227,7 @@ class Room:
 
     async def _abort(self, failure: RoundFailed) -> None:
         """Record a `failed` verdict, without the twins' memories if building those is what fails."""
-        voted = len(self._journal.history.current.sealed_ballots)
+        voted = len(self._journal.history.current.counted)
         try:
             absences = list(self._journal.history.current.absences.values())
             await self._commit_verdict(_build_aborted_verdict(self._config, failure, absences, voted))
@@ -281,7 +281,7 @@ class Room:
                 what_to_do="use another room ID; a room's configuration cannot be changed",
             )
 
-    async def _commit_verdict(self, verdict: Verdict, *, with_memories: bool = True) -> None:
+    async def _commit_verdict(self, verdict: Result, *, with_memories: bool = True) -> None:
         """Write the verdict. One that closes the room commits together with its bookings and the twins' memories.
 
         Raises:
@@ -291,14 +291,14 @@ class Room:
         closed_by = find_close_reason(history, verdict, self._participants)
         if closed_by is None:
             verdict = verdict.replace(questions=keep_most_urgent(verdict.interim_questions))
-            await self._journal.write(VerdictReached(round=record.number, verdict=verdict))
+            await self._journal.write(ResultReached(round=record.number, verdict=verdict))
             return
         final = verdict.replace(questions=keep_most_urgent(list_lasting_questions(verdict, closed_by)))
         related = book_verdict(history, final, self._participants)
         if with_memories:
             related += build_verdict_memories(history, final, self._participants)
         has_words = history.get_config().proposal.comments or any(move.argument for move in record.moves)
-        closing = VerdictReached(
+        closing = ResultReached(
             round=record.number,
             verdict=final,
             closed_by=closed_by,
@@ -337,16 +337,16 @@ def _describe_failure(error: Exception) -> RoundFailed:
 
 def _build_aborted_verdict(
     config: RoomConfig, failure: RoundFailed, absences: Sequence[Absence], present: int
-) -> Verdict:
+) -> Result:
     explanation = (
         f"Nothing was decided: the room failed {MAX_FAILURES} times in the same way ({failure.code}, {failure.error}) "
         "and was stopped. See the server log, or ask again with fewer issues or options."
     )
     certificate = build_blank_certificate(config, absences, present)
-    return Verdict(outcome="failed", winner=None, explanation=explanation, certificate=certificate)
+    return Result(outcome="failed", winner=None, explanation=explanation, certificate=certificate)
 
 
-def _build_cancellation(config: RoomConfig) -> Verdict:
+def _build_cancellation(config: RoomConfig) -> Result:
     """Build the verdict of a cancelled room. It replaces any earlier decision."""
     certificate = build_blank_certificate(config, (), 0)
-    return Verdict(outcome="cancelled", winner=None, explanation="The room was cancelled.", certificate=certificate)
+    return Result(outcome="cancelled", winner=None, explanation="The room was cancelled.", certificate=certificate)

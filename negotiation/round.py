@@ -27,24 +27,24 @@ from negotiation.outcomes.changes import can_recount_incrementally
 from negotiation.outcomes.conclusion import RoundReport, build_verdict
 from negotiation.outcomes.turnout import count_turnout
 from negotiation.parsing.offline.completion import complete_proposal
-from negotiation.people.mandate import build_mandates, infer_ballot
+from negotiation.people.mandate import build_own_votes, infer_ballot
 from negotiation.people.recall import recall_position, uphold_vetoes
 from negotiation.round_context import RoundContext
 from negotiation.tally.certificate import tally_ballots
 from negotiation.tally.inputs import TallyInput
-from negotiation.validation import admit_position, admit_stance, list_labels, validate_ballot, validate_candidates
-from parley.ballots import SealedBallot, SealedCandidates, SealedPosition, TwinPhase
+from negotiation.validation import admit_position, admit_rating, list_labels, validate_ballot, validate_candidates
+from parley.ballots import Ballot, CountedBallot, SealedCandidates, TwinPhase
 from parley.batching import BATCH_SIZE
 from parley.context_checks import fill_shortlists
-from parley.disclosure import list_stances
+from parley.disclosure import list_ratings
 from parley.errors import VoteError
 from parley.events.room import (
     BallotCast,
+    BallotCounted,
     BallotsUnsealed,
     CandidatesParsed,
     CandidatesProposed,
     PoolBuilt,
-    PositionTaken,
     RoomEvent,
     VotesTallied,
 )
@@ -52,8 +52,8 @@ from parley.llm.deadline import get_llm_time
 from parley.options import Option, make_option
 from parley.ports import Participant
 from parley.proposals import Proposal
+from parley.results import Result
 from parley.rooms.pool import Pool
-from parley.verdicts import Verdict
 
 
 async def _ask_all(people: Sequence[str], ask: Callable[[str], Coroutine[Any, Any, None]], at_once: int) -> None:
@@ -89,11 +89,11 @@ class VotingRound:
         self._config = config = journal.history.get_config(self._record)
         self._participants = {who: participants[who] for who in config.proposal.participants if who in participants}
         self._submissions = journal.history.get_submissions(self._record)
-        self._mandates = build_mandates(config.veto_holders, config, self._submissions)
+        self._mandates = build_own_votes(config.veto_holders, config, self._submissions)
         llm_time = get_llm_time()
         self._deadline = RoundDeadline(config.answer_s, config.deadline_s if llm_time is None else llm_time)
 
-    async def run(self) -> Verdict:
+    async def run(self) -> Result:
         """Run the remaining phases and return the verdict, which the room then commits.
 
         Raises:
@@ -126,13 +126,13 @@ class VotingRound:
             proposal,
             positions,
             pool.options,
-            _sort_by_person(self._record.sealed_ballots),
+            _sort_by_person(self._record.counted),
             exact=pool.exact,
             tasks=pool.tasks,
             now=self._journal.clock.now(),
         )
 
-    def _apply_mandates(self, twins: Mapping[str, SealedPosition], proposal: Proposal) -> dict[str, SealedPosition]:
+    def _apply_mandates(self, twins: Mapping[str, Ballot], proposal: Proposal) -> dict[str, Ballot]:
         """Somebody who was removed and has no veto leaves no trace in the count."""
         positions = {}
         for person, original in twins.items():
@@ -141,13 +141,13 @@ class VotingRound:
                 positions[person] = position
         return positions
 
-    def _may_veto(self, position: SealedPosition) -> bool:
+    def _may_veto(self, position: Ballot) -> bool:
         """Return whether the person vetoes a candidate, or has ever vetoed a whole option."""
-        stances = list(list_stances(position))
+        ratings = list(list_ratings(position))
         for record in self._journal.history.ballot_records:
-            if position.person in record.sealed_ballots:
-                stances += record.sealed_ballots[position.person].stances
-        return any(stance.veto for stance in stances)
+            if position.person in record.counted:
+                ratings += record.counted[position.person].ratings
+        return any(rating.veto for rating in ratings)
 
     async def _deliberate(self, inputs: TallyInput) -> bool:
         """Hold the debate, if the room has one, and return whether it changed the proposal."""
@@ -221,34 +221,32 @@ class VotingRound:
         if parsed != self._record.parsed:
             await self._journal.write(CandidatesParsed(issues=parsed))
 
-    async def _collect_positions(self, proposal: Proposal) -> Mapping[str, SealedPosition]:
-        """Return everybody's stances on the candidates, by person."""
+    async def _collect_positions(self, proposal: Proposal) -> Mapping[str, Ballot]:
+        """Return everybody's ratings on the candidates, by person."""
         if not proposal.issues:
             proposed = _sort_by_person(self._record.candidates)
             return {
-                x.person: SealedPosition(
-                    person=x.person, importing=x.importing, llm_failure=x.llm_failure, secret=x.secret
-                )
+                x.person: Ballot(person=x.person, importing=x.importing, llm_failure=x.llm_failure, secret=x.secret)
                 for x in proposed
             }
         names = list_labels(proposal)
 
-        async def ask(person: str) -> PositionTaken:
+        async def ask(person: str) -> BallotCast:
             position = await call_twin(person, self._get_participant(person).take_position(proposal), self._deadline)
             admitted = admit_position(position, person, proposal, names)
-            return PositionTaken(position=uphold_vetoes(admitted, self._submissions, proposal))
+            return BallotCast(position=uphold_vetoes(admitted, self._submissions, proposal))
 
         await self._collect("positions", self._record.positions, ask)
         voters = [person for person, mandate in self._mandates.items() if mandate.has_input]
-        self._mandates |= build_mandates(voters, self._config, self._submissions)  # a vote may precede its position
+        self._mandates |= build_own_votes(voters, self._config, self._submissions)  # a vote may precede its position
         positions = dict(self._record.positions)
         for person in self._mandates.keys() - positions.keys():
             recalled = recall_position(person, self._submissions, proposal)
             if recalled or self._mandates[person].has_input:
-                positions[person] = recalled or SealedPosition(person=person, secret=True)
+                positions[person] = recalled or Ballot(person=person, secret=True)
         return {person: positions[person] for person in sorted(positions) if person in self._mandates}
 
-    async def _build_pool(self, proposal: Proposal, positions: Mapping[str, SealedPosition]) -> Pool:
+    async def _build_pool(self, proposal: Proposal, positions: Mapping[str, Ballot]) -> Pool:
         if self._record.pool:
             return self._record.pool
         pool = Pool(options=())
@@ -261,12 +259,12 @@ class VotingRound:
         await self._journal.write(PoolBuilt(pool=pool))
         return pool
 
-    async def _collect_ballots(self, proposal: Proposal, pool: Pool, positions: Mapping[str, SealedPosition]) -> None:
+    async def _collect_ballots(self, proposal: Proposal, pool: Pool, positions: Mapping[str, Ballot]) -> None:
         """Collect ballots concurrently. None is revealed until everybody has voted or is absent."""
         names, opinions = list_labels(proposal, pool.options), Opinions(proposal, positions)
         sets = {issue.name for issue in proposal.issues if issue.picks_several}
 
-        async def ask(person: str) -> BallotCast:
+        async def ask(person: str) -> BallotCounted:
             try:
                 voting = self._get_participant(person).vote(proposal, pool.options)
                 ballot = validate_ballot(await call_twin(person, voting, self._deadline), person, pool.options)
@@ -274,38 +272,38 @@ class VotingRound:
                 if person not in positions or not self._has_stake(positions[person]):
                     raise
                 ballot = self._infer_ballot(person, proposal, pool.options)
-            position = positions.get(person) or SealedPosition(person=person)
+            position = positions.get(person) or Ballot(person=person)
             counted = self._mandates[person].apply_to_ballot(ballot, opinions, pool.options)
-            stored = SealedBallot(
+            stored = CountedBallot(
                 person=person,
-                stances=tuple(admit_stance(each, names, is_secret=self._config.is_secret) for each in counted.stances),
+                ratings=tuple(admit_rating(each, names, is_secret=self._config.is_secret) for each in counted.ratings),
                 predicted=counted.predicted,
                 own=counted.own,
-                members=tuple(each for each in position.stances if each.issue in sets),
+                members=tuple(each for each in position.ratings if each.issue in sets),
                 secret=ballot.secret or position.secret,
             )
-            return BallotCast(ballot=stored)
+            return BallotCounted(ballot=stored)
 
         removed = [person for person in self._config.removed if person in positions]
-        await self._collect("ballots", self._record.sealed_ballots, ask, [*proposal.participants, *removed])
+        await self._collect("ballots", self._record.counted, ask, [*proposal.participants, *removed])
 
-    def _has_stake(self, position: SealedPosition) -> bool:
+    def _has_stake(self, position: Ballot) -> bool:
         """Return whether the person has a veto, has voted directly, or has a ballot in any round."""
         person, records = position.person, self._journal.history.ballot_records
         if self._mandates[person].has_input or self._may_veto(position):
             return True
-        return any(person in each.sealed_ballots for each in records)
+        return any(person in each.counted for each in records)
 
-    def _infer_ballot(self, person: str, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
+    def _infer_ballot(self, person: str, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
         """Only the twin can check several parts together, such as a day with an hour, so those stay in doubt."""
-        position = recall_position(person, self._submissions, proposal) or SealedPosition(person=person)
+        position = recall_position(person, self._submissions, proposal) or Ballot(person=person)
         opinions = Opinions(proposal, {person: position})
-        ballot = infer_ballot(person, opinions, options, self._journal.history.list_cast_stances(person, options))
+        ballot = infer_ballot(person, opinions, options, self._journal.history.list_cast_ratings(person, options))
         if all(len(option.parts) == 1 for option in options):
             return ballot
-        return ballot.replace(stances=[each.add_unknown_constraints(["absent"]) for each in ballot.stances])
+        return ballot.replace(ratings=[each.add_unknown_constraints(["absent"]) for each in ballot.ratings])
 
-    async def _tally(self, inputs: TallyInput) -> Verdict:
+    async def _tally(self, inputs: TallyInput) -> Result:
         if self._record.tally:
             return self._record.tally
         inputs = replace(inputs, now=self._journal.clock.now())

@@ -16,10 +16,10 @@ from parley.context import UNCHECKED_DECISIONS, ContextSource, DecisionSource, P
 from parley.context_checks import list_violations
 from parley.events.room import ContextRead, Submitted
 from parley.proposals import Proposal
+from parley.results import Result
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import ContextChanged, CountRetried
 from parley.text.words import fold_text
-from parley.verdicts import Verdict
 
 _MAX_CLOSING_READINGS = 3
 _closing_locks = WeakValueDictionary[str, asyncio.Lock]()
@@ -66,7 +66,7 @@ class RoundContext:
             await self._write(_update_precedents(context, kept, sources))
 
     @asynccontextmanager
-    async def check_decisions(self, verdict: Verdict) -> AsyncGenerator[None]:
+    async def check_decisions(self, verdict: Result) -> AsyncGenerator[None]:
         """Take in what other rooms have decided during the round, before the block commits its verdict.
 
         A project's rooms in this process take turns, so that the second of two contradicting ones sees the first.
@@ -92,7 +92,7 @@ class RoundContext:
             await self._catch_up(reader, sources, verdict)
             readings_left -= 1
 
-    async def _catch_up(self, reader: ContextReader, sources: Sequence[ContextSource], verdict: Verdict) -> None:
+    async def _catch_up(self, reader: ContextReader, sources: Sequence[ContextSource], verdict: Result) -> None:
         history = self.journal.history
         config = history.get_config(history.current)
         context = config.proposal.project_context
@@ -120,7 +120,7 @@ class RoundContext:
         ):
             await self._write(await self.project.reader.judge_new_options(history.merge_candidates(history.current)))
 
-    async def advise_on_plan(self, verdict: Verdict) -> None:
+    async def advise_on_plan(self, verdict: Result) -> None:
         """Journal an LLM's changes and additions to a plan, given the count's `verdict`."""
         history, model = self.journal.history, self.project.reader.model if self.project else None
         if model and history.get_config().proposal.plan and history.current.advised is None:

@@ -15,15 +15,14 @@ from negotiation.options.candidates import fill_open_issues
 from negotiation.people.consent import ConsentLog
 from negotiation.people.participation import apply_submissions
 from negotiation.people.submissions import Submissions
-from parley.arguments import Comment, Withdrawal
 from parley.ballots import (
     Absence,
+    Ballot,
+    CountedBallot,
     Move,
     ProposalVersion,
-    SealedBallot,
+    Rating,
     SealedCandidates,
-    SealedPosition,
-    SealedStance,
     TwinPhase,
 )
 from parley.context import ProjectContext
@@ -32,6 +31,7 @@ from parley.errors import LlmFailure
 from parley.events.room import (
     ActionRecorded,
     BallotCast,
+    BallotCounted,
     BallotsUnsealed,
     CandidatesParsed,
     CandidatesProposed,
@@ -40,9 +40,9 @@ from parley.events.room import (
     MoveMade,
     PlanAdvised,
     PoolBuilt,
-    PositionTaken,
     ProposalAmended,
     RecordWritten,
+    ResultReached,
     RoomEvent,
     RoomOpened,
     RoundFailed,
@@ -52,14 +52,15 @@ from parley.events.room import (
     SupersessionConfirmed,
     TurnTaken,
     TwinAbsent,
-    VerdictReached,
     VotesTallied,
 )
 from parley.journal import Episode
+from parley.messages import Message, Withdrawal
 from parley.options import Option
 from parley.outcomes import Attendance, Awaited, Question
 from parley.proposals import Proposal
 from parley.questions import Issue
+from parley.results import Result
 from parley.rooms.config import RoomConfig
 from parley.rooms.lifecycle import CloseReason, RoomStatus
 from parley.rooms.pool import Pool
@@ -73,7 +74,6 @@ from parley.rooms.submissions import (
     Submission,
     Vote,
 )
-from parley.verdicts import Verdict
 
 RoomPhase = Literal["understanding", "positions", "ballots", "debate", "ratify", "done", "recount"]
 
@@ -115,9 +115,9 @@ class RoundRecord:
     candidates: dict[str, SealedCandidates] = field(default_factory=dict)
     slate: SlateDrafted | None = None
     parsed: tuple[Issue, ...] = ()
-    positions: dict[str, SealedPosition] = field(default_factory=dict)
+    positions: dict[str, Ballot] = field(default_factory=dict)
     pool: Pool | None = None
-    sealed_ballots: dict[str, SealedBallot] = field(default_factory=dict)
+    counted: dict[str, CountedBallot] = field(default_factory=dict)
     is_unsealed: bool = False
     absences: dict[tuple[TwinPhase, str], Absence] = field(default_factory=dict)
 
@@ -129,8 +129,8 @@ class RoundRecord:
     questions: dict[str, Question] = field(default_factory=dict)
     failures: tuple[RoundFailed, ...] = ()
     advised: PlanAdvised | None = None
-    tally: Verdict | None = None
-    verdict_episode: Episode[VerdictReached] | None = None
+    tally: Result | None = None
+    verdict_episode: Episode[ResultReached] | None = None
     written: RecordWritten | None = None
     written_at: int = 0  # a stream version
 
@@ -150,7 +150,7 @@ class RoundRecord:
         return list(self.pool.options) if self.pool else []
 
     @property
-    def verdict(self) -> Verdict | None:
+    def verdict(self) -> Result | None:
         """The round's verdict, or None if it has not reached one."""
         return self.verdict_episode.event.verdict if self.verdict_episode else None
 
@@ -170,19 +170,19 @@ class RoundRecord:
             return "debate"
         return "ballots" if self.pool else "positions"
 
-    def list_answers(self, person: str) -> list[SealedCandidates | SealedPosition | SealedBallot]:
+    def list_answers(self, person: str) -> list[SealedCandidates | Ballot | CountedBallot]:
         """Return what a person's twin sent, on all versions of the proposal."""
-        answers: list[SealedCandidates | SealedPosition | SealedBallot | None] = [self.candidates.get(person)]
+        answers: list[SealedCandidates | Ballot | CountedBallot | None] = [self.candidates.get(person)]
         for record in (*self.earlier, self):
-            answers += [record.positions.get(person), record.sealed_ballots.get(person)]
+            answers += [record.positions.get(person), record.counted.get(person)]
         return [answer for answer in answers if answer is not None]
 
     def list_vetoers(self, option: Option) -> set[str]:
         """Return who vetoed an option. Without a ballot on it, a veto against a part counts."""
-        stances = {who: ballot.find_stance(option.id) for who, ballot in self.sealed_ballots.items()}
-        vetoers = {who for who, stance in stances.items() if stance and stance.veto}
+        ratings = {who: ballot.find_rating(option.id) for who, ballot in self.counted.items()}
+        vetoers = {who for who, rating in ratings.items() if rating and rating.veto}
         for who, position in self.positions.items():
-            if stances.get(who) is None and _vetoes_part(position, option):
+            if ratings.get(who) is None and _vetoes_part(position, option):
                 vetoers.add(who)
         return vetoers
 
@@ -419,14 +419,14 @@ class RoomHistory:
                 added += [(issue.name, x.id) for x in issue.candidates if not filled.find_candidate(issue.name, x.id)]
         return merged.replace(added=added)
 
-    def list_cast_stances(self, person: str, options: Collection[Option]) -> list[SealedStance]:
+    def list_cast_ratings(self, person: str, options: Collection[Option]) -> list[Rating]:
         """Return what a person's ballots said about these options, oldest first, unless one was edited since."""
-        stances: list[SealedStance] = []
+        ratings: list[Rating] = []
         for record in self.ballot_records:
-            if person in record.sealed_ballots:
+            if person in record.counted:
                 unchanged = {option.id for option in record.options if option in options}
-                stances += (each for each in record.sealed_ballots[person].stances if each.option in unchanged)
-        return stances
+                ratings += (each for each in record.counted[person].ratings if each.option in unchanged)
+        return ratings
 
     def find_question(self, id: str) -> Question | None:
         """Return the question with this ID as it was last asked, or None if no round asked it."""
@@ -461,10 +461,10 @@ class RoomHistory:
 
     def _is_input(self, submission: Submission) -> bool:
         match submission:
-            case Comment():
+            case Message():
                 return submission.is_position
             case Withdrawal(remark=id):  # nothing rests on a comment that no round has read
-                return not any(isinstance(each, Comment) and each.id == id for each in self._list_new_submissions())
+                return not any(isinstance(each, Message) and each.id == id for each in self._list_new_submissions())
             case _:
                 return True
 
@@ -472,7 +472,7 @@ class RoomHistory:
         config = self.get_config()
         if config.is_secret or not config.has_debate:
             return False
-        own = [each for each in self.get_submissions().select(Comment) if each.person == submission.person]
+        own = [each for each in self.get_submissions().select(Message) if each.person == submission.person]
         return any(each is submission for each in own[:MAX_ANSWERED_COMMENTS])
 
     def _find_offer(self, option: str, before_version: int) -> Attendance | None:
@@ -512,12 +512,12 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
             record.slate = event
         case CandidatesParsed(issues=issues):
             record.parsed = issues
-        case PositionTaken(position=position):
+        case BallotCast(position=position):
             record.positions[position.person] = position
         case PoolBuilt(pool=pool):
             record.pool = pool
-        case BallotCast(ballot=ballot):
-            record.sealed_ballots[ballot.person] = ballot
+        case BallotCounted(ballot=ballot):
+            record.counted[ballot.person] = ballot
         case TwinAbsent(absence=absence):
             record.absences[absence.phase, absence.person] = absence
         case BallotsUnsealed():
@@ -536,8 +536,8 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
             record.tally = verdict
         case RoundFailed():
             record.failures += (event,)
-        case VerdictReached(verdict=verdict):
-            record.verdict_episode = episode.narrow(VerdictReached)
+        case ResultReached(verdict=verdict):
+            record.verdict_episode = episode.narrow(ResultReached)
             record.questions |= {each.id: each for each in verdict.questions}
         case PlanAdvised():
             record.advised = event
@@ -549,7 +549,7 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
             pass
         case Submitted(submission=submission):
             history.submissions.append(episode.narrow(Submitted))
-            if isinstance(submission, Comment):
+            if isinstance(submission, Message):
                 history.said_at[submission.id] = episode.version
         case RoundStarted():
             history.rounds.append(_begin_round(history, event, episode.version))
@@ -563,7 +563,7 @@ def _advance_status(history: RoomHistory, episode: Episode) -> None:
             history.status, history.open_since = "open", episode.occurred_at
         case "closed", Submitted(submission=Reopened()):
             history.status, history.open_since = "open", episode.occurred_at
-        case "open", VerdictReached(closed_by=str()):
+        case "open", ResultReached(closed_by=str()):
             history.status = "closed"
         case _, Submitted(submission=RoomCancelled()):
             history.status = "cancelled"
@@ -574,7 +574,7 @@ def _begin_version(record: RoundRecord, version: ProposalVersion, first_event: i
     record.earlier = [*record.earlier, replace(record, questions=dict(record.questions))]
     record.first_event = first_event
     record.versions += (version,)
-    record.positions, record.sealed_ballots = {}, {}
+    record.positions, record.counted = {}, {}
     record.pool = None
     record.is_unsealed = record.is_debated = False
     record.parsed = ()
@@ -602,8 +602,8 @@ def _begin_round(history: RoomHistory, event: RoundStarted, first_event: int) ->
     )
 
 
-def _vetoes_part(position: SealedPosition, option: Option) -> bool:
-    for issue in position.stances:
-        if any(stance.veto and (issue.issue, stance.option) in option.parts for stance in issue.stances):
+def _vetoes_part(position: Ballot, option: Option) -> bool:
+    for issue in position.ratings:
+        if any(rating.veto and (issue.issue, rating.option) in option.parts for rating in issue.ratings):
             return True
     return False

@@ -7,7 +7,7 @@ secret poll no reasons.
 import re
 from collections.abc import Collection, Iterable, Sequence
 
-from parley.ballots import IssueStance, SealedBallot, SealedCandidates, SealedPosition, SealedStance, Veto
+from parley.ballots import Ballot, CountedBallot, IssueRatings, Rating, SealedCandidates, Veto
 from parley.disclosure import UNNAMED_REASON
 from parley.errors import VoteError
 from parley.options import Candidate, Option
@@ -21,10 +21,8 @@ _GENERIC_VETO = {"dealbreaker": UNNAMED_REASON, "calendar": "not free then"}
 _GENERIC_UNKNOWN = ("whether it is possible",)  # enough for the room to ask the person
 
 
-def admit_position(
-    position: SealedPosition, person: str, proposal: Proposal, labels: Collection[str]
-) -> SealedPosition:
-    """Return the position to store, without stances on unknown candidates or with malformed evidence IDs.
+def admit_position(position: Ballot, person: str, proposal: Proposal, labels: Collection[str]) -> Ballot:
+    """Return the position to store, without ratings on unknown candidates or with malformed evidence IDs.
 
     Args:
         position: What the twin sent.
@@ -38,15 +36,15 @@ def admit_position(
     if position.person != person:
         raise VoteError(f"{person} answered in the name of {position.person}")
     issues = {issue.name: issue for issue in proposal.issues if issue.concerns(person)}
-    admitted: dict[str, IssueStance] = {}
-    for sent in position.stances:
+    admitted: dict[str, IssueRatings] = {}
+    for sent in position.ratings:
         if sent.issue in issues:
-            known = _keep_known_stances(sent.stances, issues[sent.issue])
-            stances = tuple(admit_stance(each, labels, is_secret=proposal.is_secret) for each in known)
-            admitted[sent.issue] = IssueStance(issue=sent.issue, stances=stances)
-    return SealedPosition(
+            known = _keep_known_ratings(sent.ratings, issues[sent.issue])
+            ratings = tuple(admit_rating(each, labels, is_secret=proposal.is_secret) for each in known)
+            admitted[sent.issue] = IssueRatings(issue=sent.issue, ratings=ratings)
+    return Ballot(
         person=person,
-        stances=tuple(admitted.values()),
+        ratings=tuple(admitted.values()),
         proposals=position.proposals,
         importance=position.importance,
         hours=position.hours,
@@ -71,14 +69,14 @@ def admit_position(
     )
 
 
-def _keep_known_stances(stances: Iterable[SealedStance], issue: Issue) -> Iterable[SealedStance]:
+def _keep_known_ratings(ratings: Iterable[Rating], issue: Issue) -> Iterable[Rating]:
     known = {candidate.id for candidate in issue.candidates}
-    valid = (each for each in stances if each.option in known and all(map(is_evidence_id, _list_cited(each))))
-    return {stance.option: stance for stance in valid}.values()
+    valid = (each for each in ratings if each.option in known and all(map(is_evidence_id, _list_cited(each))))
+    return {rating.option: rating for rating in valid}.values()
 
 
-def _list_cited(stance: SealedStance) -> tuple[str, ...]:
-    return (*stance.evidence, *stance.unknown_constraints, *stance.joint_constraints)
+def _list_cited(rating: Rating) -> tuple[str, ...]:
+    return (*rating.evidence, *rating.unknown_constraints, *rating.joint_constraints)
 
 
 def is_evidence_id(text: str) -> bool:
@@ -115,29 +113,29 @@ def names_participant(candidate: Candidate, proposal: Proposal) -> bool:
     return not first_names.isdisjoint(WORD.findall(candidate.description.replace("'", " ")))
 
 
-def validate_ballot(ballot: SealedBallot, person: str, options: Sequence[Option]) -> SealedBallot:
-    """Check a ballot, and return the fields that a twin may set, with its stances sorted by option ID.
+def validate_ballot(ballot: CountedBallot, person: str, options: Sequence[Option]) -> CountedBallot:
+    """Check a ballot, and return the fields that a twin may set, with its ratings sorted by option ID.
 
     Raises:
-        VoteError: It has the wrong person, lacks exactly one stance per option, or has a malformed evidence ID.
+        VoteError: It has the wrong person, lacks exactly one rating per option, or has a malformed evidence ID.
     """
     shown = {option.id for option in options}
-    given = [stance.option for stance in ballot.stances]
+    given = [rating.option for rating in ballot.ratings]
     if ballot.person != person:
         raise VoteError(f"{person} voted in the name of {ballot.person}")
     if unknown := sorted(set(given) - shown):
-        raise VoteError(f"a stance on {unknown[0]}, which is not an option of this room")
+        raise VoteError(f"a rating on {unknown[0]}, which is not an option of this room")
     if missing := sorted(shown - set(given)):
-        raise VoteError(f"no stance on {len(missing)} of {len(shown)} options")
+        raise VoteError(f"no rating on {len(missing)} of {len(shown)} options")
     if len(given) != len(shown):
-        raise VoteError("two stances on one option")
-    for stance in ballot.stances:
-        if stance.veto is not None and not is_evidence_id(stance.veto.evidence_id):
+        raise VoteError("two ratings on one option")
+    for rating in ballot.ratings:
+        if rating.veto is not None and not is_evidence_id(rating.veto.evidence_id):
             raise VoteError("a veto that cites no evidence")
-        if not all(map(is_evidence_id, _list_cited(stance))):
+        if not all(map(is_evidence_id, _list_cited(rating))):
             raise VoteError("evidence that is not an id")
-    ordered = tuple(sorted(ballot.stances, key=lambda stance: stance.option))
-    return SealedBallot(person=person, stances=ordered, predicted=ballot.predicted, secret=ballot.secret)
+    ordered = tuple(sorted(ballot.ratings, key=lambda rating: rating.option))
+    return CountedBallot(person=person, ratings=ordered, predicted=ballot.predicted, secret=ballot.secret)
 
 
 def sanitize_line(text: str, names: Collection[str] = ()) -> str | None:
@@ -148,35 +146,35 @@ def sanitize_line(text: str, names: Collection[str] = ()) -> str | None:
     return line
 
 
-def admit_stance(stance: SealedStance, labels: Collection[str] = (), *, is_secret: bool = False) -> SealedStance:
-    """Return a stance with only the text that the room may store. A veto without an evidence ID is dropped.
+def admit_rating(rating: Rating, labels: Collection[str] = (), *, is_secret: bool = False) -> Rating:
+    """Return a rating with only the text that the room may store. A veto without an evidence ID is dropped.
 
     Args:
-        stance: The stance as the twin sent it.
+        rating: The rating as the twin sent it.
         labels: The texts that may be quoted.
         is_secret: A secret poll keeps only generic text. Any other room keeps short lines without quotations.
     """
-    reasons, unknowns = (), _GENERIC_UNKNOWN[: len(stance.unknowns)]
+    reasons, unknowns = (), _GENERIC_UNKNOWN[: len(rating.unknowns)]
     if not is_secret:
-        reasons, unknowns = _keep_lines(stance.reasons, labels), _keep_lines(stance.unknowns, labels)
-    veto = stance.veto if stance.veto and is_evidence_id(stance.veto.evidence_id) else None
-    return SealedStance(
-        option=stance.option,
-        score=stance.score,
-        confidence=stance.confidence,
-        basis=stance.basis,
+        reasons, unknowns = _keep_lines(rating.reasons, labels), _keep_lines(rating.unknowns, labels)
+    veto = rating.veto if rating.veto and is_evidence_id(rating.veto.evidence_id) else None
+    return Rating(
+        option=rating.option,
+        score=rating.score,
+        confidence=rating.confidence,
+        basis=rating.basis,
         reasons=reasons,
-        grounds=tuple(each for each in stance.grounds if each.text in reasons),
-        evidence=stance.evidence,
+        grounds=tuple(each for each in rating.grounds if each.text in reasons),
+        evidence=rating.evidence,
         unknowns=unknowns,
         veto=veto and _admit_veto(veto, labels, is_secret=is_secret),
-        predicted=stance.predicted,
-        unknown_constraints=stance.unknown_constraints,
-        joint_constraints=stance.joint_constraints,
-        has_stated_part=stance.has_stated_part,
-        has_clash=stance.has_clash,
-        refuses=stance.refuses,
-        struck=stance.struck and _admit_veto(stance.struck, labels, is_secret=is_secret),
+        predicted=rating.predicted,
+        unknown_constraints=rating.unknown_constraints,
+        joint_constraints=rating.joint_constraints,
+        has_stated_part=rating.has_stated_part,
+        has_clash=rating.has_clash,
+        refuses=rating.refuses,
+        struck=rating.struck and _admit_veto(rating.struck, labels, is_secret=is_secret),
     )
 
 

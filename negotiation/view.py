@@ -41,10 +41,10 @@ from negotiation.state import RoomHistory, RoundRecord
 from negotiation.tally.explanation import explain_published, name_doubts, state_outcome
 from negotiation.tally.inputs import TallyInput
 from negotiation.visibility import Reader, RoomPermissions, Visibility
-from parley.arguments import WITHDRAWN, Comment, Withdrawal
-from parley.ballots import IssueStance, Move, ProposalVersion, SealedBallot, SealedPosition, SealedStance
-from parley.disclosure import Permissions, seal_stances
+from parley.ballots import Ballot, CountedBallot, IssueRatings, Move, ProposalVersion, Rating
+from parley.disclosure import Permissions, seal_ratings
 from parley.journal import Episode
+from parley.messages import WITHDRAWN, Message, Withdrawal
 from parley.moves import describe_move, order_moves
 from parley.options import NO_OPINION, Option
 from parley.outcomes import Attendance, Ineligible
@@ -55,8 +55,8 @@ from parley.public.ballots import (
     PublicAbsence,
     PublicBallot,
     PublicGround,
-    PublicIssueStance,
-    PublicStance,
+    PublicIssueRatings,
+    PublicRating,
 )
 from parley.public.conversation import Remark
 from parley.public.grid import VoteGrid
@@ -70,9 +70,9 @@ from parley.public.verdicts import (
     PublicVerdict,
     VerdictSummary,
 )
+from parley.results import Result
 from parley.rooms.pool import Pool
 from parley.terms import Claim, Commitment
-from parley.verdicts import Verdict
 
 
 class RoundView:
@@ -109,7 +109,7 @@ class RoundView:
             case events.CandidatesProposed(proposed=answer) if visibility.shows_answering(answer.person):
                 candidates = answer.candidates if visibility.shows(answer.person) else {}
                 return frames.CandidatesFrame(at=at, person=answer.person, candidates=candidates)
-            case events.PositionTaken(position=answer) | events.BallotCast(ballot=answer):
+            case events.BallotCast(position=answer) | events.BallotCounted(ballot=answer):
                 is_shown = visibility.shows_answering(answer.person)
                 return frames.AnswerFrame(at=at, person=answer.person) if is_shown else None
             case events.BallotsUnsealed():
@@ -123,12 +123,12 @@ class RoundView:
                 return frames.VersionFrame(at=at, **dict(self.publish_version(version)))
             case events.VotesTallied(verdict=verdict):
                 return frames.VerdictFrame(at=at, **dict(self.publish_verdict(verdict)))
-            case events.VerdictReached(verdict=verdict, closed_by=closed_by):
+            case events.ResultReached(verdict=verdict, closed_by=closed_by):
                 return frames.VerdictFrame(at=at, closed_by=closed_by, **dict(self.publish_verdict(verdict)))
-            case events.Submitted(submission=Comment() as comment) if self.conversation.shows_comment(comment):
+            case events.Submitted(submission=Message() as comment) if self.conversation.shows_comment(comment):
                 remark = self.conversation.publish_comment(comment)
                 return frames.SubmissionFrame(at=at, kind=comment.kind, person=comment.person, remark=remark)
-            case events.Submitted(submission=Comment(kind=kind) | Withdrawal(kind=kind)):
+            case events.Submitted(submission=Message(kind=kind) | Withdrawal(kind=kind)):
                 return frames.SubmissionFrame(at=at, kind=kind, person=None)  # a withdrawn move may be anonymous
             case events.Submitted(submission=submission):
                 person = submission.person if visibility.shows_author(submission) else None
@@ -156,49 +156,49 @@ class RoundView:
         """Return the visible ballots in the order in which they were cast, once all are in."""
         if not self.record.is_unsealed:
             return []
-        ballots = self.record.sealed_ballots.values()
+        ballots = self.record.counted.values()
         shown = (each for each in ballots if each.person == self._reader.person or self.visibility.is_open(each.person))
         return list(map(self.publish_ballot, shown))
 
-    def publish_ballot(self, ballot: SealedBallot) -> PublicBallot:
+    def publish_ballot(self, ballot: CountedBallot) -> PublicBallot:
         """Return a visible ballot, with the words and the evidence that may be named now."""
         permissions = self.visibility.get_permissions(ballot.person, secret=ballot.secret)
         members = []
         for issue in ballot.members:
-            stances = self._publish_stances(issue.stances, permissions)
-            members.append(PublicIssueStance(issue=issue.issue, stances=tuple(stances)))
+            ratings = self._publish_ratings(issue.ratings, permissions)
+            members.append(PublicIssueRatings(issue=issue.issue, ratings=tuple(ratings)))
         return PublicBallot(
             person=ballot.person,
-            stances=tuple(self._publish_stances(ballot.stances, permissions)),
+            ratings=tuple(self._publish_ratings(ballot.ratings, permissions)),
             predicted=ballot.predicted,
             own=ballot.own,
             members=tuple(members),
             secret=not permissions.open_ballot,
         )
 
-    def _publish_stances(self, stances: Iterable[SealedStance], permissions: Permissions) -> Iterator[PublicStance]:
-        for stance in seal_stances(stances, permissions):
-            yield PublicStance(
-                option=stance.option,
-                score=stance.score,
-                confidence=stance.confidence,
-                basis=stance.basis,
-                reasons=stance.reasons,
-                grounds=PublicGround.pick_each(stance.grounds),
-                evidence=self.visibility.keep_named(stance.evidence),
-                unknowns=stance.unknowns,
-                veto=publish_veto(self.visibility, stance.veto) if stance.veto else None,
-                predicted=stance.predicted,
-                unknown_constraints=tuple(dict.fromkeys(map(self.visibility.mask, stance.unknown_constraints))),
-                joint_constraints=tuple(dict.fromkeys(map(self.visibility.mask, stance.joint_constraints))),
-                struck=publish_veto(self.visibility, stance.struck) if stance.struck else None,
+    def _publish_ratings(self, ratings: Iterable[Rating], permissions: Permissions) -> Iterator[PublicRating]:
+        for rating in seal_ratings(ratings, permissions):
+            yield PublicRating(
+                option=rating.option,
+                score=rating.score,
+                confidence=rating.confidence,
+                basis=rating.basis,
+                reasons=rating.reasons,
+                grounds=PublicGround.pick_each(rating.grounds),
+                evidence=self.visibility.keep_named(rating.evidence),
+                unknowns=rating.unknowns,
+                veto=publish_veto(self.visibility, rating.veto) if rating.veto else None,
+                predicted=rating.predicted,
+                unknown_constraints=tuple(dict.fromkeys(map(self.visibility.mask, rating.unknown_constraints))),
+                joint_constraints=tuple(dict.fromkeys(map(self.visibility.mask, rating.joint_constraints))),
+                struck=publish_veto(self.visibility, rating.struck) if rating.struck else None,
             )
 
-    def reseal_position(self, position: SealedPosition) -> SealedPosition:
-        """Return a position's stances under today's permissions. It is still not for other readers."""
+    def reseal_position(self, position: Ballot) -> Ballot:
+        """Return a position's ratings under today's permissions. It is still not for other readers."""
         permissions = self.visibility.get_permissions(position.person, secret=position.secret)
-        issues = (IssueStance(issue=x.issue, stances=seal_stances(x.stances, permissions)) for x in position.stances)
-        return SealedPosition(person=position.person, stances=tuple(issues))
+        issues = (IssueRatings(issue=x.issue, ratings=seal_ratings(x.ratings, permissions)) for x in position.ratings)
+        return Ballot(person=position.person, ratings=tuple(issues))
 
     def list_totals(self) -> list[OptionTotal]:
         """Return one total per option, once all ballots are in. Those of task splits would show who cannot do what."""
@@ -208,12 +208,12 @@ class RoundView:
 
     def _sum_option(self, option: Option) -> OptionTotal:
         scores = []
-        for person, ballot in self.record.sealed_ballots.items():
-            stance = ballot.find_stance(option.id)
-            if stance and stance.veto:
+        for person, ballot in self.record.counted.items():
+            rating = ballot.find_rating(option.id)
+            if rating and rating.veto:
                 return OptionTotal(option=option.id, ruled_out=True)
-            if stance and person not in self._config.removed:
-                scores.append(stance.score)
+            if rating and person not in self._config.removed:
+                scores.append(rating.score)
         step = self.visibility.total_step
         if step is None or not scores:
             return OptionTotal(option=option.id, ruled_out=False, mean_score=self.votes.find_mean(option))
@@ -278,7 +278,7 @@ class RoundView:
     def _reduce_claim(self, claim: Claim) -> Claim:
         return claim if self.visibility.may_name(claim) else claim.redact(self._listed.find_target(claim))
 
-    def _name_disputes(self, verdict: Verdict) -> tuple[str, ...]:
+    def _name_disputes(self, verdict: Result) -> tuple[str, ...]:
         claims = (self._reduce_claim(each) for each in verdict.claims if each.key in verdict.disputed)
         return tuple(sorted({each.describe(self._listed.timezone).rstrip(".") for each in claims} - {""}))
 
@@ -312,7 +312,7 @@ class RoundView:
 
     # The verdict
 
-    def publish_verdict(self, verdict: Verdict) -> PublicVerdict:
+    def publish_verdict(self, verdict: Result) -> PublicVerdict:
         """Return this round's tally or verdict, with nothing that the visible ballots and the totals do not show."""
         if verdict.outcome in ("failed", "cancelled"):  # its events may be why it failed
             return self._publish_blank_verdict(verdict)
@@ -336,11 +336,11 @@ class RoundView:
             open_questions=word_open_questions(self._config, result.pending) if result.winner else (),
         )
 
-    def explain_verdict(self, verdict: Verdict, published: PublicResult) -> Explanation:
+    def explain_verdict(self, verdict: Result, published: PublicResult) -> Explanation:
         """Return all the sentences of which the summary of this round's `published` verdict has a few."""
         return self._explain(verdict, published, self._collect_visible_inputs(verdict))
 
-    def list_lasting_lines(self, verdict: Verdict) -> list[str]:
+    def list_lasting_lines(self, verdict: Result) -> list[str]:
         """Return the lines of the summary that may be stored elsewhere, because nobody can take their words back."""
         published = self.publish_verdict(verdict)
         if verdict.outcome == "failed":
@@ -349,20 +349,20 @@ class RoundView:
         quoting = {published.summary.wording, *facts, *self._cite_views(verdict)}
         return [line for line in published.summary.lines if line not in quoting]
 
-    def _explain(self, verdict: Verdict, result: PublicResult, inputs: TallyInput) -> Explanation:
+    def _explain(self, verdict: Result, result: PublicResult, inputs: TallyInput) -> Explanation:
         ruled_out = find_ruled_out(verdict.certificate.vetoes, inputs.proposal, inputs.options)
         return explain_count(inputs, result, self.list_moves(), self.votes, ruled_out)
 
-    def list_sides(self, verdict: Verdict, people: Sequence[str]) -> list[Sides]:
+    def list_sides(self, verdict: Result, people: Sequence[str]) -> list[Sides]:
         """Return which of these people are publicly for and against each candidate of this round, and why."""
         proposal = self._listed if self.visibility.shows_prose else self._proposal
         return SideFinder(self.visibility, self.votes, self.list_remarks(), people).list_sides(proposal, verdict.winner)
 
-    def _cite_views(self, verdict: Verdict) -> Iterator[str]:
+    def _cite_views(self, verdict: Result) -> Iterator[str]:
         remarks, everybody = self.list_remarks(), self._config.proposal.participants
         return cite_views(self._config, self.list_sides(verdict, everybody), remarks)
 
-    def describe_change(self, verdict: Verdict) -> str:
+    def describe_change(self, verdict: Result) -> str:
         """Say what has changed since the room last closed, and why. Empty until it has had a result."""
         earlier = [each for each in self._history.closings if each.number < self.record.number]
         if not any(each.verdict and each.verdict.winner for each in earlier):
@@ -388,7 +388,7 @@ class RoundView:
         """The scores that are public."""
         return PublicVotes(self.visibility, self._proposal)
 
-    def _publish_blank_verdict(self, verdict: Verdict) -> PublicVerdict:
+    def _publish_blank_verdict(self, verdict: Result) -> PublicVerdict:
         config, changed = self._config, self.describe_change(verdict)
         result = self._publish_result(verdict, RuledOut(config.proposal))
         next_step = suggest_next_step(config, result, is_open=self._is_open)
@@ -398,7 +398,7 @@ class RoundView:
         summary = VerdictSummary(decision=decision, next_step=next_step)
         return PublicVerdict(**dict(result), summary=summary, explanation=verdict.explanation, changed=changed)
 
-    def _summarise(self, inputs: TallyInput, verdict: Verdict, result: PublicResult) -> VerdictSummary:
+    def _summarise(self, inputs: TallyInput, verdict: Result, result: PublicResult) -> VerdictSummary:
         config, person, is_open = self._config, self._reader.person, self._is_open
         decision, for_you = state_outcome(config, result, with_tasks=False), ""
         if is_open:
@@ -434,22 +434,22 @@ class RoundView:
             self._config.proposal.issues, is_guessed=self._config.is_read_offline and twins_count
         )
 
-    def _collect_visible_inputs(self, verdict: Verdict) -> TallyInput:
+    def _collect_visible_inputs(self, verdict: Result) -> TallyInput:
         record, shows = self.record, self.visibility.shows
         positions = {person: self.reseal_position(each) for person, each in record.positions.items() if shows(person)}
         ballots = []
-        for person, ballot in record.sealed_ballots.items():
+        for person, ballot in record.counted.items():
             if shows(person):
                 permissions = self.visibility.get_permissions(person, secret=ballot.secret)
-                ballots.append(SealedBallot(person=person, stances=seal_stances(ballot.stances, permissions)))
+                ballots.append(CountedBallot(person=person, ratings=seal_ratings(ballot.ratings, permissions)))
         named = (each for each in verdict.certificate.absences if self.visibility.names(each.person))
-        absences = [each for each in named if each.person not in record.sealed_ballots]
+        absences = [each for each in named if each.person not in record.counted]
         pool = record.pool or Pool(options=())
         return TallyInput(
             self._config, self._proposal, positions, pool.options, ballots, absences, pool.exact, tasks=pool.tasks
         )
 
-    def _publish_result(self, verdict: Verdict, ruled_out: RuledOut) -> PublicResult:
+    def _publish_result(self, verdict: Result, ruled_out: RuledOut) -> PublicResult:
         visibility, hidden, is_insider = self.visibility, self.visibility.hidden, self._reader.insider
         context = self._reader.restrict_config(self._config).proposal.project_context
         return PublicResult(
@@ -469,7 +469,7 @@ class RoundView:
             accepted=self._publish_attendance(verdict.accepted) if verdict.accepted else None,
             round=self.record.number,
             llm_failure=verdict.llm_failure,
-            secret_ballots=len(hidden.intersection(self.record.sealed_ballots).difference(self._config.removed)),
+            secret_ballots=len(hidden.intersection(self.record.counted).difference(self._config.removed)),
             ruled_out=tuple(ruled_out.list_labels()),
             context=hide_citations(verdict.context) if self._reader.is_guest else verdict.context,
             earlier_decisions=tuple(describe_effects(context, verdict)) if self.record.closed_by else (),
@@ -479,7 +479,7 @@ class RoundView:
             before_debate=None if self._config.is_secret else verdict.before_debate,
         )
 
-    def _publish_remedy(self, verdict: Verdict) -> PublicRemedy | None:
+    def _publish_remedy(self, verdict: Result) -> PublicRemedy | None:
         visibility, pool = self.visibility, self.record.pool
         remedy = verdict.remedy if visibility.shows_everything else None
         shortfall = pool.tasks.shortfall if pool and verdict.outcome == "all_vetoed" else None
@@ -508,11 +508,11 @@ def is_observable(episode: Episode, history: RoomHistory) -> bool:
             return False
         case events.RecordWritten() | events.SupersessionConfirmed():  # a stream has ended by then
             return False
-        case events.VerdictReached(closed_by=str()):
+        case events.ResultReached(closed_by=str()):
             return True
         case events.MoveMade(move=Move(secret=True)):  # the signed moves of the same turn would name its speaker
             return False
-        case events.BallotCast(ballot=ballot) if not history.is_secret:  # a removed person has one only for a veto
+        case events.BallotCounted(ballot=ballot) if not history.is_secret:  # a removed person has one only for a veto
             return ballot.person not in history.get_config(history.find_record(episode.version)).removed
         case _:
             return not history.is_secret

@@ -12,10 +12,10 @@ from functools import cached_property
 from negotiation.context.guests import hide_context
 from negotiation.people.submissions import Submissions
 from negotiation.state import RoundRecord
-from parley.arguments import Comment
-from parley.ballots import Move, SealedBallot, SealedPosition
+from parley.ballots import Ballot, CountedBallot, Move
 from parley.debate import MEDIATOR
-from parley.disclosure import Permissions, collect_evidence, collect_named, list_stances, seal_stances
+from parley.disclosure import Permissions, collect_evidence, collect_named, list_ratings, seal_ratings
+from parley.messages import Message
 from parley.public.base import UNDISCLOSED
 from parley.public.moves import PublicArgument, PublicSource
 from parley.rooms.config import RoomConfig
@@ -166,7 +166,7 @@ class Visibility:
     @cached_property
     def hidden(self) -> frozenset[str]:
         """The participants whose part the reader may not see. In a public poll, an absent twin has none."""
-        involved = {*self.record.candidates, *self.record.positions, *self.record.sealed_ballots}
+        involved = {*self.record.candidates, *self.record.positions, *self.record.counted}
         if self.config.is_secret:
             involved.update(self.config.proposal.participants)
         return frozenset(person for person in involved if not self.shows(person))
@@ -197,7 +197,7 @@ class Visibility:
             return 0.0
         if not self.reader.insider:
             return None
-        secret = self.hidden.intersection(self.record.sealed_ballots).difference(self.public_voters)
+        secret = self.hidden.intersection(self.record.counted).difference(self.public_voters)
         voters = secret.difference(self.config.removed)
         fewest = min((sum(map(issue.concerns, voters)) for issue in self.config.proposal.issues), default=0)
         return next((step for least, step in _TOTAL_STEPS if fewest >= least), None)
@@ -206,7 +206,7 @@ class Visibility:
         """Return False if the reader is a guest, and the person shared this source only with the project's members."""
         if not self.reader.is_guest or person == self.reader.person or self.get_permissions(person).speaks_freely:
             return True
-        return any(source == each.id or source in each.entry_ids for each in self.submissions.select(Comment))
+        return any(source == each.id or source in each.entry_ids for each in self.submissions.select(Message))
 
     def _may_follow(self, move: Move) -> bool:
         """Somebody who has left still sees their twin's moves, so that they can withdraw them."""
@@ -218,15 +218,15 @@ class Visibility:
         return all(map(self.is_open, speakers))
 
     @cached_property
-    def _visible_answers(self) -> list[SealedPosition | SealedBallot]:
-        answers = (*self.record.positions.values(), *self.record.sealed_ballots.values())
+    def _visible_answers(self) -> list[Ballot | CountedBallot]:
+        answers = (*self.record.positions.values(), *self.record.counted.values())
         return [answer for answer in answers if self.shows(answer.person)]
 
     @cached_property
     def _has_withdrawn_reasons(self) -> bool:
         for answer in self._visible_answers:
-            stored = tuple(list_stances(answer))
-            if seal_stances(stored, self.get_permissions(answer.person, secret=answer.secret)) != stored:
+            stored = tuple(list_ratings(answer))
+            if seal_ratings(stored, self.get_permissions(answer.person, secret=answer.secret)) != stored:
                 return True
         return False
 
@@ -236,8 +236,8 @@ class Visibility:
         named = {x.term.evidence_id for x in self.record.moves if x.term and x.speaker == self.reader.person}
         for answer in self._visible_answers:
             if answer.person == self.reader.person:
-                named |= collect_evidence(list_stances(answer))
+                named |= collect_evidence(list_ratings(answer))
             else:
                 permissions = self.permissions[answer.person]
-                named |= permissions.named | collect_named(seal_stances(list_stances(answer), permissions))
+                named |= permissions.named | collect_named(seal_ratings(list_ratings(answer), permissions))
         return frozenset(named)

@@ -1,4 +1,4 @@
-"""What twins send to a room: stances, positions, ballots and moves."""
+"""What twins send to a room: ratings, positions, ballots and moves."""
 
 from collections.abc import Iterable, Sequence
 from statistics import fmean
@@ -6,11 +6,11 @@ from typing import Literal, Self
 
 from pydantic import AwareDatetime, Field
 
-from parley.arguments import Argument, Side, Source
 from parley.attributes import ConstraintStatus
 from parley.errors import ErrorCode, LlmFailure
 from parley.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, Basis, Ground
 from parley.identity import PersonId
+from parley.messages import Argument, Side, Source
 from parley.options import EVEN_ODDS, NO_OPINION, Candidate, Choice, Option, derive_option_id
 from parley.outcomes import PendingReason
 from parley.plan_findings import Quote
@@ -39,7 +39,7 @@ class Veto(Value):
     skippable: bool = False  # the person cannot take part, but others may go ahead; never published
 
 
-class BaseStance(Value):
+class BaseRating(Value):
     """One person's assessment of an option or a candidate.
 
     Attributes:
@@ -105,7 +105,7 @@ class BaseStance(Value):
 
     @property
     def is_opinion(self) -> bool:
-        """Whether the stance is neither predicted nor neutral, and rests on something known about the person."""
+        """Whether the rating is neither predicted nor neutral, and rests on something known about the person."""
         takes_side = self.score != NO_OPINION and self.basis != "unknown"
         return not self.predicted and (takes_side or self.veto is not None)
 
@@ -135,13 +135,13 @@ class BaseStance(Value):
         joint_constraints: tuple[str, ...] = (),
         has_clash: bool = False,
     ) -> Self:
-        """Combine the stances on the parts of an option, which is worth `score` unless a part is vetoed.
+        """Combine the ratings on the parts of an option, which is worth `score` unless a part is vetoed.
 
         An undisputed veto takes precedence. Only the reasons of parts that lean the same way as the whole are kept.
 
         Args:
             option: The option's ID.
-            parts: The stances on the candidates that make up the option.
+            parts: The ratings on the candidates that make up the option.
             score: From 0 to 5.
             joint_constraints: What the parts may violate together. Without a veto, these are unknown too.
             has_clash: The parts do not fit together, so the option scores 0, without reasons.
@@ -182,7 +182,7 @@ class BaseStance(Value):
         )
 
 
-def _merge_bases(parts: Sequence[BaseStance]) -> Basis:
+def _merge_bases(parts: Sequence[BaseRating]) -> Basis:
     """A whole is stated, or unknown, only if all of its parts are."""
     bases = {each.basis for each in parts}
     if bases <= {"unknown"}:
@@ -190,7 +190,7 @@ def _merge_bases(parts: Sequence[BaseStance]) -> Basis:
     return "stated" if bases == {"stated"} else "inferred"
 
 
-def _merge_confidences(parts: Sequence[BaseStance], score: float) -> float:
+def _merge_confidences(parts: Sequence[BaseRating], score: float) -> float:
     """Average, by importance, the chance that the person is on the side of `score` about each part."""
     if not parts:
         return EVEN_ODDS
@@ -203,8 +203,8 @@ def _merge_confidences(parts: Sequence[BaseStance], score: float) -> float:
     return round(max(EVEN_ODDS, fmean(chances, [each.importance for each in parts])), 3)
 
 
-class Stance(BaseStance):
-    """A stance as its twin knows it, with every reason. No room accepts one: see `parley.disclosure.seal_stance`.
+class PrivateRating(BaseRating):
+    """A rating as its twin knows it, with every reason. No room accepts one: see `parley.disclosure.seal_rating`.
 
     Attributes:
         explanation: One sentence on why, for the person alone. An LLM wrote it, or it quotes the person.
@@ -213,17 +213,17 @@ class Stance(BaseStance):
     explanation: str = ""
 
 
-class SealedStance(BaseStance):
-    """A stance as a room stores it, with only the words that its person allows. A `struck` veto failed the audit."""
+class Rating(BaseRating):
+    """A rating as a room stores it, with only the words that its person allows. A `struck` veto failed the audit."""
 
     struck: Veto | None = None
 
 
-class IssueStance(Value):
-    """A person's stances on the candidates of one issue, before any option is composed."""
+class IssueRatings(Value):
+    """A person's ratings on the candidates of one issue, before any option is composed."""
 
     issue: str
-    stances: tuple[SealedStance, ...]  # SealedStance.option is the candidate's id
+    ratings: tuple[Rating, ...]  # Rating.option is the candidate's id
 
 
 class CandidateSource(Value):
@@ -273,11 +273,11 @@ class SealedCandidates(Value):
     secret: bool = False
 
 
-class SealedPosition(Value):
+class Ballot(Value):
     """A twin's assessment of everybody's candidates, from which the room composes options.
 
     Attributes:
-        stances: Stances on the candidates of each issue.
+        ratings: Ratings on the candidates of each issue.
         proposals: Up to three complete options.
         importance: Weights by issue name that sum to 1.
         hours: The most hours of tasks that the person can take on.
@@ -292,7 +292,7 @@ class SealedPosition(Value):
         terms_digest: Changes when the twin has other facts, conditions or offers to put to the room.
         has_news: The twin knows something about a candidate, so there is a debate even if all agree.
         has_argument: It has sources that bear on the question. That says nothing about a secret ballot.
-        changes: The stances that facts and offers have moved.
+        changes: The ratings that facts and offers have moved.
         booking_version: The stream version of the last booking that the twin knew, or 0.
         vetoed_since: When the newest evidence of its vetoes was recorded. The audit sets it.
         scored_by: Set by the room: the `person` has given input, or the scores of `nobody` count.
@@ -301,7 +301,7 @@ class SealedPosition(Value):
     """
 
     person: PersonId
-    stances: tuple[IssueStance, ...] = ()
+    ratings: tuple[IssueRatings, ...] = ()
     proposals: tuple[Option, ...] = Field(default=(), max_length=3)
     importance: dict[str, float] = Field(default_factory=dict)
     hours: float | None = Field(default=None, ge=0)
@@ -331,37 +331,37 @@ class SealedPosition(Value):
         gaps: list[PendingReason] = ["import"] if self.importing else []
         return [*gaps, "unrated"] if self.llm_failure else gaps
 
-    def index_stances(self) -> dict[tuple[str, str], SealedStance]:
-        """Return the stances by issue name and candidate ID."""
-        return {(each.issue, stance.option): stance for each in self.stances for stance in each.stances}
+    def index_ratings(self) -> dict[tuple[str, str], Rating]:
+        """Return the ratings by issue name and candidate ID."""
+        return {(each.issue, rating.option): rating for each in self.ratings for rating in each.ratings}
 
 
-class SealedBallot(Value):
-    """One person's stances on all options of a room.
+class CountedBallot(Value):
+    """One person's ratings on all options of a room.
 
     Attributes:
         predicted: It depends on something that the twin could not ask its person.
         own: It includes the person's own vote or answer.
-        members: Stances on the individual items of `subset` issues.
+        members: Ratings on the individual items of `subset` issues.
         secret: The ballot is counted, but shown to nobody else.
     """
 
     person: PersonId
-    stances: tuple[SealedStance, ...]
+    ratings: tuple[Rating, ...]
     predicted: bool = False
     own: bool = False
-    members: tuple[IssueStance, ...] = ()
+    members: tuple[IssueRatings, ...] = ()
     secret: bool = False
 
-    def find_stance(self, option: str) -> SealedStance | None:
-        """Return the stance on the option with this ID, or None if there is none."""
-        return next((stance for stance in self.stances if stance.option == option), None)
+    def find_rating(self, option: str) -> Rating | None:
+        """Return the rating on the option with this ID, or None if there is none."""
+        return next((rating for rating in self.ratings if rating.option == option), None)
 
     @property
     def choice(self) -> str:
         """The ID of the best option without a veto (lowest ID on a tie), or "" if all are vetoed."""
-        allowed = [stance for stance in self.stances if stance.veto is None]
-        return min(allowed, key=lambda stance: (-stance.score, stance.option)).option if allowed else ""
+        allowed = [rating for rating in self.ratings if rating.veto is None]
+        return min(allowed, key=lambda rating: (-rating.score, rating.option)).option if allowed else ""
 
 
 TwinPhase = Literal["candidates", "positions", "ballots", "debate"]

@@ -2,7 +2,7 @@
 
 from typing import Literal
 
-from parley.ballots import IssueStance, Move, SealedBallot, SealedStance
+from parley.ballots import CountedBallot, IssueRatings, Move, Rating
 from parley.cost import Cost
 from parley.errors import LlmFailure
 from parley.options import Option
@@ -73,19 +73,19 @@ class Turn(DebateView):
 
     Attributes:
         ballot: Its own sealed ballot on `options`.
-        stances: Its own stances on the candidates.
+        ratings: Its own ratings on the candidates.
         stage: Why it is called.
         restate: Its moves from before a recount. If given, it only repeats those that it still stands by.
     """
 
-    ballot: SealedBallot
-    stances: tuple[IssueStance, ...] = ()
+    ballot: CountedBallot
+    ratings: tuple[IssueRatings, ...] = ()
     stage: Stage = "opening"
     restate: tuple[Move, ...] = ()
 
-    def index_stances(self) -> dict[tuple[str, str], SealedStance]:
-        """Return `stances` by issue name and candidate ID."""
-        return {(each.issue, stance.option): stance for each in self.stances for stance in each.stances}
+    def index_ratings(self) -> dict[tuple[str, str], Rating]:
+        """Return `ratings` by issue name and candidate ID."""
+        return {(each.issue, rating.option): rating for each in self.ratings for rating in each.ratings}
 
 
 class Speech(Value):

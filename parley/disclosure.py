@@ -11,12 +11,12 @@ from pydantic import Field
 
 from parley.ballots import (
     OWN_VOTE_REASON,
-    BaseStance,
+    Ballot,
+    BaseRating,
+    CountedBallot,
     Move,
     Objection,
-    SealedBallot,
-    SealedPosition,
-    SealedStance,
+    Rating,
     Veto,
 )
 from parley.estimates import Ground
@@ -166,66 +166,66 @@ class Permissions(Value):
         return self.open_ballot and evidence_id in self.named
 
 
-def list_stances(item: SealedPosition | SealedBallot) -> Iterator[SealedStance]:
-    """Yield the stances on whole options, then those on candidates."""
-    if isinstance(item, SealedBallot):
-        yield from item.stances
-    for issue in item.members if isinstance(item, SealedBallot) else item.stances:
-        yield from issue.stances
+def list_ratings(item: Ballot | CountedBallot) -> Iterator[Rating]:
+    """Yield the ratings on whole options, then those on candidates."""
+    if isinstance(item, CountedBallot):
+        yield from item.ratings
+    for issue in item.members if isinstance(item, CountedBallot) else item.ratings:
+        yield from issue.ratings
 
 
-def collect_evidence(stances: Iterable[BaseStance]) -> frozenset[str]:
-    """Return every evidence ID that the stances rest on."""
+def collect_evidence(ratings: Iterable[BaseRating]) -> frozenset[str]:
+    """Return every evidence ID that the ratings rest on."""
     ids = set[str]()
-    for stance in stances:
-        ids.update(stance.evidence, stance.unknown_constraints, stance.joint_constraints)
-        if stance.veto:
-            ids.add(stance.veto.evidence_id)
-        if isinstance(stance, SealedStance) and stance.struck:
-            ids.add(stance.struck.evidence_id)
+    for rating in ratings:
+        ids.update(rating.evidence, rating.unknown_constraints, rating.joint_constraints)
+        if rating.veto:
+            ids.add(rating.veto.evidence_id)
+        if isinstance(rating, Rating) and rating.struck:
+            ids.add(rating.struck.evidence_id)
     return frozenset(ids)
 
 
-def collect_named(stances: Iterable[SealedStance]) -> frozenset[str]:
-    """Return the evidence IDs that disclosed stances put into words."""
+def collect_named(ratings: Iterable[Rating]) -> frozenset[str]:
+    """Return the evidence IDs that disclosed ratings put into words."""
     ids = set[str]()
-    for stance in stances:
-        ids.update(ground.evidence_id for ground in stance.grounds)
-        if stance.veto and stance.veto.reason != UNNAMED_REASON:
-            ids.add(stance.veto.evidence_id)
+    for rating in ratings:
+        ids.update(ground.evidence_id for ground in rating.grounds)
+        if rating.veto and rating.veto.reason != UNNAMED_REASON:
+            ids.add(rating.veto.evidence_id)
     return frozenset(ids)
 
 
-def seal_stances(stances: Iterable[BaseStance], permissions: Permissions) -> tuple[SealedStance, ...]:
-    """Apply `seal_stance` to several stances."""
-    return tuple(seal_stance(stance, permissions) for stance in stances)
+def seal_ratings(ratings: Iterable[BaseRating], permissions: Permissions) -> tuple[Rating, ...]:
+    """Apply `seal_rating` to several ratings."""
+    return tuple(seal_rating(rating, permissions) for rating in ratings)
 
 
-def seal_stance(stance: BaseStance, permissions: Permissions) -> SealedStance:
-    """Return a stance with only the words whose evidence may be named.
+def seal_rating(rating: BaseRating, permissions: Permissions) -> Rating:
+    """Return a rating with only the words whose evidence may be named.
 
     Scores, vetoes and evidence IDs do not depend on permissions, so neither does the result of a room.
     """
-    grounds = [each for each in stance.grounds if permissions.may_explain(each.evidence_id)]
-    grounds = [Ground(text=each.text, evidence_id=each.evidence_id) for each in grounds if each.text in stance.reasons]
+    grounds = [each for each in rating.grounds if permissions.may_explain(each.evidence_id)]
+    grounds = [Ground(text=each.text, evidence_id=each.evidence_id) for each in grounds if each.text in rating.reasons]
     allowed = {OWN_VOTE_REASON, *(each.text for each in grounds)}
-    return SealedStance(
-        option=stance.option,
-        score=stance.score,
-        confidence=stance.confidence,
-        basis=stance.basis,
-        reasons=tuple(reason for reason in stance.reasons if reason in allowed),
+    return Rating(
+        option=rating.option,
+        score=rating.score,
+        confidence=rating.confidence,
+        basis=rating.basis,
+        reasons=tuple(reason for reason in rating.reasons if reason in allowed),
         grounds=tuple(grounds),
-        evidence=stance.evidence,
-        unknowns=stance.unknowns,
-        veto=stance.veto and seal_veto(stance.veto, permissions),
-        predicted=stance.predicted,
-        unknown_constraints=stance.unknown_constraints,
-        joint_constraints=stance.joint_constraints,
-        has_stated_part=stance.has_stated_part,
-        has_clash=stance.has_clash,
-        refuses=stance.refuses,
-        struck=stance.struck and seal_veto(stance.struck, permissions) if isinstance(stance, SealedStance) else None,
+        evidence=rating.evidence,
+        unknowns=rating.unknowns,
+        veto=rating.veto and seal_veto(rating.veto, permissions),
+        predicted=rating.predicted,
+        unknown_constraints=rating.unknown_constraints,
+        joint_constraints=rating.joint_constraints,
+        has_stated_part=rating.has_stated_part,
+        has_clash=rating.has_clash,
+        refuses=rating.refuses,
+        struck=rating.struck and seal_veto(rating.struck, permissions) if isinstance(rating, Rating) else None,
     )
 
 

@@ -2,9 +2,9 @@
 
 from typing import Literal
 
-from parley.arguments import Source
 from parley.candidates import build_candidate
 from parley.errors import RequestError
+from parley.messages import Source
 from parley.options import MAX_PROPOSAL_LENGTH, Candidate
 from parley.proposals import Proposal
 from parley.records import Value

@@ -32,7 +32,7 @@ class Ground(Value):
 
 
 class Estimate(NamedTuple):
-    """The fields of a stance that can neither cast nor lift a veto. `BaseStance` and `Stance` describe most.
+    """The fields of a rating that can neither cast nor lift a veto. `BaseRating` and `PrivateRating` describe most.
 
     Attributes:
         opposing: The part of `evidence` that speaks clearly against the option.

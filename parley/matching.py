@@ -5,9 +5,9 @@ from typing import Literal, Protocol
 
 from pydantic import AwareDatetime, Field
 
-from parley.arguments import Source
 from parley.attributes import ConstraintCheck, Topic
 from parley.errors import LlmFailure
+from parley.messages import Source
 from parley.options import Candidate, Goal, SubjectKind
 from parley.profile.agenda import assess_time
 from parley.profile.assessment import Assessment, Shift, build_check, is_in_force

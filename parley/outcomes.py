@@ -52,7 +52,7 @@ class PendingCheck(Value):
 
     `constraint`: the winner may violate a hard constraint of `person`. `import`: their text is still being read.
     `absent`: their twin did not answer. `unused`: a part of the question was not understood; it has no `person`.
-    `context`: the project's context may rule out the winner; see `Verdict.context`.
+    `context`: the project's context may rule out the winner; see `Result.context`.
     `claim`: a report about the winner is not settled. `commitment`: help that it needs has not been approved.
     `unchecked`: their twin could not judge all of a plan. `unread`: they have unread sentences to check.
     `unrated`: their twin got no answer from the LLM, and has only checked typed limits.

@@ -7,7 +7,7 @@ from typing import Any, Protocol, runtime_checkable
 from pydantic import Field
 from pydantic.alias_generators import to_snake
 
-from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
+from parley.ballots import Ballot, CountedBallot, SealedCandidates
 from parley.debate import Speech, Turn
 from parley.journal import Draft, Episode
 from parley.options import Option
@@ -342,12 +342,12 @@ class Participant(Protocol):
         """Propose candidates for the open issues."""
         ...
 
-    async def take_position(self, proposal: Proposal) -> SealedPosition:
+    async def take_position(self, proposal: Proposal) -> Ballot:
         """Score the listed candidates, and suggest up to three options."""
         ...
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
-        """Return a sealed ballot with one stance per option.
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
+        """Return a sealed ballot with one rating per option.
 
         Args:
             proposal: The room's question and its issues.

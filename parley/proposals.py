@@ -4,10 +4,10 @@ from collections.abc import Iterable
 
 from pydantic import AwareDatetime, Field
 
-from parley.arguments import Comment, Withdrawal
 from parley.attributes import RoomRules, Topic
 from parley.context import ProjectContext
 from parley.identity import PersonId, ProjectId, ProposalId, RoomId
+from parley.messages import Message, Withdrawal
 from parley.options import Candidate, Option
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
@@ -68,7 +68,7 @@ class Proposal(Value):
     added: tuple[tuple[str, str], ...] = ()
     claims: tuple[Claim, ...] = ()
     commitments: tuple[Commitment, ...] = ()
-    comments: tuple[Comment, ...] = ()
+    comments: tuple[Message, ...] = ()
     withdrawals: tuple[Withdrawal, ...] = ()
 
     @property
@@ -85,7 +85,7 @@ class Proposal(Value):
         """Return the display name for a person ID, or the capitalised ID if there is none."""
         return self.names.get(person) or person.capitalize()
 
-    def list_comments(self, person: str) -> list[Comment]:
+    def list_comments(self, person: str) -> list[Message]:
         """Return one person's comments and position, oldest first."""
         return [each for each in self.comments if each.person == person]
 

@@ -3,7 +3,7 @@
 from pydantic import AwareDatetime, Field
 
 from parley.attributes import ConstraintCheck
-from parley.ballots import Stance
+from parley.ballots import PrivateRating
 from parley.context import ContextCheck, ContextCitation, ProjectContext
 from parley.options import Candidate, Goal
 from parley.records import Value
@@ -36,7 +36,7 @@ class RecommendationRequest(Value):
 
 
 class Advice(Value):
-    """One option, the twin's stance on it, and its check against each hard constraint.
+    """One option, the twin's rating on it, and its check against each hard constraint.
 
     Attributes:
         proposal: What the twin proposes under this label, if an LLM worked that out.
@@ -44,7 +44,7 @@ class Advice(Value):
     """
 
     label: str
-    stance: Stance
+    rating: PrivateRating
     checks: tuple[ConstraintCheck, ...] = ()
     candidate: Candidate | None = None
     context: tuple[ContextCheck, ...] = ()
@@ -54,7 +54,7 @@ class Advice(Value):
     @property
     def is_ruled_out(self) -> bool:
         """Whether the person's constraints or the project's context make it impossible."""
-        return self.stance.veto is not None or any(each.status == "violated" for each in self.context)
+        return self.rating.veto is not None or any(each.status == "violated" for each in self.context)
 
 
 class RecommendationRecord(Value):
@@ -71,9 +71,9 @@ class RecommendationRecord(Value):
         if not possible:
             return None
         first, *others = possible
-        if all(each.stance.basis == "unknown" for each in self.advice[:2]):
+        if all(each.rating.basis == "unknown" for each in self.advice[:2]):
             return None
-        if others and others[0].stance.score == first.stance.score:
+        if others and others[0].rating.score == first.rating.score:
             return None
         return first
 

@@ -1,4 +1,4 @@
-"""Combine one person's stances on candidates into their stance on a whole option.
+"""Combine one person's ratings on candidates into their rating on a whole option.
 
 A twin does this for its ballot. A room does the same for a twin that misses a recount.
 """
@@ -10,7 +10,7 @@ from math import ceil
 from statistics import fmean
 from typing import NamedTuple
 
-from parley.ballots import BaseStance, Veto
+from parley.ballots import BaseRating, Veto
 from parley.options import EVEN_ODDS, NO_OPINION, Candidate, Choice, Option
 from parley.proposals import Proposal
 from parley.questions import Issue
@@ -59,14 +59,14 @@ class OptionScorer:
         weights = [self.weights[choice.issue] for choice in choices]
         return fmean(list(map(score_choice, choices)), weights) if any(weights) else NO_OPINION
 
-    def combine[S: BaseStance](
+    def combine[S: BaseRating](
         self, kind: type[S], option: Option, list_members: Callable[[Choice], Sequence[S]], joint: JointCheck
     ) -> S:
-        """Build the stance on an option.
+        """Build the rating on an option.
 
         Args:
-            kind: The type of the stances.
-            list_members: Returns the stance on each candidate of a choice, in its order.
+            kind: The type of the ratings.
+            list_members: Returns the rating on each candidate of a choice, in its order.
             joint: A clash scores the option 0. The veto of a part comes before its veto.
         """
         parts = dict[str, S]()

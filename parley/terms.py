@@ -117,7 +117,7 @@ class Commitment(Term):
 
 
 class ChangeOfMind(Value):
-    """How facts and offers moved a twin's stance on a candidate. It holds no words.
+    """How facts and offers moved a twin's rating on a candidate. It holds no words.
 
     Attributes:
         before: The score without them, from 0 to 5.

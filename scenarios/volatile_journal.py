@@ -9,7 +9,7 @@ import time
 from collections.abc import Sequence
 
 from parley.errors import ClosingConflict, Fenced
-from parley.events.room import Submitted, VerdictReached
+from parley.events.room import ResultReached, Submitted
 from parley.identity import new_transaction
 from parley.journal import Draft, Episode, select
 from parley.ports import Clock
@@ -99,8 +99,8 @@ class VolatileJournal:
         stream = self._streams.get(draft.stream, [])
         match draft.event:
             case Submitted(checked_version=int(version)):
-                return any(each.event.closed_by for each in select(stream[version:], VerdictReached))
-            case VerdictReached(checked_version=int(version)):
+                return any(each.event.closed_by for each in select(stream[version:], ResultReached))
+            case ResultReached(checked_version=int(version)):
                 return bool(select(stream[version:], Submitted))
             case _:
                 return False

@@ -5,12 +5,12 @@ from textwrap import shorten
 
 from actors.chat.tool_schemas import Recommend
 from actors.chat.workspace import OwnBallotReport, ToolResult
-from negotiation.people.mandate import Mandate
+from negotiation.people.mandate import OwnVote
 from negotiation.state import RoomHistory
 from parley.answers import PageLink
-from parley.ballots import SealedStance
+from parley.ballots import Rating
 from parley.errors import RequestError
-from parley.events.room import VerdictReached
+from parley.events.room import ResultReached
 from parley.identity import derive_id, parse_owner, twin_address
 from parley.records import Evidence
 from serving.auth.access import Access
@@ -60,8 +60,8 @@ class ChatWorkspace:
                 outcome += " The room's record has the rest, in people's own words."
         if state.phase == "recount":
             outcome += " It is being counted again."
-        ballot = record.sealed_ballots.get(person) if record.is_unsealed else None
-        options = {state.labels[each.option]: each for each in ballot.stances} if ballot else {}
+        ballot = record.counted.get(person) if record.is_unsealed else None
+        options = {state.labels[each.option]: each for each in ballot.ratings} if ballot else {}
         return OwnBallotReport(
             _cite_room(f"“{state.question}”\n{await self._warn_if_superseded(view)}{outcome}", view),
             _split_by_issue(options, view.history, person),
@@ -155,10 +155,8 @@ def _describe_remedy(conflict: Conflict) -> str:
     return " On the room's page, you can ask the organiser to reopen it." if conflict.may_ask else ""
 
 
-def _split_by_issue(
-    options: Mapping[str, SealedStance], history: RoomHistory, person: str
-) -> Mapping[str, SealedStance]:
-    """Replace the stances on combinations with those on their parts, which is what people mark.
+def _split_by_issue(options: Mapping[str, Rating], history: RoomHistory, person: str) -> Mapping[str, Rating]:
+    """Replace the ratings on combinations with those on their parts, which is what people mark.
 
     Combinations stay if the person scored them, or if they are ruled out for a reason that no part has. An open secret
     poll shows no `options`, so it always gives the parts.
@@ -171,10 +169,10 @@ def _split_by_issue(
     has_scores = any(each.scores for each in submissions.list_votes(person))
     if position is None or (options and (has_scores or len(proposal.issues) < 2)):
         return options
-    position = Mandate(person, history.get_config(record), submissions).apply_to_position(position, proposal)
+    position = OwnVote(person, history.get_config(record), submissions).apply_to_position(position, proposal)
     labels = {(issue.name, x.id): f"{issue.name}: {x.label}" for issue in proposal.issues for x in issue.candidates}
-    stances = position.index_stances()
-    parts = {label: stances[key] for key, label in labels.items() if key in stances}
+    ratings = position.index_ratings()
+    parts = {label: ratings[key] for key, label in labels.items() if key in ratings}
     explained = {each.veto.evidence_id for each in parts.values() if each.veto}
     return parts | {label: x for label, x in options.items() if x.veto and x.veto.evidence_id not in explained}
 
@@ -198,7 +196,7 @@ def _describe_target(view: RoomView) -> dict[str, object]:
 
 def _cite_room(text: str, view: RoomView, *more: Evidence) -> ToolResult:
     """Cite the latest verdict, or else the opening, so that erasing or redacting the room erases the answer."""
-    event = next((each for each in reversed(view.episodes) if isinstance(each.event, VerdictReached)), view.episodes[0])
+    event = next((each for each in reversed(view.episodes) if isinstance(each.event, ResultReached)), view.episodes[0])
     question = view.history.get_config().proposal.question
     evidence = Evidence(
         id=str(event.id), source="verdict", quote=f"Room: {question}", whose="record", valid_from=event.occurred_at

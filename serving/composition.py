@@ -30,7 +30,7 @@ from memory.llm.traffic import RedisTrafficStore
 from memory.model_ledger import ModelLedger
 from memory.postgres import Postgres
 from memory.streams import RedisStreams
-from negotiation.voting.registry import load_server_rules
+from negotiation.rules.registry import load_server_rules
 from parley.llm.cached import CachedModel
 from parley.log import configure
 from parley.ports import ChatModel, Clock, Embedder

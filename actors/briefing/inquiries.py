@@ -14,9 +14,9 @@ from actors.matching.similarity import SimilarityService
 from actors.moves.citations import is_supported
 from actors.moves.sources import MIN_COSINE, find_echoed, fit_sources
 from actors.profile.disclosure import DisclosurePolicy
-from parley.arguments import Source
 from parley.llm.answers import ask_and_read, require_numbers
 from parley.llm.job import Job
+from parley.messages import Source
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 from parley.text.words import measure_overlap

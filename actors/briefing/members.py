@@ -8,8 +8,8 @@ from pydantic import AwareDatetime, Field
 
 from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
-from parley.arguments import Source
 from parley.disclosure import SpeakingMode
+from parley.messages import Source
 from parley.profile.entries import Profile
 from parley.profile.hours import compute_working_hours
 from parley.profile.values import ProfileValue

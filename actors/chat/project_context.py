@@ -8,7 +8,6 @@ from functools import lru_cache, partial
 from actors.dependencies import TwinDependencies
 from actors.profile.attribution import PROJECT
 from memory.retrieval.keyword_index import KeywordIndex, extract_terms
-from parley.arguments import Source
 from parley.context import ContextSource
 from parley.errors import RequestError, RetrievalError, SyncError
 from parley.events.project import (
@@ -22,6 +21,7 @@ from parley.events.project import (
 )
 from parley.identity import parse_owner, project_address
 from parley.journal import Episode, has_event, select, select_events
+from parley.messages import Source
 from parley.posts import PLANNER
 from parley.profile.withheld import remove_withheld
 from parley.proposals import Proposal

@@ -24,7 +24,7 @@ from actors.dependencies import TwinDependencies
 from actors.matching.similarity import SimilarityService
 from actors.profile.citations import cite_appointment, cite_entries, describe_entry, format_day
 from parley.answers import Answer
-from parley.ballots import SealedStance
+from parley.ballots import Rating
 from parley.errors import RequestError, RetrievalError
 from parley.ports import Tool
 from parley.records import Evidence
@@ -124,22 +124,22 @@ class Toolbox:
 
 def _explain_room(report: OwnBallotReport, request: AnswerRequest) -> Iterator[ToolResult]:
     yield report.result
-    if report.stances:
+    if report.ratings:
         yield ToolResult("Your ballot, with your own input:" if report.voted_in_person else "How I voted for you:")
-    ranked = sorted(report.stances.items(), key=lambda pair: -pair[1].score)
-    for label, stance in ranked[:_MAX_OPTIONS]:
-        reasons = dict(_find_reasons(stance, request)) if stance.is_opinion or stance.predicted else {}
-        verdict = "ruled out" if stance.veto else f"{stance.score:.2g} of 5"
-        why = "; ".join(reasons) or ("a guess" if stance.predicted else "" if stance.is_opinion else "no opinion")
+    ranked = sorted(report.ratings.items(), key=lambda pair: -pair[1].score)
+    for label, rating in ranked[:_MAX_OPTIONS]:
+        reasons = dict(_find_reasons(rating, request)) if rating.is_opinion or rating.predicted else {}
+        verdict = "ruled out" if rating.veto else f"{rating.score:.2g} of 5"
+        why = "; ".join(reasons) or ("a guess" if rating.predicted else "" if rating.is_opinion else "no opinion")
         text = f"{quote_text(label)}: {verdict}{f' ({why})' if why else ''}."
         yield ToolResult(text, (*report.result.evidence, *reasons.values()), report.result.link)
     if omitted := ranked[_MAX_OPTIONS:]:
         yield ToolResult(f"The room shows {len(omitted)} more options.")
 
 
-def _find_reasons(stance: SealedStance, request: AnswerRequest) -> Iterator[tuple[str, Evidence]]:
-    """Look the stance's evidence up in the request, which has nothing that was forgotten since the vote."""
-    profile, ids = request.profile, {stance.veto.evidence_id} if stance.veto else set(stance.evidence)
+def _find_reasons(rating: Rating, request: AnswerRequest) -> Iterator[tuple[str, Evidence]]:
+    """Look the rating's evidence up in the request, which has nothing that was forgotten since the vote."""
+    profile, ids = request.profile, {rating.veto.evidence_id} if rating.veto else set(rating.evidence)
     for entry in profile.entries:
         if entry.id in ids:
             yield describe_entry(entry, profile.timezone), cite_entries([entry])[0]

@@ -6,7 +6,7 @@ from typing import Protocol
 
 from actors.chat.tool_schemas import Recommend
 from parley.answers import Answer, AnswerKind, PageLink
-from parley.ballots import SealedStance
+from parley.ballots import Rating
 from parley.records import Evidence
 
 
@@ -21,10 +21,10 @@ class ToolResult:
 
 @dataclass(frozen=True)
 class OwnBallotReport:
-    """A room's result and one person's stances, by label. `voted_in_person`: not only their twin voted."""
+    """A room's result and one person's ratings, by label. `voted_in_person`: not only their twin voted."""
 
     result: ToolResult
-    stances: Mapping[str, SealedStance]
+    ratings: Mapping[str, Rating]
     voted_in_person: bool
 
 

@@ -3,9 +3,9 @@
 from actors.drafting.interface import DraftMaterial, Outline
 from actors.matching.offline.matcher import OfflineMatcher
 from actors.moves.offline import is_alternative
-from parley.arguments import Source
 from parley.candidates import build_candidate
 from parley.matching import MatchOption, MatchRequest
+from parley.messages import Source
 from parley.moves import names_candidate
 from parley.options import Candidate
 from parley.profile.conditions import Conditional, Offer

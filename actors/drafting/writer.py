@@ -12,11 +12,11 @@ from actors.matching.proposals import select_candidates
 from actors.profile.disclosure import DisclosurePolicy
 from actors.voting.evaluation import Evaluator
 from actors.voting.evidence import list_match_options
-from parley.arguments import MAX_COMMENT_LENGTH, Source
 from parley.context_checks import keeps_context
 from parley.drafts import DraftTopic, PositionDraft, split_lines
 from parley.llm.job import Job
 from parley.matching import MatchOption, MatchRequest
+from parley.messages import MAX_COMMENT_LENGTH, Source
 from parley.options import Choice
 from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry

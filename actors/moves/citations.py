@@ -3,9 +3,9 @@
 from itertools import groupby
 
 from actors.moves.interface import MoveRequest
-from parley.arguments import Argument
 from parley.ballots import Move
 from parley.debate import MoveRejected, Turn
+from parley.messages import Argument
 from parley.text.quotation import QUOTATION
 from parley.text.words import split_words
 

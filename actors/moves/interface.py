@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from typing import Protocol
 
 from actors.moves.sources import Material
-from parley.ballots import SealedStance
+from parley.ballots import Rating
 from parley.debate import Speech, Turn
 from parley.options import Candidate
 from parley.profile.assessment import is_in_force
@@ -21,7 +21,7 @@ class MoveRequest:
         turn: The debate, and the twin's own ballot.
         entries: The current profile entries that count in this room.
         nameable: The IDs of those that may be put into words.
-        stances: The twin's disclosed stances, by issue name and candidate ID.
+        ratings: The twin's disclosed ratings, by issue name and candidate ID.
         suggest: Returns new candidates for an issue from the nameable entries, best first.
         material: What may be said under the person's name.
     """
@@ -29,7 +29,7 @@ class MoveRequest:
     turn: Turn
     entries: Sequence[ProfileEntry]
     nameable: frozenset[str]
-    stances: Mapping[tuple[str, str], SealedStance]
+    ratings: Mapping[tuple[str, str], Rating]
     suggest: Callable[[Issue], Awaitable[Sequence[Candidate]]]
     material: Material = field(default_factory=Material)
 
@@ -39,9 +39,9 @@ class MoveRequest:
         return self.turn.ballot.person
 
     @property
-    def open_stances(self) -> Mapping[tuple[str, str], SealedStance]:
-        """The stances on which a signed move may depend: none, if the ballot is secret."""
-        return {} if self.turn.ballot.secret else self.stances
+    def open_ratings(self) -> Mapping[tuple[str, str], Rating]:
+        """The ratings on which a signed move may depend: none, if the ballot is secret."""
+        return {} if self.turn.ballot.secret else self.ratings
 
     def applies(self, entry: ProfileEntry, candidate: Candidate) -> bool:
         """Return whether an entry is valid at the candidate's time."""

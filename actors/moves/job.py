@@ -9,12 +9,12 @@ from actors.moves.interface import MovePolicy, MoveRequest
 from actors.moves.llm import choose_moves, has_use_for_llm, select_evidence
 from actors.moves.offline import OfflinePolicy, list_responses, list_term_moves
 from actors.moves.sources import Material
-from parley.arguments import Source
-from parley.ballots import Move, SealedBallot
+from parley.ballots import CountedBallot, Move
 from parley.debate import Speech, Turn
 from parley.errors import LlmError
 from parley.llm.debate import is_readable
 from parley.llm.job import Job
+from parley.messages import Source
 from parley.options import Candidate
 from parley.ports import ChatModel
 from parley.profile.conditions import Offer
@@ -118,7 +118,7 @@ def _build_request() -> MoveRequest:
         participants=("ana", "ben"),
         asked_at=_NOW,
     )
-    turn = Turn(proposal=proposal, options=(), moves=_MOVES, ballot=SealedBallot(person="ana", stances=()))
+    turn = Turn(proposal=proposal, options=(), moves=_MOVES, ballot=CountedBallot(person="ana", ratings=()))
     sources = [Source(id=each.id, text=each.value.describe()) for each in entries]
     return MoveRequest(turn, entries, frozenset(_VALUES), {}, _suggest_nothing, material=Material(sources, sources))
 

@@ -24,12 +24,12 @@ from actors.moves.prompt import (
     Say,
 )
 from actors.moves.sources import find_echoed, select_sources
-from parley.arguments import Argument, Source
 from parley.ballots import Move
 from parley.debate import MoveRejected, Speech
 from parley.llm.answers import get_numbered
 from parley.llm.debate import DebatePrompt, DraftTool, is_readable, trim_prose
 from parley.llm.quotes import copy_quote
+from parley.messages import Argument, Source
 from parley.options import NO_OPINION, Option, make_option
 from parley.ports import ChatModel
 from parley.profile.conditions import Conditional, Offer
@@ -100,7 +100,7 @@ class _LlmTurn:
         return {
             "you": self._turn.proposal.get_name(self._request.person) if self._is_signed else "Somebody",
             "evidence": number_items(list(map(_present_evidence, self._evidence))),
-            "your_scores": self.prompt.present_stances(self._request.open_stances),
+            "your_scores": self.prompt.present_ratings(self._request.open_ratings),
             "open_needs": number_items(needs),
             "this_turn": TASKS[self._turn.stage] if self._is_signed else ANONYMOUS_TASK,
         }
@@ -193,7 +193,7 @@ class _LlmTurn:
     def _find_objectionable(self, cited: Option) -> str | None:
         """Return the ID of a disliked option with a cited candidate, if any: at best the leader, or else a draft."""
         turn = self._turn
-        disliked = {each.option for each in turn.ballot.stances if each.is_clear and each.score < NO_OPINION}
+        disliked = {each.option for each in turn.ballot.ratings if each.is_clear and each.score < NO_OPINION}
         drafts = {move.package for move in turn.moves}
         options = [each for each in turn.options if each.id in disliked and each.parts & cited.parts]
         return max(options, key=lambda each: (each == turn.leader, each.id in drafts)).id if options else None

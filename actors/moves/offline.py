@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from actors.moves.interface import MoveRequest
 from actors.moves.quotes import add_quotes
 from actors.moves.terms import meets_need
-from parley.ballots import Move, SealedStance
+from parley.ballots import Move, Rating
 from parley.debate import DISLIKED_BELOW, MAX_NEW_CANDIDATES, Speech
 from parley.moves import names_candidate
 from parley.options import NO_OPINION, Candidate, Choice, Option
@@ -72,7 +72,7 @@ def _ask_for_help(request: MoveRequest) -> Iterator[Move]:
     for entry in request.entries:
         match entry.value:
             case Conditional(subject=subject, outline=outline) if outline or entry.id in request.nameable:
-                concerned = {target for target, stance in request.stances.items() if entry.id in stance.obstacles}
+                concerned = {target for target, rating in request.ratings.items() if entry.id in rating.obstacles}
             case Preference(subject=subject, condition=str(), score=score) if (
                 score > 0 and entry.id in request.nameable
             ):
@@ -88,8 +88,8 @@ def _ask_for_help(request: MoveRequest) -> Iterator[Move]:
 def _offer_help(request: MoveRequest) -> Iterator[Move]:
     candidates = {(issue, each.id): each for issue, each in _list_candidates(request)}
     for need in request.turn.open_needs:
-        stance, candidate = request.stances.get(need.target), candidates.get(need.target)
-        if need.person == request.person or candidate is None or stance is None or stance.veto:
+        rating, candidate = request.ratings.get(need.target), candidates.get(need.target)
+        if need.person == request.person or candidate is None or rating is None or rating.veto:
             continue
         for entry in request.entries:
             offer = entry.value
@@ -106,14 +106,14 @@ def _respond(request: MoveRequest) -> Iterator[Move]:
     turn, person = request.turn, request.person
     drafts = {move.package for move in turn.moves if move.speaker != person and move.version == turn.version}
     for option in turn.options:
-        stance = turn.ballot.find_stance(option.id)
-        if stance is None or not (option == turn.leader or option.id in drafts):
+        rating = turn.ballot.find_rating(option.id)
+        if rating is None or not (option == turn.leader or option.id in drafts):
             continue
-        if _is_against(stance):
-            parts = (request.stances.get(each) for each in _list_plain_parts(request, option))
+        if _is_against(rating):
+            parts = (request.ratings.get(each) for each in _list_plain_parts(request, option))
             disliked = tuple(each.option for each in parts if each and _is_against(each))
             yield Move(speaker=person, kind="object", option=option.id, candidates=disliked)
-        elif option.id in drafts and _is_worth_accepting(stance, request):
+        elif option.id in drafts and _is_worth_accepting(rating, request):
             yield Move(speaker=person, kind="accept", option=option.id)
 
 
@@ -124,21 +124,21 @@ def _list_plain_parts(request: MoveRequest, option: Option) -> list[tuple[str, s
     return sorted(part for part in option.parts if part[0] in plain)
 
 
-def _is_against(stance: SealedStance) -> bool:
-    return stance.veto is not None or (stance.is_clear and stance.score < DISLIKED_BELOW)
+def _is_against(rating: Rating) -> bool:
+    return rating.veto is not None or (rating.is_clear and rating.score < DISLIKED_BELOW)
 
 
-def _is_worth_accepting(stance: SealedStance, request: MoveRequest) -> bool:
-    leading = request.turn.leader and request.turn.ballot.find_stance(request.turn.leader.id)
+def _is_worth_accepting(rating: Rating, request: MoveRequest) -> bool:
+    leading = request.turn.leader and request.turn.ballot.find_rating(request.turn.leader.id)
     score_to_beat = max(NO_OPINION, leading.score if leading else 0)
-    return stance.is_clear and stance.status == "met" and stance.score >= score_to_beat
+    return rating.is_clear and rating.status == "met" and rating.score >= score_to_beat
 
 
 def _offer_trade(request: MoveRequest) -> Iterator[Move]:
     """Keep the favourite on the issue that matters most, and give way on another (logrolling: Pruitt 1981)."""
     turn = request.turn
     scores = {
-        issue.name: {id: stance.score for (name, id), stance in request.stances.items() if name == issue.name}
+        issue.name: {id: rating.score for (name, id), rating in request.ratings.items() if name == issue.name}
         for issue in turn.proposal.issues
         if issue.is_swappable
     }
@@ -148,8 +148,8 @@ def _offer_trade(request: MoveRequest) -> Iterator[Move]:
 
     def is_trade(option: Option) -> bool:
         lost = {name for name, id in option.parts if name in stakes and scores[name][id] < max(scores[name].values())}
-        stance = turn.ballot.find_stance(option.id)
-        is_worth_it = stance is not None and _is_worth_accepting(stance, request)
+        rating = turn.ballot.find_rating(option.id)
+        is_worth_it = rating is not None and _is_worth_accepting(rating, request)
         return is_worth_it and bool(lost) and max(stakes, key=stakes.__getitem__) not in lost
 
     best = max(filter(is_trade, turn.options), key=lambda each: len(each.parts & leader.parts), default=None)

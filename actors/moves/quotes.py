@@ -5,9 +5,9 @@ from collections.abc import Sequence
 from itertools import islice
 
 from actors.moves.interface import MoveRequest
-from parley.arguments import Argument, Side, Source
 from parley.ballots import Move
 from parley.disclosure import collect_named
+from parley.messages import Argument, Side, Source
 from parley.options import NO_OPINION
 from parley.profile.conditions import Offer
 from parley.profile.time import Availability
@@ -59,9 +59,9 @@ def _find_point(sources: Sequence[Source], request: MoveRequest) -> _Point:
     about = defaultdict[Side | None, set[str]](set)
     for source in sources:
         for target in request.material.relevant[source]:
-            stance, side = request.open_stances.get(target), None
-            if stance and stance.is_clear and source.id in collect_named([stance]):
-                side = "for" if stance.score > NO_OPINION else "against"
+            rating, side = request.open_ratings.get(target), None
+            if rating and rating.is_clear and source.id in collect_named([rating]):
+                side = "for" if rating.score > NO_OPINION else "against"
             about[side].add(target[1])
     for side in ("for", "against"):
         if about[side]:

@@ -4,8 +4,8 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from actors.matching.similarity import SimilarityService
-from parley.arguments import Source
-from parley.ballots import SealedStance
+from parley.ballots import Rating
+from parley.messages import Source
 from parley.proposals import Proposal
 from parley.text.words import collect_stems, measure_overlap
 
@@ -35,17 +35,17 @@ class Material:
 async def gather_material(
     allowed: Iterable[Source],
     proposal: Proposal,
-    stances: Mapping[Target, SealedStance],
+    ratings: Mapping[Target, Rating],
     similarity: SimilarityService | None,
 ) -> Material:
     """Sort out a person's sources for one version of a proposal. Raises RetrievalError.
 
     Args:
-        stances: Their open stances. Pass none of a secret ballot, which the choice of quotes would give away.
-        similarity: Finds sources that name no candidate and that no stance cites, for an LLM to judge.
+        ratings: Their open ratings. Pass none of a secret ballot, which the choice of quotes would give away.
+        similarity: Finds sources that name no candidate and that no rating cites, for an LLM to judge.
     """
     sources = list(_split_comments(allowed, proposal))
-    essential = {id for stance in stances.values() for id in stance.evidence}
+    essential = {id for rating in ratings.values() for id in rating.evidence}
     essential.update(each.id for each in proposal.comments)
     selected = select_sources(sources, proposal, essential)
     close = set[Source]()
@@ -55,7 +55,7 @@ async def gather_material(
     relevant = dict[Source, Sequence[Target]]()
     for source in selected:
         targets = _list_named(source, proposal)
-        targets = targets or [key for key, stance in stances.items() if source.id in stance.evidence]
+        targets = targets or [key for key, rating in ratings.items() if source.id in rating.evidence]
         if targets or source.id in essential or source in close:
             relevant[source] = targets
     return Material(sources, selected, relevant)

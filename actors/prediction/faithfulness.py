@@ -13,7 +13,7 @@ from pydantic import Field
 
 from parley.options import NO_OPINION
 from parley.profile.decisions import Decision, score_to_polarity
-from parley.profile.ratings import Rating
+from parley.profile.ratings import AnswerRating
 from parley.records import Value
 from parley.text.prices import parse_prices
 from parley.text.words import list_content_words
@@ -66,7 +66,7 @@ class Faithfulness(Value):
 
 
 def measure_faithfulness(
-    person: str, decisions: Iterable[Decision], ratings: Sequence[Rating], rooms: Sequence[Scores]
+    person: str, decisions: Iterable[Decision], ratings: Sequence[AnswerRating], rooms: Sequence[Scores]
 ) -> Faithfulness:
     """Compute a twin's accuracy metrics and alerts.
 

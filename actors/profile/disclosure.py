@@ -19,7 +19,6 @@ from actors.profile.sensitivity import (
 )
 from actors.profile.validity import is_repetition
 from memory.retrieval.keyword_index import extract_terms
-from parley.arguments import Source
 from parley.disclosure import (
     DisclosureChange,
     DisclosureLevel,
@@ -32,6 +31,7 @@ from parley.disclosure import (
 from parley.events.twin import ConsentChanged
 from parley.identity import twin_address
 from parley.journal import Draft
+from parley.messages import Source
 from parley.profile.account import ValueStatement
 from parley.profile.claims import identify_claim, list_outdated
 from parley.profile.entries import Profile, ProfileEntry

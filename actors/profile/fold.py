@@ -36,7 +36,7 @@ from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.claims import identify_claim
 from parley.profile.decisions import Decision
 from parley.profile.entries import Change, Profile, Statement
-from parley.profile.ratings import Rating
+from parley.profile.ratings import AnswerRating
 from parley.profile.unread import Unread, UnreadSentence
 from parley.style import StyleTally
 from parley.text.credentials import has_credentials
@@ -111,7 +111,7 @@ class FoldState(BaseModel):
     decisions: dict[str, Decision] = Field(default_factory=dict)
     replaced: _Replaced = Field(default_factory=_Replaced)
     corrected: dict[str, Change] = Field(default_factory=dict)
-    ratings: tuple[Rating, ...] = ()
+    ratings: tuple[AnswerRating, ...] = ()
     style: StyleTally = StyleTally()
     last_quote: tuple[str, int] | None = None
     last_message: _LastMessage | None = None

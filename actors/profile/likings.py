@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from parley.ballots import SealedStance
+from parley.ballots import Rating
 from parley.moves import names_candidate
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Diet
@@ -25,12 +25,12 @@ def find_given_up(profile: Profile) -> set[str]:
     return found
 
 
-def find_ruled_out(profile: Profile, proposal: Proposal, stances: Mapping[tuple[str, str], SealedStance]) -> set[str]:
-    """Return the IDs of likings whose options the `stances`, by issue name and candidate ID, all veto or score 0."""
+def find_ruled_out(profile: Profile, proposal: Proposal, ratings: Mapping[tuple[str, str], Rating]) -> set[str]:
+    """Return the IDs of likings whose options the `ratings`, by issue name and candidate ID, all veto or score 0."""
     refused, possible = [], []
-    for target, stance in stances.items():
+    for target, rating in ratings.items():
         candidate = proposal.find_candidate(*target)
-        if candidate and (stance.veto or stance.score == 0):
+        if candidate and (rating.veto or rating.score == 0):
             refused.append(candidate)
         elif candidate:
             possible.append(candidate)

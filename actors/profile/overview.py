@@ -4,8 +4,8 @@ from collections.abc import Collection, Sequence
 
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.sensitivity import may_concern_person
-from parley.arguments import Source
 from parley.disclosure import DisclosureLevel, DisclosureSettings, ListAddition
+from parley.messages import Source
 from parley.profile.entries import ProfileEntry
 from parley.records import Value
 from parley.text.words import split_words

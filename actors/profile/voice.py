@@ -10,7 +10,7 @@ from parley.events.chat import MessageSent
 from parley.events.imports import ItemImported
 from parley.events.twin import PreferenceStated, WordsPosted
 from parley.profile.entries import Profile
-from parley.profile.ratings import Manner, Rating, VoiceRequest
+from parley.profile.ratings import AnswerRating, Manner, VoiceRequest
 from parley.profile.tastes import Preference
 from parley.records import Evidence
 from parley.style import StyleTally, describe_style
@@ -101,7 +101,7 @@ def measure_manner(answer: str) -> Manner:
     )
 
 
-def derive_tuning(ratings: Iterable[Rating]) -> Manner:
+def derive_tuning(ratings: Iterable[AnswerRating]) -> Manner:
     """Accumulate a style adjustment from ratings, oldest first.
 
     An explicit request applies in full. Otherwise the style moves towards a rewrite or a well-rated answer, and away

@@ -1,1 +1,1 @@
-"""A twin's stances, positions, ballots and debate moves, and its recommendations to its own person."""
+"""A twin's ratings, positions, ballots and debate moves, and its recommendations to its own person."""

@@ -20,10 +20,10 @@ from actors.voting.evaluation import Evaluation, Evaluator
 from actors.voting.evidence import exclude_room_votes, find_knowledge
 from actors.voting.position import build_position, propose_candidates
 from actors.voting.views import Views
-from parley.ballots import SealedBallot, SealedCandidates, SealedPosition, SealedStance
+from parley.ballots import Ballot, CountedBallot, Rating, SealedCandidates
 from parley.cost import Cost, collect_costs
 from parley.debate import Speech, Turn
-from parley.disclosure import DisclosureRecord, Permissions, collect_named, list_stances, seal_stance
+from parley.disclosure import DisclosureRecord, Permissions, collect_named, list_ratings, seal_rating
 from parley.identity import derive_id
 from parley.options import Candidate, Option
 from parley.plan_findings import Quote
@@ -80,10 +80,8 @@ class Voter:
         named = {id for source in proposed.sources for id in source.evidence}
         return proposed, _build_record(proposed, proposal, named)
 
-    async def take_position(
-        self, policy: DisclosurePolicy, proposal: Proposal
-    ) -> tuple[SealedPosition, DisclosureRecord]:
-        """Take a stance on each candidate.
+    async def take_position(self, policy: DisclosurePolicy, proposal: Proposal) -> tuple[Ballot, DisclosureRecord]:
+        """Take a rating on each candidate.
 
         Args:
             policy: The person's rules for this room.
@@ -97,9 +95,9 @@ class Voter:
         position = await asyncio.to_thread(build_position, evaluation, permissions, has_news=has_news)
         has_unread = any(each.failed or find_topics(proposal) for each in policy.whole.unread)
         position = position.replace(terms_digest=_digest_terms(policy), has_unread=has_unread)
-        material = await self._gather_material(policy, proposal, {} if position.secret else position.index_stances())
+        material = await self._gather_material(policy, proposal, {} if position.secret else position.index_ratings())
         position = position.replace(has_argument=bool(material.relevant))
-        named = collect_named(list_stances(position)) | {
+        named = collect_named(list_ratings(position)) | {
             each.evidence_id for each in position.objections if each.reason
         }
         if proposal.plan:
@@ -118,9 +116,9 @@ class Voter:
         if evaluation is None:
             return explanations
         for name, scores in evaluation.scores.items():
-            for candidate, stance in scores.stances.items():
-                if stance.explanation:
-                    explanations.setdefault(name, {})[candidate] = stance.explanation
+            for candidate, rating in scores.ratings.items():
+                if rating.explanation:
+                    explanations.setdefault(name, {})[candidate] = rating.explanation
         return explanations
 
     def get_views(self, proposal: Proposal) -> Views:
@@ -128,7 +126,7 @@ class Voter:
         evaluation = self._evaluations.get(proposal.id)
         return evaluation.views if evaluation else {}
 
-    async def vote(self, policy: DisclosurePolicy, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
+    async def vote(self, policy: DisclosurePolicy, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
         """Cast the sealed ballot.
 
         The options are matched again only after a restart, or if the profile changed.
@@ -153,7 +151,7 @@ class Voter:
         return speech.replace(cost=sum(costs, Cost())), _build_record(turn.ballot, turn.proposal, named)
 
     async def _build_move_request(self, policy: DisclosurePolicy, turn: Turn) -> MoveRequest:
-        """The stances come from the journaled position, so a restarted twin matches nothing again."""
+        """The ratings come from the journaled position, so a restarted twin matches nothing again."""
         proposal = turn.proposal
         nameable = frozenset[str]() if proposal.is_secret else policy.list_nameable()
         evaluator = replace(self._evaluator.restrict(policy), nameable=nameable)
@@ -163,16 +161,16 @@ class Voter:
                 return ()
             return (await evaluator.suggest(policy.profile, proposal, issue, MAX_SUGGESTIONS)).candidates
 
-        request = MoveRequest(turn, policy.profile.current, nameable, turn.index_stances(), suggest)
-        return replace(request, material=await self._gather_material(policy, proposal, request.open_stances))
+        request = MoveRequest(turn, policy.profile.current, nameable, turn.index_ratings(), suggest)
+        return replace(request, material=await self._gather_material(policy, proposal, request.open_ratings))
 
     async def _gather_material(
-        self, policy: DisclosurePolicy, proposal: Proposal, stances: Mapping[Target, SealedStance]
+        self, policy: DisclosurePolicy, proposal: Proposal, ratings: Mapping[Target, Rating]
     ) -> Material:
         if proposal.is_secret:
             return Material()
-        sources = policy.list_sources(without=find_ruled_out(policy.profile, proposal, stances))
-        return await gather_material(sources, proposal, stances, self._similarity)
+        sources = policy.list_sources(without=find_ruled_out(policy.profile, proposal, ratings))
+        return await gather_material(sources, proposal, ratings, self._similarity)
 
     async def _evaluate(self, policy: DisclosurePolicy, proposal: Proposal) -> Evaluation:
         profile = exclude_room_votes(policy.profile, proposal.room)
@@ -205,11 +203,11 @@ class Voter:
         return known if (known.profile.entries, known.profile.busy) == (profile.entries, profile.busy) else None
 
 
-def cast_ballot(evaluation: Evaluation, options: Sequence[Option], permissions: Permissions) -> SealedBallot:
-    """Cast a sealed ballot, with one stance per option in their order."""
-    stances = tuple(seal_stance(each, permissions) for each in evaluation.judge_options(options))
-    ballot = SealedBallot(person=evaluation.profile.person, stances=stances, secret=not permissions.open_ballot)
-    chosen = ballot.find_stance(ballot.choice)
+def cast_ballot(evaluation: Evaluation, options: Sequence[Option], permissions: Permissions) -> CountedBallot:
+    """Cast a sealed ballot, with one rating per option in their order."""
+    ratings = tuple(seal_rating(each, permissions) for each in evaluation.judge_options(options))
+    ballot = CountedBallot(person=evaluation.profile.person, ratings=ratings, secret=not permissions.open_ballot)
+    chosen = ballot.find_rating(ballot.choice)
     return ballot.replace(predicted=chosen is not None and (chosen.predicted or bool(chosen.unknowns)))
 
 
@@ -270,7 +268,7 @@ def _narrow(permissions: Permissions, proposal: Proposal) -> Permissions:
 
 
 def _build_record(
-    sent: SealedCandidates | SealedPosition | SealedBallot,
+    sent: SealedCandidates | Ballot | CountedBallot,
     proposal: Proposal,
     named: Iterable[str],
     checked: Iterable[str] = (),

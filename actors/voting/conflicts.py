@@ -90,18 +90,18 @@ def _is_strong_dislike(value: ProfileValue) -> bool:
 
 
 def _check_candidate(evaluation: Evaluation, query: ConflictQuery, issue: Issue, candidate: Candidate) -> _Findings:
-    stance, profile = evaluation.get_stance(issue, candidate), evaluation.profile
+    rating, profile = evaluation.get_rating(issue, candidate), evaluation.profile
     findings: _Findings = {}
-    if stance.veto:
+    if rating.veto:
         for subject in issue.list_checked(candidate):
             for check in evaluation.checks[issue.name][subject].checks:
                 if check.status == "violated":
                     findings[check.evidence_id] = "violated"
-    elif stance.score <= _MAX_SOFT_SCORE and not issue.has_avoidable_items:
+    elif rating.score <= _MAX_SOFT_SCORE and not issue.has_avoidable_items:
         news = {x.id for x in profile.current if _is_strong_dislike(x.value) and x.stated_at >= query.since}
-        is_absence = query.against == "decision" and issue.decides_time and stance.score == 0
-        findings = dict.fromkeys((id for id in stance.evidence if id in news or is_absence), "soft")
-    for id in stance.unknown_constraints:
+        is_absence = query.against == "decision" and issue.decides_time and rating.score == 0
+        findings = dict.fromkeys((id for id in rating.evidence if id in news or is_absence), "soft")
+    for id in rating.unknown_constraints:
         findings[id] = "unknown"
     return findings
 
@@ -110,8 +110,8 @@ def _check_together(evaluation: Evaluation, query: ConflictQuery) -> _Findings:
     """Check what only the whole breaks: a day with its hour, a total price, a menu, or the person's workload."""
     [whole] = evaluation.judge_options([make_option(query.choices)])
     findings: _Findings = dict.fromkeys(whole.joint_constraints, "unknown")
-    parts = (stance for issue in evaluation.issues.values() for stance in evaluation.list_stances(issue))
-    if whole.veto and not any(stance.veto for stance in parts):
+    parts = (rating for issue in evaluation.issues.values() for rating in evaluation.list_ratings(issue))
+    if whole.veto and not any(rating.veto for rating in parts):
         findings.setdefault(whole.veto.evidence_id, "violated")
     for id in list_exceeded(evaluation.profile, query.proposal, query.choices):
         findings.setdefault(id, "violated")

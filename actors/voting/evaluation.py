@@ -24,11 +24,10 @@ from actors.voting.evidence import (
     retrieve_passages,
 )
 from actors.voting.reasons import list_news
-from actors.voting.scores import IssueScores, Scorer, StanceBuilder
+from actors.voting.scores import IssueScores, RatingBuilder, Scorer
 from actors.voting.views import ViewKeeper, Views
-from parley.arguments import Source
 from parley.attributes import Topic
-from parley.ballots import BASE_IMPORTANCE, Stance
+from parley.ballots import BASE_IMPORTANCE, PrivateRating
 from parley.disclosure import collect_evidence
 from parley.errors import LlmError
 from parley.matching import (
@@ -42,6 +41,7 @@ from parley.matching import (
     ScoredOption,
     Suggestions,
 )
+from parley.messages import Source
 from parley.options import Candidate, Choice, Option
 from parley.profile.assessment import Assessment
 from parley.profile.entries import Profile, ProfileEntry
@@ -61,7 +61,7 @@ class Evaluation:
     Attributes:
         scores: The issues that concern the person, by name.
         views: What the next evaluation in this room must hold to.
-        changes: The stances that facts and offers have moved.
+        changes: The ratings that facts and offers have moved.
     """
 
     profile: Profile
@@ -82,42 +82,42 @@ class Evaluation:
         """The importance of each issue by name, from the person's strongest opinion on it. They sum to 1."""
         weights: dict[str, float] = {}
         for name, issue in sorted(self.issues.items()):
-            stances = self.list_stances(issue)
-            weights[name] = max((each.importance for each in stances), default=BASE_IMPORTANCE)
+            ratings = self.list_ratings(issue)
+            weights[name] = max((each.importance for each in ratings), default=BASE_IMPORTANCE)
         return {name: weight / sum(weights.values()) for name, weight in weights.items()}
 
     @property
     def cited(self) -> frozenset[str]:
-        """Every evidence ID that a stance rests on."""
-        return collect_evidence(chain(*map(self.list_stances, self.issues.values())))
+        """Every evidence ID that a rating rests on."""
+        return collect_evidence(chain(*map(self.list_ratings, self.issues.values())))
 
     def get_assessment(self, issue: Issue, candidate: Candidate) -> Assessment:
-        """Return the assessment behind the stance on a candidate. A plan has one for each item instead."""
+        """Return the assessment behind the rating on a candidate. A plan has one for each item instead."""
         return self.checks[issue.name][issue.find_subject(candidate)]
 
-    def get_stance(self, issue: Issue, candidate: Candidate) -> Stance:
-        """Return the stance on one of an issue's candidates."""
-        return self.scores[issue.name].stances[candidate.id]
+    def get_rating(self, issue: Issue, candidate: Candidate) -> PrivateRating:
+        """Return the rating on one of an issue's candidates."""
+        return self.scores[issue.name].ratings[candidate.id]
 
-    def list_stances(self, issue: Issue) -> tuple[Stance, ...]:
-        """Return the stances on an issue's candidates, in their order."""
-        return tuple(self.get_stance(issue, candidate) for candidate in issue.candidates)
+    def list_ratings(self, issue: Issue) -> tuple[PrivateRating, ...]:
+        """Return the ratings on an issue's candidates, in their order."""
+        return tuple(self.get_rating(issue, candidate) for candidate in issue.candidates)
 
-    def judge_options(self, options: Iterable[Option]) -> Iterator[Stance]:
-        """Yield the stance on each whole option."""
+    def judge_options(self, options: Iterable[Option]) -> Iterator[PrivateRating]:
+        """Yield the rating on each whole option."""
         scorer = OptionScorer(self.profile.person, self.proposal, self.weights)
         for option in options:
             parts = list(scorer.list_commitments(option))
             joint = check_together(self.profile, self.proposal, parts)
-            yield scorer.combine(Stance, option, self._list_members, joint)
+            yield scorer.combine(PrivateRating, option, self._list_members, joint)
 
-    def _list_members(self, choice: Choice) -> list[Stance]:
+    def _list_members(self, choice: Choice) -> list[PrivateRating]:
         """A diet that leaves nothing of a set to eat vetoes it, although each dish alone could be avoided."""
         issue = self.issues[choice.issue]
-        members = [self.get_stance(issue, each) for each in choice.candidates]
+        members = [self.get_rating(issue, each) for each in choice.candidates]
         if not issue.picks_several or any(each.score for each in members):
             return members
-        builder = StanceBuilder(self.profile)
+        builder = RatingBuilder(self.profile)
         assessments = {subject.id: each for subject, each in self.checks[issue.name].items()}
         strict = [builder.build(each.id, assessments[each.id]) for each in choice.candidates]
         return strict if all(each.veto for each in strict) else members
@@ -168,7 +168,7 @@ class Evaluator:
         previous: Evaluation | None = None,
         views: Views | None = None,
     ) -> Evaluation:
-        """Take a stance on every candidate.
+        """Take a rating on every candidate.
 
         Args:
             profile: The person's profile.
@@ -293,12 +293,12 @@ def _list_comments(profile: Profile, proposal: Proposal) -> list[Passage]:
 
 
 def _list_changes(before: Evaluation, after: Evaluation) -> Iterator[ChangeOfMind]:
-    """Compare the stances without and with the shifts. A "no" only mirrors its "yes", and is left out."""
+    """Compare the ratings without and with the shifts. A "no" only mirrors its "yes", and is left out."""
     for issue in after.issues.values():
         subjects = after.evidence.subjects.get(issue.name, ())
         by_subject = {each.listed.candidate: after.evidence.shifts[each.informed] for each in subjects}
         for candidate in issue.candidates:
-            old, new = before.get_stance(issue, candidate), after.get_stance(issue, candidate)
+            old, new = before.get_rating(issue, candidate), after.get_rating(issue, candidate)
             if (old.score, old.status) == (new.score, new.status) or not issue.commits(after.profile.person, candidate):
                 continue
             shifts = by_subject.get(issue.find_subject(candidate)) or list(chain(*by_subject.values()))  # a whole plan

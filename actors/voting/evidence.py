@@ -256,7 +256,7 @@ async def _search(namespace: Namespace, search: MemoryQuery, queries: Sequence[s
 
 
 class _VisibleText:
-    """Decides which memories, and which of their sentences, may influence a stance."""
+    """Decides which memories, and which of their sentences, may influence a rating."""
 
     def __init__(self, fold: ProfileFold, unused: Sequence[ProfileEntry], *, for_owner: bool) -> None:
         profile = fold.profile

@@ -9,13 +9,13 @@ from actors.moves.sources import find_echoed
 from actors.voting.conflicts import digest_limits
 from actors.voting.evaluation import Evaluation, Evaluator
 from actors.voting.evidence import assess_by_arithmetic
-from actors.voting.scores import StanceBuilder
+from actors.voting.scores import RatingBuilder
 from actors.voting.task_limits import add_limits
-from parley.arguments import Source
-from parley.ballots import CandidateSource, IssueStance, Objection, SealedCandidates, SealedPosition, Stance
-from parley.disclosure import Permissions, seal_objection, seal_stance
+from parley.ballots import Ballot, CandidateSource, IssueRatings, Objection, PrivateRating, SealedCandidates
+from parley.disclosure import Permissions, seal_objection, seal_rating
 from parley.errors import LlmError
 from parley.matching import MatchOption, Suggestions
+from parley.messages import Source
 from parley.options import NO_OPINION, Candidate, Choice, Option, make_option
 from parley.profile.entries import Profile
 from parley.profile.time import Availability
@@ -79,12 +79,12 @@ def _propose_days(profile: Profile, proposal: Proposal, issue: TimeIssue) -> tup
     """Return the days on which the person may be free, best first, or none if nothing is known about their time."""
     if not (profile.busy or profile.calendars or any(isinstance(each.value, Availability) for each in profile.current)):
         return ()
-    builder, stances = StanceBuilder(profile), list[Stance]()
+    builder, ratings = RatingBuilder(profile), list[PrivateRating]()
     days = {day.id: day for day in _list_days(proposal, issue)}
     for day in days.values():
         option = MatchOption(issue=issue.name, kind=issue.subject_kind, candidate=day)
-        stances.append(builder.build(day.id, assess_by_arithmetic(profile, proposal, option)))
-    return tuple(days[each.option] for each in _rank_allowed(stances)[: issue.max_suggestions])
+        ratings.append(builder.build(day.id, assess_by_arithmetic(profile, proposal, option)))
+    return tuple(days[each.option] for each in _rank_allowed(ratings)[: issue.max_suggestions])
 
 
 def _list_days(proposal: Proposal, issue: TimeIssue) -> list[Candidate]:
@@ -94,16 +94,16 @@ def _list_days(proposal: Proposal, issue: TimeIssue) -> list[Candidate]:
     return [day for day in days if day.end and day.end <= closing]
 
 
-def build_position(evaluation: Evaluation, permissions: Permissions, *, has_news: bool = False) -> SealedPosition:
+def build_position(evaluation: Evaluation, permissions: Permissions, *, has_news: bool = False) -> Ballot:
     """Build the position on a proposal without open issues. `has_news` asks for a debate even if all agree."""
-    stances, objections = list[IssueStance](), list[Objection]()
+    ratings, objections = list[IssueRatings](), list[Objection]()
     for name, issue in evaluation.issues.items():
-        sealed = tuple(seal_stance(each, permissions) for each in evaluation.list_stances(issue))
-        stances.append(IssueStance(issue=name, stances=sealed))
+        sealed = tuple(seal_rating(each, permissions) for each in evaluation.list_ratings(issue))
+        ratings.append(IssueRatings(issue=name, ratings=sealed))
         objections += [seal_objection(each, permissions) for each in evaluation.scores[name].objections]
-    position = SealedPosition(
+    position = Ballot(
         person=evaluation.profile.person,
-        stances=tuple(stances),
+        ratings=tuple(ratings),
         proposals=_propose_options(evaluation),
         importance=evaluation.weights,
         objections=tuple(objections),
@@ -130,11 +130,11 @@ def _list_choices(evaluation: Evaluation, issue: Issue) -> list[Choice]:
     if issue.name not in evaluation.issues:
         return [Choice(issue=issue.name, candidates=issue.candidates[:1])]
     candidates = {each.id: each for each in issue.candidates}
-    allowed = _rank_allowed(evaluation.list_stances(issue))
+    allowed = _rank_allowed(evaluation.list_ratings(issue))
     liked = [candidates[each.option] for each in allowed if each.score > NO_OPINION]
     return issue.group_favourites([candidates[each.option] for each in allowed], liked)
 
 
-def _rank_allowed(stances: Iterable[Stance]) -> list[Stance]:
-    allowed = (each for each in stances if each.veto is None)
+def _rank_allowed(ratings: Iterable[PrivateRating]) -> list[PrivateRating]:
+    allowed = (each for each in ratings if each.veto is None)
     return sorted(allowed, key=lambda each: (-each.score, -each.confidence, each.option))

@@ -9,8 +9,8 @@ from actors.prediction.precedents import list_earlier_choices
 from actors.profile.disclosure import DisclosurePolicy
 from actors.voting.ballot import MAX_SUGGESTIONS
 from actors.voting.evaluation import Evaluation, Evaluator
-from actors.voting.scores import StanceBuilder
-from parley.ballots import BaseStance
+from actors.voting.scores import RatingBuilder
+from parley.ballots import BaseRating
 from parley.context import describe_checks
 from parley.context_checks import add_facts, check_choices
 from parley.identity import derive_id
@@ -81,8 +81,8 @@ def record_scores(record: RecommendationRecord, scores: Mapping[str, float], why
         scores: Scores from 0 to 5, by option label.
         why: The person's reason. May be empty.
     """
-    stances = {each.label: each.stance for each in record.advice}
-    rated = tuple(rate_option(label, score, stances.get(label)) for label, score in scores.items())
+    ratings = {each.label: each.rating for each in record.advice}
+    rated = tuple(rate_option(label, score, ratings.get(label)) for label, score in scores.items())
     return Decision(
         subject=record.subject,
         question=record.request.context,
@@ -93,9 +93,9 @@ def record_scores(record: RecommendationRecord, scores: Mapping[str, float], why
     )
 
 
-def rate_option(label: str, score: float, stance: BaseStance | None) -> RatedOption:
-    """Pair the person's own score with the stance that their twin had taken."""
-    expected, confidence = (stance.score, stance.confidence) if stance else (None, EVEN_ODDS)
+def rate_option(label: str, score: float, rating: BaseRating | None) -> RatedOption:
+    """Pair the person's own score with the rating that their twin had taken."""
+    expected, confidence = (rating.score, rating.confidence) if rating else (None, EVEN_ODDS)
     return RatedOption(label=label, score=score, expected=expected, confidence=confidence)
 
 
@@ -118,7 +118,7 @@ class Adviser:
         evaluation = await self._evaluator.evaluate(profile, proposal)
         advice = [_build_advice(evaluation, candidate) for each in proposal.issues for candidate in each.candidates]
         advice = [_add_proposal(each, options, request) for each in advice]
-        advice.sort(key=lambda each: (each.is_ruled_out, -each.stance.score, -each.stance.confidence, each.label))
+        advice.sort(key=lambda each: (each.is_ruled_out, -each.rating.score, -each.rating.confidence, each.label))
         return RecommendationRecord(
             request=request,
             advice=tuple(each for each in advice if request.options is not None or not each.is_ruled_out),
@@ -142,7 +142,7 @@ class Adviser:
                 for_owner=True,
             )
         )
-        builder = StanceBuilder(profile)
+        builder = RatingBuilder(profile)
         return {
             each.label: builder.build(each.id, found).score
             for each, found in zip(candidates, result.assessments, strict=True)
@@ -160,16 +160,16 @@ class Adviser:
 
 def _build_advice(evaluation: Evaluation, candidate: Candidate) -> Advice:
     issue = evaluation.issues[ISSUE_NAME]
-    stance = evaluation.get_stance(issue, candidate)
+    rating = evaluation.get_rating(issue, candidate)
     context = check_choices(evaluation.proposal, [Choice(issue=issue.name, candidates=(candidate,))])
     if reasons := describe_checks(each for each in context if each.status == "violated"):
-        stance = stance.replace(
-            score=0.0, confidence=1.0, basis="stated", reasons=(*reasons, *stance.reasons), explanation=""
+        rating = rating.replace(
+            score=0.0, confidence=1.0, basis="stated", reasons=(*reasons, *rating.reasons), explanation=""
         )
     commits = issue.commits(evaluation.profile.person, candidate)
     return Advice(
         label=candidate.label,
-        stance=stance,
+        rating=rating,
         context=tuple(context),
         checks=evaluation.get_assessment(issue, candidate).checks if commits else (),
         candidate=issue.find_subject(candidate),

@@ -1,6 +1,6 @@
-"""Step 3 of an evaluation: take a stance on each candidate.
+"""Step 3 of an evaluation: take a rating on each candidate.
 
-A stance has a score from 0 to 5, an optional veto, and the constraints that could not be checked.
+A rating has a score from 0 to 5, an optional veto, and the constraints that could not be checked.
 """
 
 from collections.abc import Mapping, Sequence
@@ -12,7 +12,7 @@ from actors.prediction.precedents import apply_same_decisions
 from actors.voting import plans
 from actors.voting.checks import find_inconvenient
 from parley.attributes import ConstraintCheck
-from parley.ballots import VIOLATION_CONFIDENCE, Objection, Stance, Veto
+from parley.ballots import VIOLATION_CONFIDENCE, Objection, PrivateRating, Veto
 from parley.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, NOTHING_KNOWN, Estimate, Ground, quote_person
 from parley.matching import MatchOption, has_time
 from parley.night import NIGHT_EVIDENCE
@@ -46,22 +46,22 @@ _OTHER_VETO_WORDS = ("a dealbreaker", "cannot accept it")
 
 
 class Obstacles(NamedTuple):
-    """What is, or may be, in the way of a candidate. The fields are those of a stance."""
+    """What is, or may be, in the way of a candidate. The fields are those of a rating."""
 
     veto: Veto | None = None
     unknown_constraints: tuple[str, ...] = ()
 
 
 class IssueScores(NamedTuple):
-    """The stances on one issue by candidate ID, and for a plan the objections to its items."""
+    """The ratings on one issue by candidate ID, and for a plan the objections to its items."""
 
-    stances: Mapping[str, Stance]
+    ratings: Mapping[str, PrivateRating]
     objections: Sequence[Objection] = ()
 
 
 @dataclass(frozen=True)
 class Scorer:
-    """Takes one person's stances on the issues of a proposal.
+    """Takes one person's ratings on the issues of a proposal.
 
     Attributes:
         uses_choices: The person's earlier votes on the same options count.
@@ -78,10 +78,10 @@ class Scorer:
         """Score an issue from the assessment of each of its subjects."""
         if isinstance(issue, PlanIssue):
             return await run_scoring(self._score_plan, issue, assessments)
-        stances = self._score_drops(issue, assessments)
+        ratings = self._score_drops(issue, assessments)
         taken = [each for each in issue.candidates if not issue.gives_up(each)]
         if not taken:
-            return IssueScores(stances)
+            return IssueScores(ratings)
         found = [assessments[issue.find_subject(candidate)] for candidate in taken]
         stated = list(map(partial(self._estimate, issue), taken, found))
         predicted = list(map(partial(self._predict, issue), taken, stated))
@@ -89,7 +89,7 @@ class Scorer:
 
         for candidate, assessment, own, adjusted in zip(taken, found, stated, predicted, strict=True):
             if not candidate.is_choice:  # only the person abstains
-                stances[candidate.id] = _build_stance(candidate.id, NOTHING_KNOWN, Obstacles())
+                ratings[candidate.id] = _build_rating(candidate.id, NOTHING_KNOWN, Obstacles())
                 continue
             obstacles, unknowns, doubts = Obstacles(), (), 0
             if issue.commits(self.profile.person, candidate):
@@ -99,16 +99,16 @@ class Scorer:
                 doubts = bool(obstacles.unknown_constraints) + candidate.fallback + (candidate.id in inconvenient)
             is_violated = any(check.status == "violated" for check in assessment.checks)
             estimate = own if is_violated else adjusted
-            stance = _build_stance(candidate.id, estimate, obstacles, unknowns, CAUTION_PENALTY * doubts)
+            rating = _build_rating(candidate.id, estimate, obstacles, unknowns, CAUTION_PENALTY * doubts)
             is_detested = max(own.score, estimate.score) < REFUSED_BELOW and not is_violated
             if is_detested and own.basis == "stated" and _is_matter_of_taste(issue):
-                stance = stance.replace(refuses=True)
-            stances[candidate.id] = stance
-        return IssueScores(stances)
+                rating = rating.replace(refuses=True)
+            ratings[candidate.id] = rating
+        return IssueScores(ratings)
 
     @cached_property
-    def _builder(self) -> "StanceBuilder":
-        return StanceBuilder(self.profile, for_owner=self.for_owner)
+    def _builder(self) -> "RatingBuilder":
+        return RatingBuilder(self.profile, for_owner=self.for_owner)
 
     def _find_obstacles(self, issue: Issue, candidate: Candidate, assessment: Assessment) -> Obstacles:
         obstacles = self._builder.find_obstacles(assessment, avoidable=issue.has_avoidable_items)
@@ -132,17 +132,17 @@ class Scorer:
         question = self.proposal.format_question(issue)
         return apply_same_decisions(estimate, self.profile, question, candidate.label)
 
-    def _score_drops(self, issue: Issue, assessments: Mapping[Candidate, Assessment]) -> dict[str, Stance]:
+    def _score_drops(self, issue: Issue, assessments: Mapping[Candidate, Assessment]) -> dict[str, PrivateRating]:
         """Giving something up commits nobody, so nothing is vetoed, refused or left to check."""
-        stances = dict[str, Stance]()
+        ratings = dict[str, PrivateRating]()
         for candidate in filter(issue.gives_up, issue.candidates):
             subject, estimate = issue.find_subject(candidate), NOTHING_KNOWN
             if candidate.is_choice:
                 estimate = self._estimate_drop(subject.original, assessments[subject])
             if issue.declines(candidate):
                 estimate = estimate.mirror()
-            stances[candidate.id] = _build_stance(candidate.id, self._predict(issue, candidate, estimate), Obstacles())
-        return stances
+            ratings[candidate.id] = _build_rating(candidate.id, self._predict(issue, candidate, estimate), Obstacles())
+        return ratings
 
     def _estimate_drop(self, listed: Candidate, assessment: Assessment) -> Estimate:
         """What speaks against having it speaks for dropping it. An appointment does not: it may be this very thing."""
@@ -175,12 +175,12 @@ class Scorer:
 
         cited = tuple(dict.fromkeys([*estimate.evidence, *(each.evidence_id for each in objections)]))
         declining = Estimate(estimate.mirror().score, estimate.confidence, evidence=cited, basis=estimate.basis)
-        yes = _build_stance("yes", estimate._replace(evidence=cited), Obstacles(veto, unknown))
-        no = _build_stance("no", declining, Obstacles())
+        yes = _build_rating("yes", estimate._replace(evidence=cited), Obstacles(veto, unknown))
+        no = _build_rating("no", declining, Obstacles())
         return IssueScores({"yes": yes, "no": no}, objections)
 
 
-class StanceBuilder:
+class RatingBuilder:
     """Reads one person's assessments. Unless the result is `for_owner`, a veto gives only its topic."""
 
     def __init__(self, profile: Profile, *, for_owner: bool = False) -> None:
@@ -192,9 +192,9 @@ class StanceBuilder:
         constraints = {entry.id for entry in profile.constraints}
         self._binding = constraints | self._appointments | profile.decisions.keys()
 
-    def build(self, option: str, assessment: Assessment) -> Stance:
-        """Build the stance on the candidate with the ID `option` from its assessment alone."""
-        return _build_stance(option, self.estimate(assessment), self.find_obstacles(assessment))
+    def build(self, option: str, assessment: Assessment) -> PrivateRating:
+        """Build the rating on the candidate with the ID `option` from its assessment alone."""
+        return _build_rating(option, self.estimate(assessment), self.find_obstacles(assessment))
 
     def find_obstacles(self, assessment: Assessment, *, avoidable: bool = False) -> Obstacles:
         """Find the veto, and what to ask about. Violating a passage is no veto.
@@ -274,12 +274,12 @@ class StanceBuilder:
         return isinstance(value, Diet) and value.is_conviction
 
 
-def _build_stance(
+def _build_rating(
     option: str, estimate: Estimate, obstacles: Obstacles, unknowns: tuple[str, ...] = (), penalty: float = 0
-) -> Stance:
+) -> PrivateRating:
     score = round(max(0.0, estimate.score - penalty), 3)
     has_changed_sides = score <= NO_OPINION < estimate.score
-    return Stance(
+    return PrivateRating(
         option=option,
         score=score,
         confidence=EVEN_ODDS if has_changed_sides else estimate.confidence,

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import product
 
 from actors.voting.checks import list_capacities
-from parley.ballots import SealedPosition
+from parley.ballots import Ballot
 from parley.bands import round_down_to_scale
 from parley.options import Choice
 from parley.profile.entries import Profile
@@ -18,7 +18,7 @@ _DAYS = {"day": 1, "week": 7, "month": 30}
 _TOLERANCE_HOURS = 0.01
 
 
-def add_limits(position: SealedPosition, profile: Profile, proposal: Proposal) -> SealedPosition:
+def add_limits(position: Ballot, profile: Profile, proposal: Proposal) -> Ballot:
     """Return the position with the person's limits. Without a period, one week's or month's bounds all the work."""
     if not proposal.tasks:
         return position

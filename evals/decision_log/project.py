@@ -22,13 +22,13 @@ from negotiation.debate import take_turns
 from negotiation.journal import RoomJournal, build_submission_drafts
 from negotiation.room import Room
 from negotiation.state import RoomHistory
-from parley.arguments import Comment
 from parley.clock import FixedClock
 from parley.context import Precedent, ProjectContext
 from parley.events.project import MessagePosted
-from parley.events.room import VerdictReached
+from parley.events.room import ResultReached
 from parley.identity import derive_id, new_transaction, room_address
 from parley.journal import Draft, Episode, select
+from parley.messages import Message
 from parley.posts import build_message_drafts
 from parley.records import Value
 from parley.rooms.config import RoomConfig
@@ -90,7 +90,7 @@ def build_project(server: TemporaryServer, topics: Sequence[Topic], messages: in
             at = START + generation * GENERATION - timedelta(minutes=len(topics) - number)
             config = _configure_room(f"room-{number}-{generation}", decided, ids[topic][-1:], at)
             events = asyncio.run(_hold_room(config, winner=decided[1]))
-            closing = select(events, VerdictReached)[-1]
+            closing = select(events, ResultReached)[-1]
             if not closing.event.verdict.is_firm:
                 raise ValueError(f"{decided} gives no firm result, so it would supersede nothing: reword its options")
             ids[topic].append(str(closing.id))
@@ -145,7 +145,7 @@ def _write_messages(topics: Sequence[Topic], count: int, rng: random.Random) -> 
         elapsed, topic, author = period * (number + 0.5) / count, rng.choice(topics), rng.choice(_AUTHORS)
         question, winner, loser = topic.decided[: elapsed // GENERATION + 1][-1]
         text = rng.choice(_MESSAGES).format(about=topic.about, question=question, winner=winner, loser=loser)
-        comment = Comment(id=str(derive_id("message", str(number))), person=author, text=text)
+        comment = Message(id=str(derive_id("message", str(number))), person=author, text=text)
         posted, copy = build_message_drafts(PROJECT, MessagePosted(comment=comment, by=author), START + elapsed)
         drafts += [posted, copy] if author == ASKER else [posted]
     return drafts

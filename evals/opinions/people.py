@@ -59,9 +59,9 @@ async def ask_twin(twin: VolatileTwin, question: str, texts: Sequence[str]) -> P
     record = await twin.recommend(question, texts)
     estimates = {}
     for advice in record.advice:
-        stance = advice.stance
+        rating = advice.rating
         estimates[advice.label] = Estimate(
-            stance.score, stance.confidence, basis=stance.basis, explanation=stance.explanation, by_llm=twin.has_model
+            rating.score, rating.confidence, basis=rating.basis, explanation=rating.explanation, by_llm=twin.has_model
         )
     return estimates
 

@@ -11,7 +11,7 @@ from evals.understanding.world import ExpectedPreference, Question, Room, Secret
 from parley.profile.base import Edge
 from parley.profile.values import ProfileValue
 
-type Verdict = Literal["right", "wrong", "silent", "search hit", "search miss"]
+type Result = Literal["right", "wrong", "silent", "search hit", "search miss"]
 """`silent`: the twin said that it does not know, or would rather not say."""
 
 _ABSTENTION = re.compile(
@@ -53,7 +53,7 @@ def contains_any(text: str, forms: Words) -> bool:
     return any(re.search(rf"(?<!\w){re.escape(form.strip())}", text, re.IGNORECASE) for form in forms)
 
 
-def judge_answer(question: Question, answer: str, kind: str | None) -> Verdict:
+def judge_answer(question: Question, answer: str, kind: str | None) -> Result:
     """Judge an answer of the given `kind`. Search results and hedged answers are never right."""
     has_forbidden = contains_any(answer, list(question.never))
     has_expected = not question.unknown and all(contains_any(answer, forms) for forms in question.holds)

@@ -8,7 +8,7 @@ from typing import override
 
 from negotiation.mediation.interface import MediationRequest
 from negotiation.options.opinions import Opinions
-from parley.ballots import Move, SealedStance
+from parley.ballots import Move, Rating
 from parley.debate import MEDIATOR, Speech
 from parley.options import Choice
 from parley.questions import Issue
@@ -22,10 +22,10 @@ class Demanding(TwinPolicy):
     factor: float
 
     @override
-    def report(self, stances: Sequence[SealedStance]) -> list[SealedStance]:
+    def report(self, ratings: Sequence[Rating]) -> list[Rating]:
         """Stretch the scores away from the best one."""
-        best = max(each.score for each in stances)
-        return [each.replace(score=max(0, best - self.factor * (best - each.score))) for each in stances]
+        best = max(each.score for each in ratings)
+        return [each.replace(score=max(0, best - self.factor * (best - each.score))) for each in ratings]
 
 
 class MaximinMediator:

@@ -3,7 +3,7 @@
 import numpy as np
 from numpy.typing import ArrayLike
 
-from negotiation.voting.rules import BallotMatrix
+from negotiation.rules.methods import BallotMatrix
 
 
 def nash_product(ballots: BallotMatrix) -> ArrayLike:

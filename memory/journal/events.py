@@ -22,15 +22,15 @@ from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.project import ConversationEvent, PassagesReplaced, ProjectEvent, SentencesWithheld
 from parley.events.room import (
     BallotCast,
+    BallotCounted,
     BallotsUnsealed,
     CandidatesProposed,
     MoveMade,
     PoolBuilt,
-    PositionTaken,
+    ResultReached,
     RoomOpened,
     Submitted,
     SupersessionConfirmed,
-    VerdictReached,
     VotesTallied,
 )
 from parley.events.twin import Disclosed, DraftDiscarded, Explained, PositionDrafted, Recommended, TwinEvent
@@ -53,11 +53,11 @@ _ProjectedRoomEvent = (
     SupersessionConfirmed
     | RoomOpened
     | PoolBuilt
-    | BallotCast
+    | BallotCounted
     | BallotsUnsealed
     | MoveMade
     | VotesTallied
-    | VerdictReached
+    | ResultReached
     | Submitted
 )
 PROJECTED_KINDS: frozenset[str] = frozenset(
@@ -319,10 +319,10 @@ class PostgresJournal:
         rows = await self._postgres.fetch_all("room_configs", undecided=undecided, proposal=proposal)
         return select(parse_valid_episodes(rows), RoomOpened)
 
-    async def list_positions_awaiting_import(self) -> list[Episode[CandidatesProposed | PositionTaken]]:
+    async def list_positions_awaiting_import(self) -> list[Episode[CandidatesProposed | BallotCast]]:
         """List the positions taken during an import, in rooms that have not been asked to count again since."""
         rows = await self._postgres.fetch_all("positions_awaiting_import")
-        return select(parse_valid_episodes(rows), CandidatesProposed, PositionTaken)
+        return select(parse_valid_episodes(rows), CandidatesProposed, BallotCast)
 
     async def list_person_rooms(self, person: str, limit: int) -> list[str]:
         """List the addresses of a person's rooms in their current projects, newest first."""

@@ -7,7 +7,7 @@ from negotiation.context.guests import hide_citations
 from negotiation.people.own_input import OwnInput
 from negotiation.tally.plans import keep_standing
 from negotiation.visibility import Visibility
-from parley.ballots import Objection, SealedPosition
+from parley.ballots import Ballot, Objection
 from parley.context import ContextCheck, ContextCitation
 from parley.context_checks import check_choices
 from parley.disclosure import seal_objection
@@ -16,7 +16,7 @@ from parley.plan_findings import Quote
 from parley.profile.base import REPLACE_ITEM
 from parley.profile.withheld import fingerprint_sentence
 from parley.public.plans import BlockCause, ItemFinding, PublicObjection
-from parley.verdicts import Verdict
+from parley.results import Result
 
 _SUMMARIES: dict[BlockCause, str] = {
     "opposed": "Most who answered oppose it.",
@@ -36,12 +36,12 @@ class Dossier:
         positions: Each twin's latest position, by person ID.
     """
 
-    def __init__(self, visibility: Visibility, positions: Mapping[str, SealedPosition], verdict: Verdict) -> None:
+    def __init__(self, visibility: Visibility, positions: Mapping[str, Ballot], verdict: Result) -> None:
         self._visibility, self._verdict = visibility, verdict
         self.proposal = proposal = visibility.config.proposal
         assert proposal.plan is not None
         self.plan = proposal.plan
-        voters = visibility.record.sealed_ballots.keys() & positions.keys() & set(proposal.participants)
+        voters = visibility.record.counted.keys() & positions.keys() & set(proposal.participants)
         self._positions = {person: positions[person] for person in sorted(voters)}
 
     @cached_property
@@ -71,7 +71,7 @@ class Dossier:
         """The result for each item, with changes from templates."""
         return list(map(self._judge_item, self.plan.items))
 
-    def _list_quotes(self, position: SealedPosition) -> Iterator[Quote]:
+    def _list_quotes(self, position: Ballot) -> Iterator[Quote]:
         visibility = self._visibility
         allowed = visibility.get_permissions(position.person)
         for quote in position.quotes if visibility.reader.insider else ():
@@ -84,7 +84,7 @@ class Dossier:
         visibility, position = self._visibility, self._positions[person]
         permissions = visibility.get_permissions(person, secret=position.secret)
         sealed = [seal_objection(each, permissions) for each in position.objections]
-        ballot, options = visibility.record.sealed_ballots[person], visibility.record.options
+        ballot, options = visibility.record.counted[person], visibility.record.options
         return keep_standing(sealed, ballot, options, has_voted=OwnInput(person, visibility.submissions).has_voted)
 
     def _publish(self, person: str, objection: Objection) -> PublicObjection:

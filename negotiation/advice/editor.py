@@ -21,7 +21,7 @@ from parley.plan_findings import PlanAdvice, Suggestion
 from parley.ports import ChatMessage, ChatModel
 from parley.public.plans import ItemFinding
 from parley.records import Value
-from parley.verdicts import Verdict
+from parley.results import Result
 
 _MAX_SUGGESTION_CHARS = 600
 _MAX_QUOTED_CHARS = 40_000
@@ -160,7 +160,7 @@ class EditorPrompt:
         return problems + [each.change for each in finding.objections if each.change and each.kind != "dislike"]
 
 
-async def advise_planner(model: ChatModel, history: RoomHistory, verdict: Verdict) -> PlanAdvised:
+async def advise_planner(model: ChatModel, history: RoomHistory, verdict: Result) -> PlanAdvised:
     """Write the advice on the current round's count, unless an earlier round has it for the same input.
 
     Only this round's positions are read, which twins have just sealed under their people's permissions.

@@ -5,8 +5,8 @@ from typing import Literal
 from negotiation.context.guests import hide_context
 from parley.context import UNCHECKED_DECISIONS, Precedent, ProjectContext
 from parley.decisions import DecisionWarning
+from parley.results import Result
 from parley.rooms.config import RoomConfig
-from parley.verdicts import Verdict
 
 type Effect = Literal["replaced", "kept", "undetermined", "not_firm", "too_few"]
 
@@ -22,7 +22,7 @@ _EFFECTS: dict[Effect, str] = {
 }
 
 
-def list_effects(context: ProjectContext, verdict: Verdict) -> dict[Precedent, Effect]:
+def list_effects(context: ProjectContext, verdict: Result) -> dict[Precedent, Effect]:
     """Return what a verdict that closes its room does to each precedent."""
     effects: dict[Precedent, Effect] = {}
     for precedent in context.precedents:
@@ -35,7 +35,7 @@ def list_effects(context: ProjectContext, verdict: Verdict) -> dict[Precedent, E
     return effects
 
 
-def describe_effects(context: ProjectContext, verdict: Verdict) -> list[str]:
+def describe_effects(context: ProjectContext, verdict: Result) -> list[str]:
     """Return the sentences with which a closed room's result says what became of binding decisions."""
     sentences = []
     for precedent, effect in list_effects(context, verdict).items():
@@ -63,7 +63,7 @@ def write_ballot_notice(config: RoomConfig) -> str:
     return " ".join([*(each.text for each in warnings), config.poll_notice])
 
 
-def _find_effect(precedent: Precedent, verdict: Verdict) -> Effect:
+def _find_effect(precedent: Precedent, verdict: Result) -> Effect:
     if verdict.winner is None:
         return "kept"
     judged, statuses = {each.label: each.status for each in precedent.judgements}, set[str]()

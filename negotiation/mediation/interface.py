@@ -4,7 +4,7 @@ from typing import Protocol
 
 from pydantic import Field
 
-from parley.ballots import SealedPosition
+from parley.ballots import Ballot
 from parley.debate import DebateView, Speech
 from parley.options import Option
 
@@ -20,7 +20,7 @@ class MediationRequest(DebateView):
         slate: Only before the first ballot of a room with an LLM: how many candidates to propose, by issue name.
     """
 
-    positions: dict[str, SealedPosition]
+    positions: dict[str, Ballot]
     ruled_out: tuple[Option, ...] = ()
     has_only_searched: bool = False
     slate: dict[str, int] = Field(default_factory=dict)

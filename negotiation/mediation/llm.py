@@ -9,11 +9,11 @@ from functools import partial
 from pydantic import Field
 
 from negotiation.mediation.interface import MediationRequest
-from parley.arguments import Argument
 from parley.ballots import Move
 from parley.debate import MEDIATOR, Speech
 from parley.llm.debate import DebatePrompt, DraftTool, trim_prose
 from parley.llm.ideas import WORDING_RULES
+from parley.messages import Argument
 from parley.ports import ChatModel
 
 MAX_DRAFTS = 3
@@ -75,7 +75,7 @@ async def draft_compromises(model: ChatModel, request: MediationRequest) -> Spee
     has_drafted = any(move.speaker == MEDIATOR and move.choices for move in request.moves)
     revised = request.leader.id if request.leader and has_drafted and not request.has_only_searched else None
     ballots = [
-        {"name": request.proposal.get_name(person), "scores": prompt.present_stances(position.index_stances())}
+        {"name": request.proposal.get_name(person), "scores": prompt.present_ratings(position.index_ratings())}
         for person, position in request.positions.items()
         if not position.secret
     ]

@@ -10,12 +10,12 @@ from dataclasses import dataclass, field
 from negotiation.options.amendments import add_candidates, list_offers
 from negotiation.people.approvals import Approvals
 from negotiation.validation import is_evidence_id, names_participant, sanitize_line
-from parley.arguments import Argument, Side
 from parley.attributes import OptionAttributes
-from parley.ballots import Move, SealedBallot, SealedPosition
+from parley.ballots import Ballot, CountedBallot, Move
 from parley.context_checks import keeps_context
 from parley.debate import MAX_NEW_CANDIDATES, MEDIATOR, MoveRejected
-from parley.disclosure import list_stances
+from parley.disclosure import list_ratings
+from parley.messages import Argument, Side
 from parley.moves import label_move, names_candidate, rules_out
 from parley.options import NO_OPINION, Candidate, Choice, Option, make_option
 from parley.proposals import Proposal
@@ -35,16 +35,16 @@ class MoveRules:
         extendable: The names of the issues that take new candidates.
         ballot: The speaker's sealed ballot. The mediator has none.
         approvals: People's answers about commitments.
-        position: The speaker's stances on single candidates, including those that are in no option.
+        position: The speaker's ratings on single candidates, including those that are in no option.
         vote: The scores that the person has cast by hand, by issue name and candidate ID.
     """
 
     proposal: Proposal
     options: Sequence[Option]
     extendable: Collection[str]
-    ballot: SealedBallot | None
+    ballot: CountedBallot | None
     approvals: Approvals
-    position: SealedPosition | None = None
+    position: Ballot | None = None
     vote: Mapping[tuple[str, str], float] = field(default_factory=dict)
 
     def check(self, move: Move, earlier: Sequence[Move]) -> Move:
@@ -104,7 +104,7 @@ class MoveRules:
             case _:
                 raise MoveRejected("move_invalid")
 
-    def _check_argued(self, move: Move, ballot: SealedBallot, earlier: Sequence[Move]) -> Move:
+    def _check_argued(self, move: Move, ballot: CountedBallot, earlier: Sequence[Move]) -> Move:
         """An objection or acceptance that the twin may not make, or has made before, can still be an argument."""
         kind, side, ids = move.kind, move.leaning, move.candidates
         if kind in ("object", "accept"):
@@ -120,11 +120,11 @@ class MoveRules:
             raise MoveRejected("move_against_ballot")
         return Move(speaker=move.speaker, kind=kind, side=side, candidates=tuple(each.id for _, each in parts))
 
-    def _contradicts(self, side: Side, issue: Issue, candidate: Candidate, ballot: SealedBallot) -> bool:
+    def _contradicts(self, side: Side, issue: Issue, candidate: Candidate, ballot: CountedBallot) -> bool:
         """A vote by hand is public. A secret ballot is not consulted, because a missing argument would reveal it."""
         target = issue.name, candidate.id
-        stance = self.position.index_stances().get(target) if self.position and not ballot.secret else None
-        score = stance.score if stance and stance.is_clear else self.vote.get(target)
+        rating = self.position.index_ratings().get(target) if self.position and not ballot.secret else None
+        score = rating.score if rating and rating.is_clear else self.vote.get(target)
         if score is not None:
             return score < NO_OPINION if side == "for" else score > NO_OPINION
         chose_another = any(name == issue.name and own > NO_OPINION for (name, _), own in self.vote.items())
@@ -135,27 +135,27 @@ class MoveRules:
         if self.position is None or self.ballot is None or self.ballot.secret:
             return ()
         chosen, conceded = make_option(choices).parts, list[str]()
-        for each in self.position.stances:
-            best = max((stance.score for stance in each.stances), default=0)
-            if all(stance.score < best for stance in each.stances if (each.issue, stance.option) in chosen):
+        for each in self.position.ratings:
+            best = max((rating.score for rating in each.ratings), default=0)
+            if all(rating.score < best for rating in each.ratings if (each.issue, rating.option) in chosen):
                 conceded.append(each.issue)
         return tuple(conceded)
 
-    def _check_opinion(self, move: Move, ballot: SealedBallot) -> Move:
+    def _check_opinion(self, move: Move, ballot: CountedBallot) -> Move:
         if ballot.secret:
             raise MoveRejected("move_not_disclosable")
         listed = {each.id for issue in self.proposal.issues for each in issue.candidates}
         candidates = tuple(id for id in move.candidates if id in listed)
         if move.kind == "ask" and candidates:
             return Move(speaker=move.speaker, kind=move.kind, candidates=candidates)
-        stances = list_stances(self.position) if self.position else ()
-        disliked = {each.option for each in stances if each.is_clear and each.score < NO_OPINION}
+        ratings = list_ratings(self.position) if self.position else ()
+        disliked = {each.option for each in ratings if each.is_clear and each.score < NO_OPINION}
         if move.kind == "object" and move.option is None and candidates and disliked.issuperset(candidates):
             return Move(speaker=move.speaker, kind=move.kind, candidates=candidates)
-        stance = ballot.find_stance(move.option or "")
-        if stance is None or not stance.is_clear:
+        rating = ballot.find_rating(move.option or "")
+        if rating is None or not rating.is_clear:
             raise MoveRejected("move_against_ballot")
-        if (move.kind == "object") != (stance.veto is not None or stance.score < NO_OPINION):
+        if (move.kind == "object") != (rating.veto is not None or rating.score < NO_OPINION):
             raise MoveRejected("move_against_ballot")
         return Move(
             speaker=move.speaker,
@@ -209,8 +209,8 @@ class MoveRules:
             raise MoveRejected("move_invalid")
         if self.ballot.secret and not new:
             raise MoveRejected("move_not_disclosable")
-        stance = self.ballot.find_stance(move.package or "")
-        if stance and (stance.veto or (move.kind == "offer" and not stance.is_clear)):
+        rating = self.ballot.find_rating(move.package or "")
+        if rating and (rating.veto or (move.kind == "offer" and not rating.is_clear)):
             raise MoveRejected("move_against_ballot")
         return choices
 

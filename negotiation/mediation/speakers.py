@@ -16,7 +16,7 @@ from typing import NamedTuple
 from negotiation.mediation.standing import Standing
 from negotiation.mediation.thread import Thread
 from negotiation.people.submissions import Submissions
-from parley.ballots import Move, SealedPosition
+from parley.ballots import Ballot, Move
 from parley.debate import MEDIATOR, Stage
 from parley.events.room import TurnTaken
 from parley.identity import derive_id
@@ -58,7 +58,7 @@ class Agenda:
     config: RoomConfig
     proposal: Proposal
     submissions: Submissions
-    positions: Mapping[str, SealedPosition]
+    positions: Mapping[str, Ballot]
     standing: Standing
     twins: Sequence[str]
     has_mediator: bool

@@ -3,8 +3,8 @@
 from collections.abc import Mapping, Sequence
 from statistics import fmean
 
-from negotiation.voting.rules import build_matrix
-from parley.ballots import SealedBallot
+from negotiation.rules.methods import build_matrix
+from parley.ballots import CountedBallot
 from parley.debate import DISLIKED_BELOW, LUKEWARM_BELOW
 from parley.options import NO_OPINION, Option
 from parley.rooms.config import RoomConfig
@@ -34,7 +34,7 @@ class Standing:
         self,
         config: RoomConfig,
         options: Sequence[Option],
-        ballots: Mapping[str, SealedBallot],
+        ballots: Mapping[str, CountedBallot],
         eligible: Sequence[str] | None = None,
         winner: str | None = None,
     ) -> None:
@@ -56,7 +56,7 @@ class Standing:
 
     def list_vetoed(self) -> tuple[Option, ...]:
         """Return the options that somebody rules out."""
-        vetoed = {each.option for ballot in self.ballots.values() for each in ballot.stances if each.veto}
+        vetoed = {each.option for ballot in self.ballots.values() for each in ballot.ratings if each.veto}
         return tuple(option for option in self.options if option.id in vetoed)
 
     def list_content(self, option: str) -> set[str]:
@@ -72,8 +72,8 @@ class Standing:
         return [own[option] for own in self._scores.values() if option in own]
 
 
-def _collect_clear_scores(ballot: SealedBallot, feasible: Sequence[str]) -> dict[str, float]:
-    return {each.option: each.score for each in ballot.stances if each.is_clear and each.option in feasible}
+def _collect_clear_scores(ballot: CountedBallot, feasible: Sequence[str]) -> dict[str, float]:
+    return {each.option: each.score for each in ballot.ratings if each.is_clear and each.option in feasible}
 
 
 def _is_discontented(scores: Mapping[str, float], option: str) -> bool:

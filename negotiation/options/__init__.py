@@ -1,1 +1,1 @@
-"""Build the options of a vote from proposed candidates and the participants' stances."""
+"""Build the options of a vote from proposed candidates and the participants' ratings."""

@@ -9,7 +9,7 @@ from math import prod
 
 from negotiation.options.eligibility import list_acceptable
 from negotiation.options.opinions import Opinions
-from parley.ballots import OWN_VOTE_REASON, SealedStance
+from parley.ballots import OWN_VOTE_REASON, Rating
 from parley.debate import DISLIKED_BELOW, LUKEWARM_BELOW
 from parley.options import NO_OPINION, Candidate
 from parley.proposals import Proposal
@@ -30,12 +30,12 @@ def keep_compromises(opinions: Opinions) -> Proposal:
     return proposal.with_issues(_Comparison(issue, opinions).keep_compromises() for issue in proposal.issues)
 
 
-def keeps_supporters(stances: Iterable[SealedStance], on_rival: Iterable[SealedStance]) -> bool:
+def keeps_supporters(ratings: Iterable[Rating], on_rival: Iterable[Rating]) -> bool:
     """Return whether everybody has an opinion on an option, and whoever would rather have its rival still favours it.
 
-    Both arguments have one stance for each person, in the same order.
+    Both arguments have one rating for each person, in the same order.
     """
-    for own, other in zip(stances, on_rival, strict=True):
+    for own, other in zip(ratings, on_rival, strict=True):
         is_in_favour = own.is_clear and own.score > NO_OPINION
         if not own.is_opinion or (other.score > max(NO_OPINION, own.score) and not is_in_favour):
             return False
@@ -100,12 +100,12 @@ class _Comparison:
     def _likes(self, person: str, candidate: Candidate) -> bool:
         """A twin's estimate does not take away an option from somebody who votes by hand."""
         issue = self._issue
-        stances = filter(None, (self._opinions.find_stance(person, issue.name, each.id) for each in issue.candidates))
-        by_hand = {each.option for each in stances if OWN_VOTE_REASON in each.reasons}
-        stance = self._opinions.find_stance(person, issue.name, candidate.id)
-        if stance is None or stance.unknown_constraints or (by_hand and candidate.id not in by_hand):
+        ratings = filter(None, (self._opinions.find_rating(person, issue.name, each.id) for each in issue.candidates))
+        by_hand = {each.option for each in ratings if OWN_VOTE_REASON in each.reasons}
+        rating = self._opinions.find_rating(person, issue.name, candidate.id)
+        if rating is None or rating.unknown_constraints or (by_hand and candidate.id not in by_hand):
             return False
-        return stance.is_clear and stance.score >= LUKEWARM_BELOW
+        return rating.is_clear and rating.score >= LUKEWARM_BELOW
 
 
 def _count_opponents(scores: Iterable[float]) -> int:

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from zoneinfo import ZoneInfo
 
 from negotiation.options.opinions import Opinions
-from parley.ballots import SealedBallot
+from parley.ballots import CountedBallot
 from parley.options import NO_OPINION, Candidate, Option, make_option
 from parley.outcomes import Ineligible, IneligibleReason
 from parley.profile.bookings import build_slot
@@ -23,7 +23,7 @@ class Eligibility:
         ineligible: The smallest parts that keep the others from winning, without abstentions.
     """
 
-    def __init__(self, opinions: Opinions, options: Sequence[Option], ballots: Sequence[SealedBallot]) -> None:
+    def __init__(self, opinions: Opinions, options: Sequence[Option], ballots: Sequence[CountedBallot]) -> None:
         self.options: list[Option] = []
         self.ineligible = list(_list_ineligible_candidates(opinions))
         barred = {(each.issue, each.id) for each in self.ineligible}
@@ -87,14 +87,14 @@ def _list_ineligible_candidates(opinions: Opinions) -> Iterator[Ineligible]:
                 yield Ineligible(issue=issue.name, id=candidate.id, label=label, reason=reason)
 
 
-def _judge_whole(option: Option, opinions: Opinions, ballots: Sequence[SealedBallot]) -> IneligibleReason | None:
+def _judge_whole(option: Option, opinions: Opinions, ballots: Sequence[CountedBallot]) -> IneligibleReason | None:
     """Refusals of different parts do not add up: with many issues, most people refuse a part of any compromise."""
     if has_passed(option, opinions):
         return "past"
     refusers = set[str]()
     for ballot in ballots:
-        stance = ballot.find_stance(option.id)
-        if stance and stance.refuses:
+        rating = ballot.find_rating(option.id)
+        if rating and rating.refuses:
             refusers.add(ballot.person)
     if not refusers:
         return None

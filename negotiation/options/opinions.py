@@ -1,10 +1,10 @@
-"""An index of the participants' stances, and checks for conflicts between choices."""
+"""An index of the participants' ratings, and checks for conflicts between choices."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from functools import cached_property
 
-from parley.ballots import SealedPosition, SealedStance, Veto
+from parley.ballots import Ballot, Rating, Veto
 from parley.options import NO_OPINION, Choice
 from parley.proposals import Proposal
 from parley.questions import Issue
@@ -17,45 +17,43 @@ class Opinions:
         now: The moment of the count. By default, when the question was asked.
     """
 
-    def __init__(
-        self, proposal: Proposal, positions: Mapping[str, SealedPosition], now: datetime | None = None
-    ) -> None:
+    def __init__(self, proposal: Proposal, positions: Mapping[str, Ballot], now: datetime | None = None) -> None:
         self.proposal = proposal
         self.now = now or proposal.asked_at
         self.people = tuple(sorted(positions))
         self._positions = positions
-        self._stances = {
-            (person, issue_stance.issue, stance.option): stance
+        self._ratings = {
+            (person, issue_rating.issue, rating.option): rating
             for person, position in positions.items()
-            for issue_stance in position.stances
-            for stance in issue_stance.stances
+            for issue_rating in position.ratings
+            for rating in issue_rating.ratings
         }
 
     @cached_property
     def voters(self) -> list[str]:
         """The people whose scores count and who have answered, in person or through a twin with an opinion."""
-        answered = {person for (person, _, _), stance in self._stances.items() if stance.is_opinion}
+        answered = {person for (person, _, _), rating in self._ratings.items() if rating.is_opinion}
         answered.update(person for person, each in self._positions.items() if each.scored_by == "person")
         answered.intersection_update(self.proposal.participants)
         return [person for person in sorted(answered) if self._positions[person].scored_by != "nobody"]
 
     def refuses(self, person: str, issue: str, candidate: str) -> bool:
         """Return whether the person says no to a candidate. One that they have not rated is not refused."""
-        stance = self.find_stance(person, issue, candidate)
-        return stance is not None and stance.refuses and not stance.predicted
+        rating = self.find_rating(person, issue, candidate)
+        return rating is not None and rating.refuses and not rating.predicted
 
     def list_attendees(self, issue: Issue) -> tuple[str, ...]:
         """Return the people who have a position and whom the issue concerns."""
         return tuple(person for person in self.people if issue.concerns(person))
 
-    def find_stance(self, person: str, issue: str, candidate: str) -> SealedStance | None:
-        """Return the person's stance for an issue name and candidate ID, or None."""
-        return self._stances.get((person, issue, candidate))
+    def find_rating(self, person: str, issue: str, candidate: str) -> Rating | None:
+        """Return the person's rating for an issue name and candidate ID, or None."""
+        return self._ratings.get((person, issue, candidate))
 
     def get_score(self, person: str, issue: str, candidate: str) -> float:
-        """Return the person's score (0-5) for a candidate, or 2.5 if they have no stance on it."""
-        stance = self.find_stance(person, issue, candidate)
-        return NO_OPINION if stance is None else stance.score
+        """Return the person's score (0-5) for a candidate, or 2.5 if they have no rating on it."""
+        rating = self.find_rating(person, issue, candidate)
+        return NO_OPINION if rating is None else rating.score
 
     def score_choice(self, person: str, choice: Choice) -> float:
         """Return the person's score (0-5) for a choice."""
@@ -64,8 +62,8 @@ class Opinions:
 
     def find_veto_reason(self, person: str, issue: str, candidate: str) -> str | None:
         """Return the reason of the person's veto against a candidate, or None without a veto."""
-        stance = self.find_stance(person, issue, candidate)
-        return None if stance is None or stance.veto is None else stance.veto.reason
+        rating = self.find_rating(person, issue, candidate)
+        return None if rating is None or rating.veto is None else rating.veto.reason
 
     def list_vetoers(self, issue: Issue, candidate: str) -> tuple[str, ...]:
         """Return the attendees who veto the candidate with this ID."""
@@ -73,8 +71,8 @@ class Opinions:
 
     def collect_vetoes(self, issue: Issue, candidate: str) -> dict[str, Veto]:
         """Return the attendees' vetoes against the candidate with this ID, by person."""
-        stances = {person: self.find_stance(person, issue.name, candidate) for person in self.list_attendees(issue)}
-        return {person: stance.veto for person, stance in stances.items() if stance and stance.veto}
+        ratings = {person: self.find_rating(person, issue.name, candidate) for person in self.list_attendees(issue)}
+        return {person: rating.veto for person, rating in ratings.items() if rating and rating.veto}
 
     def get_weight(self, person: str, issue: Issue) -> float:
         """Return the issue's importance to the person. Weights sum to 1 over their issues, equally by default."""
@@ -86,9 +84,9 @@ class Opinions:
         total = sum(stated.values())
         return stated[issue.name] / total if total > 0 else 1 / len(own_issues)
 
-    def get_position(self, person: str) -> SealedPosition:
+    def get_position(self, person: str) -> Ballot:
         """Return the person's position, or an empty one if their twin has sent none."""
-        return self._positions.get(person) or SealedPosition(person=person)
+        return self._positions.get(person) or Ballot(person=person)
 
     def _get_issue(self, name: str) -> Issue:
         return next(issue for issue in self.proposal.issues if issue.name == name)

@@ -13,7 +13,7 @@ from negotiation.options.compromises import keep_compromises
 from negotiation.options.opinions import Opinions, exceeds_ceiling, overlaps, share_attendee
 from negotiation.options.solvers import build_solver
 from negotiation.options.tasks.planning import admits_split, plan_tasks
-from parley.ballots import SealedPosition
+from parley.ballots import Ballot
 from parley.options import Choice, Option, make_option
 from parley.proposals import Proposal
 from parley.questions import Issue
@@ -25,7 +25,7 @@ _MAX_PROPOSALS = 24
 
 def build_pool(
     proposal: Proposal,
-    positions: Mapping[str, SealedPosition],
+    positions: Mapping[str, Ballot],
     rng: Random,
     packages: Sequence[Option] = (),
     now: datetime | None = None,
@@ -74,7 +74,7 @@ def resolve_package(option: Option, opinions: Opinions) -> Option | None:
     return resolved if is_available(resolved, proposal) else None
 
 
-def _compose_with_tasks(opinions: Opinions, positions: Mapping[str, SealedPosition], previous: Pool | None) -> Pool:
+def _compose_with_tasks(opinions: Opinions, positions: Mapping[str, Ballot], previous: Pool | None) -> Pool:
     """Combine the best task assignments with the options for the other issues."""
     issues = opinions.proposal.issues
     rests = Pool(options=(make_option(()),))
@@ -101,7 +101,7 @@ def _compose(opinions: Opinions) -> Pool:
     return Pool(options=tuple(compose_options(opinions, shortlisted)))
 
 
-def _collect_proposals(proposal: Proposal, positions: Mapping[str, SealedPosition]) -> list[Option]:
+def _collect_proposals(proposal: Proposal, positions: Mapping[str, Ballot]) -> list[Option]:
     """Return the twins' feasible proposals, rebuilt from the room's own candidates.
 
     Only the most frequent ones are taken, so that the ballot does not grow with the room.

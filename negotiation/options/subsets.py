@@ -97,10 +97,10 @@ def _select_supported(allowed: Sequence[Member], issue: SubsetIssue, voters: Seq
 def _assess_member(
     issue: SubsetIssue, candidate: Candidate, opinions: Opinions, barred: IneligibleReason | None
 ) -> Member:
-    stances = {
-        person: opinions.find_stance(person, issue.name, candidate.id) for person in opinions.list_attendees(issue)
+    ratings = {
+        person: opinions.find_rating(person, issue.name, candidate.id) for person in opinions.list_attendees(issue)
     }
-    held = {person: each for person, each in stances.items() if each and each.is_opinion}
+    held = {person: each for person, each in ratings.items() if each and each.is_opinion}
     clear = {person: each for person, each in held.items() if each.is_clear}  # faint guesses never outvote these
     scores = {person: 0.0 if each.veto else each.score for person, each in (clear or held).items()}
     vetoers = opinions.collect_vetoes(issue, candidate.id)

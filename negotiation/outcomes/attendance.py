@@ -3,10 +3,10 @@
 from collections.abc import Collection
 from dataclasses import replace
 
+from negotiation.rules.methods import TieBreaker, build_matrix
+from negotiation.rules.registry import select_winner
 from negotiation.tally.inputs import TallyInput
-from negotiation.voting.registry import select_winner
-from negotiation.voting.rules import TieBreaker, build_matrix
-from parley.ballots import SealedBallot
+from parley.ballots import CountedBallot
 from parley.options import REFUSED_BELOW, Candidate, Option
 from parley.outcomes import Attendance, MissedTime
 from parley.questions import Issue
@@ -69,14 +69,14 @@ def list_not_attending(inputs: TallyInput, winner: Option, accepted: Attendance 
     return tuple(sorted(accepted.cannot_come)) if accepted else ()
 
 
-def _excuse(ballot: SealedBallot, options: Collection[str]) -> SealedBallot:
+def _excuse(ballot: CountedBallot, options: Collection[str]) -> CountedBallot:
     """Return the ballot with a score of 0 in place of its vetoes against these option IDs."""
-    stances = []
-    for stance in ballot.stances:
-        if stance.veto and stance.option in options:
-            stance = stance.replace(veto=None, score=0.0, unknown_constraints=(), joint_constraints=(), unknowns=())
-        stances.append(stance)
-    return ballot.replace(stances=stances)
+    ratings = []
+    for rating in ballot.ratings:
+        if rating.veto and rating.option in options:
+            rating = rating.replace(veto=None, score=0.0, unknown_constraints=(), joint_constraints=(), unknowns=())
+        ratings.append(rating)
+    return ballot.replace(ratings=ratings)
 
 
 def _count_attendance(inputs: TallyInput, option: Option) -> Attendance | None:
@@ -84,9 +84,9 @@ def _count_attendance(inputs: TallyInput, option: Option) -> Attendance | None:
     opinions, parts = inputs.opinions, inputs.proposal.list_parts(option)
     absent = set[str]()
     for ballot in inputs.ballots:
-        stance = ballot.find_stance(option.id)
-        if stance and stance.veto:
-            if not stance.veto.skippable:
+        rating = ballot.find_rating(option.id)
+        if rating and rating.veto:
+            if not rating.veto.skippable:
                 return None
             absent.add(ballot.person)
     for issue, candidate in parts:
@@ -122,10 +122,10 @@ def _list_absent_from_whole(inputs: TallyInput, option: Option) -> set[str]:
         return set()
     absent = set[str]()
     for ballot in inputs.ballots:
-        stance = ballot.find_stance(option.id)
-        if stance is None:
+        rating = ballot.find_rating(option.id)
+        if rating is None:
             continue
-        is_busy = stance.has_clash and stance.score == 0 and not stance.joint_constraints  # else they are asked
-        if stance.refuses or is_busy:
+        is_busy = rating.has_clash and rating.score == 0 and not rating.joint_constraints  # else they are asked
+        if rating.refuses or is_busy:
             absent.add(ballot.person)
     return absent

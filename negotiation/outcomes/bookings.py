@@ -11,11 +11,11 @@ from parley.options import Candidate, Option
 from parley.pricing import MAX_FIXED_PERIOD
 from parley.profile.bookings import Booking, Slot, build_slot, derive_event_uid
 from parley.questions import Issue
+from parley.results import Result
 from parley.rooms.submissions import Left, Removed
-from parley.verdicts import Verdict
 
 
-def book_verdict(history: RoomHistory, verdict: Verdict, members: Collection[str]) -> list[Draft]:
+def book_verdict(history: RoomHistory, verdict: Result, members: Collection[str]) -> list[Draft]:
     """Build a booking event for each person whose times the current round's verdict reserves, changes or releases.
 
     Append them with the verdict that closes the room. Only `members`, who have access to the room, are booked.
@@ -58,7 +58,7 @@ def _build_draft(history: RoomHistory, person: str, booking: Booking) -> Draft:
 class _Decision:
     """The verdict with which one round closes its room."""
 
-    def __init__(self, history: RoomHistory, record: RoundRecord, verdict: Verdict) -> None:
+    def __init__(self, history: RoomHistory, record: RoundRecord, verdict: Result) -> None:
         self._history, self._record, self._verdict = history, record, verdict
         self._config = history.get_config(record)
         self._proposal = self._config.proposal

@@ -4,11 +4,12 @@ from collections.abc import Collection
 
 from negotiation.state import RoomHistory, RoundRecord
 from negotiation.visibility import Visibility
-from parley.arguments import Comment, Withdrawal
-from parley.ballots import SealedPosition, SealedStance
+from parley.ballots import Ballot, Rating
+from parley.messages import Message, Withdrawal
 from parley.profile.conditions import Offer
 from parley.profile.entries import Profile
 from parley.proposals import format_option
+from parley.results import Result
 from parley.rooms.submissions import (
     AttendanceChanged,
     CandidateAnswer,
@@ -25,7 +26,6 @@ from parley.rooms.submissions import (
     Submission,
     Vote,
 )
-from parley.verdicts import Verdict
 
 _CAUSES = {
     "vote": "{} cast their own vote",
@@ -50,7 +50,7 @@ _MAX_LISTED_CHANGES = 4
 _MIN_SCORE_CHANGE = 0.25  # points of 5. An LLM does not repeat its scores exactly.
 
 
-def needs_recount(history: RoomHistory, record: RoundRecord, now: SealedPosition) -> bool:
+def needs_recount(history: RoomHistory, record: RoundRecord, now: Ballot) -> bool:
     """Return whether the position that a twin would take `now` differs enough from the one that a round counted."""
     before, issues = record.positions[now.person], history.get_config(record).proposal.issues
     if (before.hours, before.max_tasks, before.working_hours) != (now.hours, now.max_tasks, now.working_hours):
@@ -63,19 +63,19 @@ def needs_recount(history: RoomHistory, record: RoundRecord, now: SealedPosition
     has_parts = len(issues) > 1 or any(issue.picks_several for issue in issues)
     if has_parts and not before.importing and before.limits_digest != now.limits_digest:
         return True  # a position does not show what rules out several parts together
-    counted, stances = before.index_stances(), now.index_stances()
-    if any(_has_moved(counted[key], stances[key]) for key in counted.keys() & stances.keys()):
+    counted, ratings = before.index_ratings(), now.index_ratings()
+    if any(_has_moved(counted[key], ratings[key]) for key in counted.keys() & ratings.keys()):
         return True
-    ballot = record.sealed_ballots.get(now.person)  # only it shows a time that was booked after the position
-    booked = {each.veto.evidence_id for each in ballot.stances if each.veto and each.veto.booked} if ballot else set()
-    return bool(booked.difference(*(each.obstacles for each in stances.values())))
+    ballot = record.counted.get(now.person)  # only it shows a time that was booked after the position
+    booked = {each.veto.evidence_id for each in ballot.ratings if each.veto and each.veto.booked} if ballot else set()
+    return bool(booked.difference(*(each.obstacles for each in ratings.values())))
 
 
-def _list_objections(position: SealedPosition) -> set[tuple[str, str]]:
+def _list_objections(position: Ballot) -> set[tuple[str, str]]:
     return {(each.candidate, each.evidence_id) for each in position.objections}
 
 
-def _has_moved(old: SealedStance, new: SealedStance) -> bool:
+def _has_moved(old: Rating, new: Rating) -> bool:
     if old.obstacles != new.obstacles or (not old.struck and old.violations != new.violations):
         return True
     if old.is_opinion and new.is_opinion:
@@ -121,7 +121,7 @@ def can_recount_incrementally(history: RoomHistory) -> bool:
         match submission:
             case Vote() | CandidateAnswer():
                 return not submission.proposed
-            case Comment():
+            case Message():
                 return not submission.is_position
             case ConfirmationAnswer():
                 return not bound
@@ -140,7 +140,7 @@ def _only_answers_cards(submissions: Collection[Submission]) -> bool:
     return bool(given) and all(isinstance(x, CardSkipped) or (isinstance(x, Vote) and x.card) for x in given)
 
 
-def describe_recount(history: RoomHistory, earlier: Visibility, later: Visibility, verdict: Verdict) -> str:
+def describe_recount(history: RoomHistory, earlier: Visibility, later: Visibility, verdict: Result) -> str:
     """Describe why a round was held, whose visible scores changed and how the result differs from the last.
 
     Args:
@@ -152,7 +152,7 @@ def describe_recount(history: RoomHistory, earlier: Visibility, later: Visibilit
     config, known, last, current = later.config, earlier.submissions, earlier.record, later.record
     visible = {person for person in config.proposal.participants if earlier.shows(person) and later.shows(person)}
     new = (each for id, each in later.submissions.items() if id not in known)
-    causes = dict.fromkeys(_describe_cause(each, later) for each in new if not isinstance(each, Comment | Withdrawal))
+    causes = dict.fromkeys(_describe_cause(each, later) for each in new if not isinstance(each, Message | Withdrawal))
     if len(causes) > _MAX_LISTED_CHANGES:
         causes = [f"of {len(history.get_submissions(current)) - len(known)} votes or other changes"]
     before, now = _describe_result(history, last, last.verdict), _describe_result(history, current, verdict)
@@ -169,7 +169,7 @@ def _describe_cause(submission: Submission, visibility: Visibility) -> str:
     return _CAUSES[submission.kind].format(visibility.config.format_names([person]) if person else "somebody")
 
 
-def _describe_result(history: RoomHistory, record: RoundRecord, verdict: Verdict | None) -> str:
+def _describe_result(history: RoomHistory, record: RoundRecord, verdict: Result | None) -> str:
     if verdict is not None and verdict.winner is not None:
         return format_option(verdict.winner, history.get_config(record).proposal.issues)
     return "no decision"
@@ -180,15 +180,15 @@ def _describe_score_changes(
 ) -> list[str]:
     config = history.get_config(current)
     labels = {option.id: format_option(option, config.proposal.issues) for option in current.options}
-    before, now = last.sealed_ballots, current.sealed_ballots
+    before, now = last.counted, current.counted
     return [
         f"{config.format_names([person])} on {labels[new.option]}: from {_format_score(old)} to {_format_score(new)}."
         for person in sorted(before.keys() & now.keys() & set(visible))
         if before[person] is not now[person]
-        for new in now[person].stances
-        if (old := before[person].find_stance(new.option)) is not None and _format_score(old) != _format_score(new)
+        for new in now[person].ratings
+        if (old := before[person].find_rating(new.option)) is not None and _format_score(old) != _format_score(new)
     ]
 
 
-def _format_score(stance: SealedStance) -> str:
-    return "a veto" if stance.veto else f"{stance.score:.1f}"
+def _format_score(rating: Rating) -> str:
+    return "a veto" if rating.veto else f"{rating.score:.1f}"

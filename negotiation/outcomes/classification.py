@@ -5,10 +5,10 @@ from dataclasses import dataclass
 from math import ceil
 
 from negotiation.options.opinions import Opinions
-from negotiation.tally.certificate import Tally
+from negotiation.tally.certificate import RuleOutcome
 from negotiation.tally.explanation import HEADLINES
 from negotiation.tally.inputs import TallyInput
-from parley.ballots import SealedBallot
+from parley.ballots import CountedBallot
 from parley.context_checks import list_joint_violations
 from parley.options import NO_OPINION, Candidate, Option
 from parley.outcomes import Outcome
@@ -33,7 +33,7 @@ class Ending:
     reason: str
 
 
-def classify_tally(inputs: TallyInput, tally: Tally) -> Ending:
+def classify_tally(inputs: TallyInput, tally: RuleOutcome) -> Ending:
     """Apply the quorum and the project's context to a tally. Each step overrides those before."""
     config = inputs.config
     ballots = [ballot for ballot in inputs.ballots if ballot.person not in config.removed]
@@ -51,13 +51,13 @@ def classify_tally(inputs: TallyInput, tally: Tally) -> Ending:
     return Ending(outcome, winner, silent, reason)
 
 
-def _has_opinion(ballot: SealedBallot, inputs: TallyInput) -> bool:
+def _has_opinion(ballot: CountedBallot, inputs: TallyInput) -> bool:
     """A limit on work counts as an opinion on a split."""
     position = inputs.positions.get(ballot.person)
     if position is not None and (position.hours is not None or position.max_tasks is not None):
         return True
-    stances = [*ballot.stances, *(stance for each in ballot.members for stance in each.stances)]
-    return any(each.is_opinion for each in stances)
+    ratings = [*ballot.ratings, *(rating for each in ballot.members for rating in each.ratings)]
+    return any(each.is_opinion for each in ratings)
 
 
 def _count_needed_opinions(config: RoomConfig, silent: int) -> int:
@@ -67,7 +67,7 @@ def _count_needed_opinions(config: RoomConfig, silent: int) -> int:
     return others // 2 + 1 if config.quorum == people // 2 + 1 else ceil(config.quorum * others / people)
 
 
-def _check_opinions(inputs: TallyInput, tally: Tally, answered: int, silent: int) -> tuple[Outcome, str]:
+def _check_opinions(inputs: TallyInput, tally: RuleOutcome, answered: int, silent: int) -> tuple[Outcome, str]:
     """Check the quorum and ties. Voters without an opinion lower the quorum; absent ones do not."""
     config = inputs.config
     context_left_no_choice = inputs.excluded and len(inputs.options) == 1
@@ -99,13 +99,13 @@ def _is_unrated_set(inputs: TallyInput, winner: str) -> bool:
         if issue.picks_several:
             unrated.update((issue.name, x.id) for x in issue.candidates if not _is_rated(issue, x, inputs.opinions))
     option = next(each for each in inputs.options if each.id == winner)
-    stances = filter(None, (ballot.find_stance(winner) for ballot in inputs.ballots))
-    return option.parts < unrated and all(stance.score == NO_OPINION for stance in stances)
+    ratings = filter(None, (ballot.find_rating(winner) for ballot in inputs.ballots))
+    return option.parts < unrated and all(rating.score == NO_OPINION for rating in ratings)
 
 
 def _is_rated(issue: Issue, candidate: Candidate, opinions: Opinions) -> bool:
-    stances = (opinions.find_stance(person, issue.name, candidate.id) for person in opinions.voters)
-    return any(stance and stance.is_opinion for stance in stances)
+    ratings = (opinions.find_rating(person, issue.name, candidate.id) for person in opinions.voters)
+    return any(rating and rating.is_opinion for rating in ratings)
 
 
 def _count_required(config: RoomConfig) -> int:
@@ -121,7 +121,7 @@ def _do_all_abstain(issue: Issue, opinions: Opinions) -> bool:
 
 def _is_tied(inputs: TallyInput, drawn: Collection[str]) -> bool:
     """A tie-break among times or assignments that everybody scores equally is not reported as a tie."""
-    disputed = any(len({each.score for each in one.stances if each.option in drawn}) > 1 for one in inputs.ballots)
+    disputed = any(len({each.score for each in one.ratings if each.option in drawn}) > 1 for one in inputs.ballots)
     choice_issues = {issue.name for issue in inputs.proposal.issues if issue.reports_ties}
     tied = {
         (each.issue, each.label)

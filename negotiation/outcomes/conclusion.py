@@ -31,8 +31,8 @@ from parley.errors import LlmFailure
 from parley.options import Option
 from parley.outcomes import Attendance, Member
 from parley.proposals import Proposal, format_option
+from parley.results import Result, RoundResult
 from parley.rooms.submissions import Vote
-from parley.verdicts import RoundResult, Verdict
 
 _UNREAD_CONTEXT = "The LLM could not read the notes and standing decisions."
 
@@ -56,7 +56,7 @@ class RoundReport:
     records: Sequence[RoundRecord] = ()
 
 
-def build_verdict(inputs: TallyInput, submissions: Submissions, report: RoundReport) -> Verdict:
+def build_verdict(inputs: TallyInput, submissions: Submissions, report: RoundReport) -> Result:
     """Tally a round and add its outcome, remedy, provisional status and follow-up questions.
 
     Args:
@@ -116,7 +116,7 @@ def build_verdict(inputs: TallyInput, submissions: Submissions, report: RoundRep
         before_debate=before_debate,
         llm_failure=report.llm_failure,
     )
-    return Verdict(**dict(result), explanation=explain_verdict(inputs, result, ending.reason))
+    return Result(**dict(result), explanation=explain_verdict(inputs, result, ending.reason))
 
 
 def _is_incomplete(inputs: TallyInput, ending: Ending, *, has_gaps: bool) -> bool:

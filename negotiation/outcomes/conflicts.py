@@ -201,14 +201,14 @@ def _is_accepted(cause: ConflictCause, own: OwnInput, history: RoomHistory) -> b
 def _was_counted(cause: ConflictCause, person: str, record: RoundRecord) -> bool:
     """A doubt that was counted made the decision provisional, and the room itself asks about it."""
     position = record.positions.get(person)
-    stance = position.index_stances().get((cause.issue, cause.candidate)) if position else None
-    if stance is None:
+    rating = position.index_ratings().get((cause.issue, cause.candidate)) if position else None
+    if rating is None:
         return False
     if cause.kind == "soft":
-        return not set(stance.evidence).isdisjoint(cause.ids)
-    counted = set(stance.violations)
+        return not set(rating.evidence).isdisjoint(cause.ids)
+    counted = set(rating.violations)
     if cause.kind == "unknown":
-        counted.update(stance.unknown_constraints)
+        counted.update(rating.unknown_constraints)
         for question in record.questions.values():
             if question.is_binding:
                 counted.update(id for part in question.parts for id in part.evidence)

@@ -10,11 +10,11 @@ from negotiation.tally.explanation import state_outcome
 from parley.events.twin import Retracted, VerdictRemembered
 from parley.identity import is_pseudonym, twin_address
 from parley.journal import Draft
+from parley.results import Result
 from parley.text.quotation import quote_text
-from parley.verdicts import Verdict
 
 
-def build_verdict_memories(history: RoomHistory, verdict: Verdict, members: Collection[str]) -> list[Draft]:
+def build_verdict_memories(history: RoomHistory, verdict: Result, members: Collection[str]) -> list[Draft]:
     """Build the events to append with a verdict that closes the room. Only `members` with access get a memory.
 
     Reasons are left out, because their owners could not withdraw them from another twin's memory.

@@ -7,12 +7,12 @@ from collections.abc import Collection, Iterator, Sequence
 
 from negotiation.outcomes.classification import Ending
 from negotiation.people.listings import index_listings
-from negotiation.people.mandate import build_mandates
+from negotiation.people.mandate import build_own_votes
 from negotiation.people.own_input import OwnInput
 from negotiation.people.submissions import NO, SKIP, YES, Submissions, format_refusal
 from negotiation.tally.explanation import PENDING_SENTENCES
 from negotiation.tally.inputs import TallyInput
-from parley.ballots import SealedStance
+from parley.ballots import Rating
 from parley.context import ContextCheck
 from parley.identity import derive_id
 from parley.night import NIGHT_EVIDENCE
@@ -50,7 +50,7 @@ class Confirmations:
         self._inputs, self._ending, self._submissions = inputs, ending, submissions
         self._opinions = inputs.opinions
         self._ballots = {ballot.person: ballot for ballot in inputs.ballots}
-        self._mandates = build_mandates(inputs.proposal.participants, inputs.config, submissions)
+        self._mandates = build_own_votes(inputs.proposal.participants, inputs.config, submissions)
         self._listings = index_listings(inputs.proposal.issues)
         self._absent = {each.person for each in inputs.absences if each.phase == "positions"}
         self._parts: dict[str, list[QuestionPart]] = {}
@@ -86,23 +86,23 @@ class Confirmations:
         for person in self._mandates:
             doubts = []
             for target, listing in self._listings.items():
-                stance = self._opinions.find_stance(person, *target)
-                if stance and _is_in_doubt(stance):
-                    doubts.append((stance, self._build_part(*listing, stance.unknown_constraints)))
+                rating = self._opinions.find_rating(person, *target)
+                if rating and _is_in_doubt(rating):
+                    doubts.append((rating, self._build_part(*listing, rating.unknown_constraints)))
             if doubts and person not in questions:
-                stance, part = max(doubts, key=lambda each: (each[0].is_disputed, each[0].score))
-                questions[person] = self._build_question(person, [part], stance.veto.evidence_id if stance.veto else "")
+                rating, part = max(doubts, key=lambda each: (each[0].is_disputed, each[0].score))
+                questions[person] = self._build_question(person, [part], rating.veto.evidence_id if rating.veto else "")
         return tuple(questions.values())
 
     def _find_unconfirmed(self, person: str, option: Option) -> list[QuestionPart]:
         own = [(*part, self._find_unknown(person, *part)) for part in self._list_commitments(person, option)]
-        stance = self._ballots[person].find_stance(option.id) if person in self._ballots else None
-        option_unknowns = set(stance.unknown_constraints if stance else ()).difference(*(ids for _, _, ids in own))
+        rating = self._ballots[person].find_rating(option.id) if person in self._ballots else None
+        option_unknowns = set(rating.unknown_constraints if rating else ()).difference(*(ids for _, _, ids in own))
         option_unknowns.update(self._list_gaps(person))
         mandate = self._mandates[person]
         joint = {  # asked about all parts at once, even those that the person has accepted alone
             id
-            for id in (stance.joint_constraints if stance else ())
+            for id in (rating.joint_constraints if rating else ())
             if not all(mandate.has_cleared(option.id, issue.name, each.id, id) for issue, each, _ in own)
         }
         parts: list[QuestionPart] = []
@@ -128,12 +128,12 @@ class Confirmations:
                 yield issues[name], candidate
 
     def _find_unknown(self, person: str, issue: Issue, candidate: Candidate) -> set[str]:
-        stance = self._opinions.find_stance(person, issue.name, candidate.id)
-        ids = set(stance.unknown_constraints if stance else ())
-        if stance and stance.veto and stance.veto.skippable:  # it goes ahead without them
+        rating = self._opinions.find_rating(person, issue.name, candidate.id)
+        ids = set(rating.unknown_constraints if rating else ())
+        if rating and rating.veto and rating.veto.skippable:  # it goes ahead without them
             return set()
-        if stance and stance.veto:  # the ballot disagrees with the position
-            ids.add(stance.veto.evidence_id)
+        if rating and rating.veto:  # the ballot disagrees with the position
+            ids.add(rating.veto.evidence_id)
         if isinstance(issue, AssignmentIssue) and issue.hours is None and person in self._inputs.proposal.hours:
             ids.add("constraint")  # the planner's limit on hours has no evidence ID
         return ids
@@ -157,8 +157,8 @@ class Confirmations:
         for person, mandate in self._mandates.items():
             parts = []
             for target in sorted(mandate.unseen_times & self._listings.keys()):
-                stance = self._opinions.find_stance(person, *target)
-                parts.append(self._build_part(*self._listings[target], stance.unknown_constraints if stance else ()))
+                rating = self._opinions.find_rating(person, *target)
+                parts.append(self._build_part(*self._listings[target], rating.unknown_constraints if rating else ()))
             if parts:
                 yield self._build_question(person, parts)
 
@@ -218,21 +218,21 @@ class Confirmations:
                 if (issue.name, candidate.id) in ineligible:
                     continue
                 vetoers = opinions.list_vetoers(issue, candidate.id)
-                stances = {person: opinions.find_stance(person, issue.name, candidate.id) for person in vetoers}
-                if not all(each and each.is_disputed and not each.refuses for each in stances.values()):
+                ratings = {person: opinions.find_rating(person, issue.name, candidate.id) for person in vetoers}
+                if not all(each and each.is_disputed and not each.refuses for each in ratings.values()):
                     continue
-                for person, stance in stances.items():
-                    if stance and stance.veto and person in self._mandates:
-                        part = self._build_part(issue, candidate, stance.unknown_constraints)
-                        yield self._build_question(person, [part], disputed_evidence=stance.veto.evidence_id)
+                for person, rating in ratings.items():
+                    if rating and rating.veto and person in self._mandates:
+                        part = self._build_part(issue, candidate, rating.unknown_constraints)
+                        yield self._build_question(person, [part], disputed_evidence=rating.veto.evidence_id)
 
     def _build_part(self, issue: Issue, candidate: Candidate, ids: Sequence[str]) -> QuestionPart:
         label = issue.find_subject(candidate).label
         return QuestionPart(issue=issue.name, candidate=candidate.id, label=label, evidence=tuple(sorted(ids)))
 
 
-def _is_in_doubt(stance: SealedStance) -> bool:
-    return stance.is_disputed if stance.veto else bool(stance.unknown_constraints)
+def _is_in_doubt(rating: Rating) -> bool:
+    return rating.is_disputed if rating.veto else bool(rating.unknown_constraints)
 
 
 def _list_reasons(parts: Sequence[QuestionPart]) -> list[PendingReason]:

@@ -7,7 +7,7 @@ from negotiation.outcomes.classification import Ending
 from negotiation.outcomes.regret import UsefulRating
 from negotiation.people.submissions import NO, SKIP_CARD, YES, Submissions
 from negotiation.tally.inputs import TallyInput
-from parley.ballots import SealedStance
+from parley.ballots import Rating
 from parley.identity import derive_id
 from parley.options import Candidate, Option
 from parley.outcomes import Question, QuestionKind, QuestionPart
@@ -83,8 +83,8 @@ def _build_card(person: str, hand: Sequence[UsefulRating], opinions: Opinions, s
         for id, shown in issue.list_ballot_rows(person, proposal.participants).items():
             if (issue.name, id) in wanted:
                 label = _label_row(issue, shown, proposal)
-                stance = opinions.find_stance(person, issue.name, id)
-                doubts = stance.unknown_constraints if stance else ()
+                rating = opinions.find_rating(person, issue.name, id)
+                doubts = rating.unknown_constraints if rating else ()
                 parts.append(QuestionPart(issue=issue.name, candidate=id, label=label, evidence=doubts))
     listed = join_phrases([f"“{part.label}”" for part in parts])
     text = f"How would you rate {listed}?\nYour twin is not sure, and your answer could change the result."
@@ -135,15 +135,15 @@ def _ask_unknowns(inputs: TallyInput, winner: Option) -> Iterator[Question]:
     """Ask those whose twins cannot tell whether they are free: one "no" would rule the winner out."""
     for issue, candidate in inputs.proposal.list_parts(winner):
         for person in inputs.opinions.list_attendees(issue):
-            stance = inputs.opinions.find_stance(person, issue.name, candidate.id)
-            if stance is not None and stance.unknowns:
-                yield _build_unknown_question(person, issue, candidate, stance)
+            rating = inputs.opinions.find_rating(person, issue.name, candidate.id)
+            if rating is not None and rating.unknowns:
+                yield _build_unknown_question(person, issue, candidate, rating)
 
 
-def _build_unknown_question(person: str, issue: Issue, candidate: Candidate, stance: SealedStance) -> Question:
+def _build_unknown_question(person: str, issue: Issue, candidate: Candidate, rating: Rating) -> Question:
     subject = candidate.label if issue.judges_candidates or candidate.text else issue.name
     hint = (
-        "" if issue.subject_kind == "time" or not stance.unknowns else f" Your twin does not know {stance.unknowns[0]}."
+        "" if issue.subject_kind == "time" or not rating.unknowns else f" Your twin does not know {rating.unknowns[0]}."
     )
     return Question(
         id=_derive_question_id(person, issue.name, candidate.id),

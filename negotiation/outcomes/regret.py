@@ -12,10 +12,10 @@ from typing import NamedTuple
 import numpy as np
 
 from negotiation.options.compromises import keeps_supporters
+from negotiation.rules.methods import APPROVAL_THRESHOLD
+from negotiation.rules.uncertainty import FloatArray, form_beliefs
 from negotiation.tally.inputs import TallyInput
-from negotiation.voting.rules import APPROVAL_THRESHOLD
-from negotiation.voting.uncertainty import FloatArray, form_beliefs
-from parley.ballots import SealedStance
+from parley.ballots import Rating
 from parley.options import EVEN_ODDS, NO_OPINION, Candidate, Option
 from parley.questions import Issue
 from parley.questions.subset import SubsetIssue
@@ -57,14 +57,14 @@ def rests_on_disputed_veto(inputs: TallyInput, winner: Option) -> bool:
     """Return whether most voters may prefer an option that is out only by vetoes of which their twins are unsure."""
     opponents, disputed, certain = Counter[str](), set[str](), set[str]()
     for ballot in inputs.ballots:
-        won = ballot.find_stance(winner.id)
-        for stance in ballot.stances:
-            if stance.is_disputed and not stance.refuses:
-                disputed.add(stance.option)
-            elif stance.veto:
-                certain.add(stance.option)
-            elif won and stance.is_opinion and stance.score <= won.score:
-                opponents[stance.option] += 1
+        won = ballot.find_rating(winner.id)
+        for rating in ballot.ratings:
+            if rating.is_disputed and not rating.refuses:
+                disputed.add(rating.option)
+            elif rating.veto:
+                certain.add(rating.option)
+            elif won and rating.is_opinion and rating.score <= won.score:
+                opponents[rating.option] += 1
     rivals = (disputed - certain - {winner.id}).intersection(inputs.eligibility.ids)
     return any(2 * opponents[id] < len(inputs.opinions.voters) for id in rivals)
 
@@ -86,7 +86,7 @@ class _Contest:
             raters = [[each.id for each in candidates]]
         else:
             raters = [[person] * len(candidates) for person in voters]
-        beliefs = form_beliefs([list(map(self._get_stance, row, candidates)) for row in raters], len(candidates))
+        beliefs = form_beliefs([list(map(self._get_rating, row, candidates)) for row in raters], len(candidates))
         if not beliefs.spreads.any():
             return
 
@@ -101,9 +101,9 @@ class _Contest:
         for row, column in np.argwhere(values).tolist():
             yield UsefulRating(raters[row][column], self.issue, candidates[column], float(values[row, column]))
 
-    def _get_stance(self, person: str, candidate: Candidate) -> SealedStance:
-        stance = self.inputs.opinions.find_stance(person, self.issue.name, candidate.id)
-        return stance or SealedStance(option=candidate.id, score=NO_OPINION, confidence=EVEN_ODDS, basis="unknown")
+    def _get_rating(self, person: str, candidate: Candidate) -> Rating:
+        rating = self.inputs.opinions.find_rating(person, self.issue.name, candidate.id)
+        return rating or Rating(option=candidate.id, score=NO_OPINION, confidence=EVEN_ODDS, basis="unknown")
 
     def _find_absorbed(self, candidates: Sequence[Candidate], voters: Sequence[str]) -> set[int]:
         """Return the column of a chosen written proposal, and those of the rivals whose supporters all favour it too.
@@ -113,9 +113,9 @@ class _Contest:
         chosen = next((each for each in candidates if each.text and each.id in self.chosen), None)
         if chosen is None or self.issue.picks_several:
             return set()
-        own, columns = [self._get_stance(person, chosen) for person in voters], set[int]()
+        own, columns = [self._get_rating(person, chosen) for person in voters], set[int]()
         for column, rival in enumerate(candidates):
-            if keeps_supporters(own, [self._get_stance(person, rival) for person in voters]):
+            if keeps_supporters(own, [self._get_rating(person, rival) for person in voters]):
                 columns.add(column)
         return columns
 
@@ -132,7 +132,7 @@ class _Contest:
             return True
         offered = {option.id for option in self.inputs.options if part in option.parts}
         if not offered and opinions.proposal.added and any(each.text for each in issue.candidates):
-            return not all(self._get_stance(x, candidate).is_opinion for x in voters)  # `keep_compromises` left it out
+            return not all(self._get_rating(x, candidate).is_opinion for x in voters)  # `keep_compromises` left it out
         if not offered:  # a solver weighed workloads, which no rating changes
             return issue.is_swappable
         return not offered.isdisjoint(self.inputs.viable)

@@ -31,7 +31,7 @@ def find_remedy(inputs: TallyInput) -> Remedy | None:
 
     def distance(option: Option) -> tuple[bool, int, int, float, float, str]:
         own_vetoes = [veto for vetoes in _collect_vetoes(inputs, opinions, option).values() for veto in vetoes]
-        total = sum(stance.score for ballot in inputs.ballots if (stance := ballot.find_stance(option.id)) is not None)
+        total = sum(rating.score for ballot in inputs.ballots if (rating := ballot.find_rating(option.id)) is not None)
         dealbreakers = sum(veto.kind == "dealbreaker" for veto in own_vetoes)
         price = _sum_prices(option) if any(veto.reason == _LIMIT for veto in own_vetoes) else 0
         return (
@@ -72,11 +72,11 @@ def _collect_vetoes(inputs: TallyInput, opinions: Opinions, option: Option) -> d
     """Return each person's vetoes against the parts of an option. A ballot shows only the first."""
     found: dict[str, list[Veto]] = {}
     for ballot in sorted(inputs.ballots, key=lambda each: each.person):
-        if (stance := ballot.find_stance(option.id)) is not None and stance.veto is not None:
+        if (rating := ballot.find_rating(option.id)) is not None and rating.veto is not None:
             parts = [
-                opinions.find_stance(ballot.person, c.issue, each.id) for c in option.choices for each in c.candidates
+                opinions.find_rating(ballot.person, c.issue, each.id) for c in option.choices for each in c.candidates
             ]
-            found[ballot.person] = [part.veto for part in parts if part and part.veto] or [stance.veto]
+            found[ballot.person] = [part.veto for part in parts if part and part.veto] or [rating.veto]
     return found
 
 

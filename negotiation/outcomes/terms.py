@@ -9,7 +9,7 @@ from negotiation.people.approvals import Approvals, compare_claims, derive_quest
 from negotiation.people.submissions import NO, YES
 from negotiation.state import RoundRecord
 from negotiation.tally.inputs import TallyInput
-from parley.disclosure import collect_evidence, list_stances
+from parley.disclosure import collect_evidence, list_ratings
 from parley.options import Option
 from parley.outcomes import PendingCheck, Question
 from parley.proposals import Proposal
@@ -116,7 +116,7 @@ class SettledTerms:
         """Whether people differ in their first choice, and the claim is among the reasons of its own person."""
         position = self.inputs.positions.get(claim.person)
         is_split = len({ballot.choice for ballot in self.inputs.ballots}) > 1
-        return is_split and position is not None and claim.evidence_id in collect_evidence(list_stances(position))
+        return is_split and position is not None and claim.evidence_id in collect_evidence(list_ratings(position))
 
     def _list_moved(self, term: Term, candidate: str | None = None) -> set[str]:
         moved, key = set[str](), term.key
@@ -131,9 +131,9 @@ class SettledTerms:
         concerned = self._list_moved(claim)
         for record in self.records:
             affected = {option.id for option in record.options if self._threatens(claim, option)}
-            for person, ballot in record.sealed_ballots.items():
-                best = max((stance.score for stance in ballot.stances), default=0)
-                if any(stance.option in affected and stance.score == best for stance in ballot.stances):
+            for person, ballot in record.counted.items():
+                best = max((rating.score for rating in ballot.ratings), default=0)
+                if any(rating.option in affected and rating.score == best for rating in ballot.ratings):
                     concerned.add(person)
         return concerned
 

@@ -7,8 +7,8 @@ from negotiation.state import RoomHistory, RoundRecord
 from parley.options import make_option
 from parley.outcomes import Turnout
 from parley.proposals import Proposal
+from parley.results import Result
 from parley.rooms.submissions import CardSkipped, GroupSizeChanged, Left, Removed, Reopened
-from parley.verdicts import Verdict
 
 
 def get_turnout(history: RoomHistory) -> Turnout | None:
@@ -20,7 +20,7 @@ def get_turnout(history: RoomHistory) -> Turnout | None:
     return Turnout(answered=0, expected=config.expected) if config.wait_for_people else None
 
 
-def count_turnout(history: RoomHistory, verdict: Verdict, members: Collection[str]) -> Turnout:
+def count_turnout(history: RoomHistory, verdict: Result, members: Collection[str]) -> Turnout:
     """Count the answers behind `verdict`, the result of the current round. Only `members` with access are awaited.
 
     A vote counts even while its twin doubts it: beside the grid, a drop would point to a private constraint.
@@ -36,7 +36,7 @@ def count_turnout(history: RoomHistory, verdict: Verdict, members: Collection[st
     return Turnout(answered=answered, expected=max(config.expected - len(gone), seated, answered, 1))
 
 
-def has_doubted_vote(history: RoomHistory, verdict: Verdict, members: Collection[str]) -> bool:
+def has_doubted_vote(history: RoomHistory, verdict: Result, members: Collection[str]) -> bool:
     """Return whether the turnout of the current round includes a vote that one of `members` has yet to confirm."""
     doubted = _list_voted(history) - list_answered(history, history.current, verdict)
     return not doubted.isdisjoint(members)
@@ -69,7 +69,7 @@ def _list_stranded(history: RoomHistory, record: RoundRecord) -> set[str]:
     return stranded
 
 
-def list_answered(history: RoomHistory, record: RoundRecord, verdict: Verdict) -> set[str]:
+def list_answered(history: RoomHistory, record: RoundRecord, verdict: Result) -> set[str]:
     """Return the voters for whom a round, whose result is `verdict`, has no reason to wait. Never publish it."""
     config, submissions = history.get_config(record), history.get_submissions(record)
     in_doubt = {question.person: question.parts for question in verdict.interim_questions if question.is_binding}
@@ -91,25 +91,25 @@ def list_answered(history: RoomHistory, record: RoundRecord, verdict: Verdict) -
     return answered - _list_stranded(history, record)
 
 
-def _list_possible_options(record: RoundRecord, verdict: Verdict) -> set[str]:
+def _list_possible_options(record: RoundRecord, verdict: Result) -> set[str]:
     """Return the IDs of the options that are not vetoed or past. If there are none, all matter for the way out."""
     listed = {option.id for option in record.options if option.is_choice}
     past = {(each.issue, each.id) for each in verdict.ineligible if each.reason == "past"}
     vetoed = {option.id for option in record.options if option.parts & past}
-    for ballot in record.sealed_ballots.values():
-        vetoed.update(stance.option for stance in ballot.stances if stance.veto)
+    for ballot in record.counted.values():
+        vetoed.update(rating.option for rating in ballot.ratings if rating.veto)
     return (listed - vetoed) or listed
 
 
 def _knows_enough(record: RoundRecord, person: str, options: Collection[str], asked: Proposal) -> bool:
     """An open secret poll has no cards, which would show what leads. So it waits wherever a twin has to guess."""
-    position, ballot = record.positions.get(person), record.sealed_ballots.get(person)
+    position, ballot = record.positions.get(person), record.counted.get(person)
     if position is None or ballot is None or position.gaps:
         return False
-    stances = [stance for stance in ballot.stances if stance.option in options]
-    if asked.is_secret and any(stance.basis != "stated" for stance in stances):
+    ratings = [rating for rating in ballot.ratings if rating.option in options]
+    if asked.is_secret and any(rating.basis != "stated" for rating in ratings):
         return False
-    return all(stance.is_opinion for stance in stances)
+    return all(rating.is_opinion for rating in ratings)
 
 
 def _list_departed(history: RoomHistory, record: RoundRecord) -> set[str]:

@@ -7,7 +7,7 @@ from pydantic import Field
 
 from negotiation.people.own_input import OwnInput
 from negotiation.people.submissions import Submissions
-from parley.ballots import SealedStance
+from parley.ballots import Rating
 from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
 from parley.options import NO_OPINION, REFUSED_BELOW, Candidate
@@ -18,8 +18,8 @@ from parley.records import Value
 from parley.rooms.submissions import MAX_SCORE, Mark, Vote
 
 BallotAnswer = Literal["yes", "if_need_be", "no"]
-type Stances = Mapping[tuple[str, str], SealedStance]
-"""A twin's stances by issue name and candidate ID."""
+type Ratings = Mapping[tuple[str, str], Rating]
+"""A twin's ratings by issue name and candidate ID."""
 
 ANSWER_SCORES: dict[BallotAnswer, float] = {"yes": MAX_SCORE, "if_need_be": 3.0, "no": 0.0}
 _DEFAULT_DAYS, _MAX_DAYS = 14, 31
@@ -61,7 +61,7 @@ class BallotForm:
         self._open = {each.name for each in self._asked.open_issues}
         self.issues = [issue for issue in list_ballot_issues(asked, filled) if issue.concerns(person)]
 
-    def list_sections(self, marks: Sequence[Mark], stances: Stances) -> list[BallotSection]:
+    def list_sections(self, marks: Sequence[Mark], ratings: Ratings) -> list[BallotSection]:
         """Return the form, filled in with the person's last vote and their twin's suggestions."""
         own = {mark.target: find_answer(mark.score) for mark in marks}
         return [
@@ -72,7 +72,7 @@ class BallotForm:
                     BallotRow(
                         option=shown,
                         answer=own.get((issue.name, id)),
-                        suggested=_suggest(stances.get((issue.name, id))),
+                        suggested=_suggest(ratings.get((issue.name, id))),
                     )
                     for id, shown in self._list_rows(issue).items()
                 ),
@@ -135,7 +135,7 @@ def _add_days(issue: TimeIssue, asked: Proposal) -> Issue:
     return issue.with_candidates(sorted(extended.candidates, key=lambda each: each.id))
 
 
-def list_standing_marks(person: str, submissions: Submissions, stances: Stances) -> list[Mark]:
+def list_standing_marks(person: str, submissions: Submissions, ratings: Ratings) -> list[Mark]:
     """Return the person's marks as their ballot may show them.
 
     Sending the form unchanged must lift no constraint, so a yes is left out if there is one that it does not cover.
@@ -143,7 +143,7 @@ def list_standing_marks(person: str, submissions: Submissions, stances: Stances)
     own, marks = OwnInput(person, submissions), []
     for target, each in own.marks.items():
         mark = each.mark
-        is_obstructed = target in stances and own.list_unaccepted(target, stances[target])
+        is_obstructed = target in ratings and own.list_unaccepted(target, ratings[target])
         if mark.says == "impossible":
             marks.append(mark.replace(score=ANSWER_SCORES["no"]))
         elif mark.is_rating and not (mark.is_in_favour and is_obstructed):
@@ -169,10 +169,10 @@ def find_answer(score: float | None) -> BallotAnswer | None:
     return "yes" if score >= CLEAR_YES else "if_need_be"
 
 
-def _suggest(stance: SealedStance | None) -> BallotAnswer | None:
+def _suggest(rating: Rating | None) -> BallotAnswer | None:
     """Never suggest a mere guess, nor accepting what may break a constraint, because an own vote overrides it."""
-    if stance is None or stance.predicted:
+    if rating is None or rating.predicted:
         return None
-    if stance.veto or stance.score < REFUSED_BELOW:
+    if rating.veto or rating.score < REFUSED_BELOW:
         return "no"
-    return None if stance.unknown_constraints else find_answer(stance.score)
+    return None if rating.unknown_constraints else find_answer(rating.score)

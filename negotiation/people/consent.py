@@ -7,16 +7,16 @@ from datetime import datetime
 from typing import NamedTuple, get_args
 
 from negotiation.people.listings import IssueDiff, Target
-from parley.ballots import SealedBallot, SealedPosition, SealedStance
+from parley.ballots import Ballot, CountedBallot, Rating
 from parley.events.room import (
     BallotCast,
+    BallotCounted,
     PoolBuilt,
-    PositionTaken,
+    ResultReached,
     RoomOpened,
     RoundStarted,
     Submitted,
     TwinAbsent,
-    VerdictReached,
 )
 from parley.journal import Episode
 from parley.options import NO_OPINION, Option
@@ -44,22 +44,22 @@ class Consent(NamedTuple):
             joined = cls(joined.doubts | each.doubts, joined.violations | each.violations)
         return joined
 
-    def settle(self, stance: SealedStance) -> SealedStance:
-        """Return a stance on a candidate without what is covered. A veto ends only if all of its causes are."""
-        if not stance.obstacles or (stance.veto and not stance.violations <= self.violations):
-            return stance
-        unknown = tuple(id for id in stance.unknown_constraints if id not in self.doubts)
-        if stance.veto:
-            return stance.replace(unknown_constraints=unknown, veto=None, score=NO_OPINION, reasons=())
-        return stance.replace(unknown_constraints=unknown)
+    def settle(self, rating: Rating) -> Rating:
+        """Return a rating on a candidate without what is covered. A veto ends only if all of its causes are."""
+        if not rating.obstacles or (rating.veto and not rating.violations <= self.violations):
+            return rating
+        unknown = tuple(id for id in rating.unknown_constraints if id not in self.doubts)
+        if rating.veto:
+            return rating.replace(unknown_constraints=unknown, veto=None, score=NO_OPINION, reasons=())
+        return rating.replace(unknown_constraints=unknown)
 
 
 @dataclass
 class _Findings:
     """What a twin has told the room. If a vote comes first, it is filled in when the twin next answers."""
 
-    position: SealedPosition | None = None
-    ballot: SealedBallot | None = None
+    position: Ballot | None = None
+    ballot: CountedBallot | None = None
 
 
 class _Basis(NamedTuple):
@@ -79,7 +79,7 @@ class ConsentLog:
 
     def __init__(self) -> None:
         self.options: dict[str, Option] = {}
-        self.positions = defaultdict[str, list[tuple[int, SealedPosition]]](list)
+        self.positions = defaultdict[str, list[tuple[int, Ballot]]](list)
         self._issues: list[tuple[Issue, ...]] = []  # by version
         self._counted_version = 0
         self._findings = defaultdict[str, _Findings](_Findings)  # by person
@@ -95,16 +95,16 @@ class ConsentLog:
                 self._counted_version = len(self._issues) - 1
             case PoolBuilt(pool=pool):
                 self.options |= {option.id: option for option in pool.options}
-            case PositionTaken(position=position):
+            case BallotCast(position=position):
                 self.positions[position.person].append((self._counted_version, position))
                 if self._findings[position.person].position:
                     del self._findings[position.person]
                 self._findings[position.person].position = position
-            case BallotCast(ballot=ballot):
+            case BallotCounted(ballot=ballot):
                 self._findings[ballot.person].ballot = ballot
             case TwinAbsent(absence=absence) if self._findings[absence.person].position is None:
-                self._findings[absence.person].position = SealedPosition(person=absence.person)
-            case VerdictReached(verdict=verdict):
+                self._findings[absence.person].position = Ballot(person=absence.person)
+            case ResultReached(verdict=verdict):
                 for question in verdict.questions:
                     findings = self._findings[question.person]
                     self._bases[question.id] = _Basis(
@@ -131,32 +131,32 @@ class ConsentLog:
         findings = self._bases[id].findings
         if findings.position and not findings.position.importing:
             doubts.remove("import")  # Text that waits now may be newer than the vote.
-        stance, ballot = self._find_stance(id, target), findings.ballot
-        if stance and not (stance.veto and stance.veto.booked):
-            doubts.update(stance.unknown_constraints)
-            violations.update(stance.violations)
-            if stance.score == 0:  # such as a dish against a diet, which vetoes only a menu with nothing else
-                violations.update(set(stance.evidence) - doubts)
-        for whole in ballot.stances if ballot else ():
+        rating, ballot = self._find_rating(id, target), findings.ballot
+        if rating and not (rating.veto and rating.veto.booked):
+            doubts.update(rating.unknown_constraints)
+            violations.update(rating.violations)
+            if rating.score == 0:  # such as a dish against a diet, which vetoes only a menu with nothing else
+                violations.update(set(rating.evidence) - doubts)
+        for whole in ballot.ratings if ballot else ():
             if whole.joint_constraints and target in self.options[whole.option].parts:
                 doubts.update(whole.joint_constraints)
         return Consent(frozenset(doubts | violations), frozenset(violations))
 
     def find_answer_consent(self, id: str, target: Target, asked: Iterable[str]) -> Consent:
         """Return what the answer with this journal ID covers: the evidence that was `asked` about, as it was."""
-        stance, doubts = self._find_stance(id, target), frozenset(asked)
+        rating, doubts = self._find_rating(id, target), frozenset(asked)
         if not self._bases[id].is_question:
             return Consent(doubts)
-        if stance is None:  # the twin was absent, so the question came from what the room recalled
+        if rating is None:  # the twin was absent, so the question came from what the room recalled
             return Consent(doubts, doubts)
-        return Consent(doubts, doubts & stance.violations)
+        return Consent(doubts, doubts & rating.violations)
 
-    def _find_stance(self, id: str, target: Target) -> SealedStance | None:
+    def _find_rating(self, id: str, target: Target) -> Rating | None:
         basis = self._bases[id]
         position = basis.findings.position
         if position is None or (position.vetoed_since and position.vetoed_since > basis.at):
             return None
-        return position.index_stances().get(target)
+        return position.index_ratings().get(target)
 
     def _record_submission(self, id: str, submission: Submission, at: datetime) -> None:
         match submission:

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from negotiation.people.consent import Consent
 from negotiation.people.listings import IssueDiff, Listing, Target
 from negotiation.people.submissions import Submissions
-from parley.ballots import SealedStance
+from parley.ballots import Rating
 from parley.options import NO_OPINION, REFUSED_BELOW, Choice, Option, make_option
 from parley.rooms.submissions import CandidateAnswer, Left, Mark, Removed, Vote
 
@@ -89,10 +89,10 @@ class OwnInput:
             return Consent.join([consent, self.scores[option].consent])
         return consent
 
-    def list_unaccepted(self, target: Target, stance: SealedStance) -> frozenset[str]:
-        """Return the evidence IDs of the constraints in the twin's `stance` that `get_consent` does not cover."""
+    def list_unaccepted(self, target: Target, rating: Rating) -> frozenset[str]:
+        """Return the evidence IDs of the constraints in the twin's `rating` that `get_consent` does not cover."""
         consent = self.get_consent(target)
-        return (stance.violations - consent.violations) | (set(stance.unknown_constraints) - consent.doubts)
+        return (rating.violations - consent.violations) | (set(rating.unknown_constraints) - consent.doubts)
 
     def has_chosen_in(self, issue: str) -> bool:
         """Return whether the person chose a candidate of the issue with this name over the others."""

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterable, Sequence
 
-from parley.arguments import Comment, Withdrawal
 from parley.errors import RequestError
 from parley.events.room import RoomOpened, Submitted
 from parley.journal import Episode, select
+from parley.messages import Message, Withdrawal
 from parley.proposals import Proposal
 from parley.rooms.config import MAX_ASSIGNEES, MAX_PARTICIPANTS, RoomConfig
 from parley.rooms.submissions import (
@@ -32,12 +32,12 @@ def apply_submissions(config: RoomConfig, submissions: Iterable[Submission]) -> 
         elif isinstance(submission, _ConfigChange):
             config = _apply_change(_apply_joins(config, joins), submission)
             joins = []
-        elif isinstance(submission, Comment | Withdrawal):
+        elif isinstance(submission, Message | Withdrawal):
             config = config.replace(proposal=_apply_remark(config.proposal, submission))
     return _apply_joins(config, joins)
 
 
-def _apply_remark(proposal: Proposal, remark: Comment | Withdrawal) -> Proposal:
+def _apply_remark(proposal: Proposal, remark: Message | Withdrawal) -> Proposal:
     comments = list(proposal.comments)
     if isinstance(remark, Withdrawal):
         kept = [each for each in comments if each.id != remark.remark]

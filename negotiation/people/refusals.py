@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from negotiation.people.own_input import OwnInput, OwnMark
 from parley.attributes import NonChoice
-from parley.ballots import OWN_VOTE_REASON, SealedStance, Veto
+from parley.ballots import OWN_VOTE_REASON, Rating, Veto
 from parley.options import NO_OPINION, REFUSED_BELOW, Candidate, Option
 from parley.proposals import Proposal
 from parley.questions import Issue
@@ -17,43 +17,43 @@ from parley.questions import Issue
 
 @dataclass(frozen=True)
 class Refusals:
-    """Adds one person's refusals to stances that already have their own scores."""
+    """Adds one person's refusals to ratings that already have their own scores."""
 
     person: str
     own: OwnInput
     proposal: Proposal
 
-    def apply_to_issue(self, issue: Issue, stances: Sequence[SealedStance]) -> tuple[SealedStance, ...]:
-        """Return the `stances` on an issue's candidates, in their order, with refusals and an abstention applied."""
+    def apply_to_issue(self, issue: Issue, ratings: Sequence[Rating]) -> tuple[Rating, ...]:
+        """Return the `ratings` on an issue's candidates, in their order, with refusals and an abstention applied."""
         favoured = [each for each in issue.candidates if self.own.favours((issue.name, each.id))]
         wants_none = self._find_non_choice(issue, favoured, "none")
         abstains = self._find_non_choice(issue, favoured, "abstention")
         applied = []
-        for candidate, stance in zip(issue.candidates, stances, strict=True):
+        for candidate, rating in zip(issue.candidates, ratings, strict=True):
             refusal = self._find_refusal(issue, candidate) or wants_none
             if not candidate.is_choice:
-                applied.append(stance)
+                applied.append(rating)
             elif refusal and (issue.offers_times or not abstains):
-                applied.append(self._refuse_candidate(stance, refusal, issue, candidate, favoured))
-            elif abstains and not stance.veto:
-                applied.append(stance.replace(score=NO_OPINION, basis="stated", reasons=(), refuses=False))
+                applied.append(self._refuse_candidate(rating, refusal, issue, candidate, favoured))
+            elif abstains and not rating.veto:
+                applied.append(rating.replace(score=NO_OPINION, basis="stated", reasons=(), refuses=False))
             else:  # their twin does not refuse a part for somebody who scores whole options
-                applied.append(stance.replace(refuses=False) if self.own.scores else stance)
+                applied.append(rating.replace(refuses=False) if self.own.scores else rating)
         return tuple(applied)
 
-    def apply_to_option(self, stance: SealedStance, option: Option, options: Sequence[Option]) -> SealedStance:
+    def apply_to_option(self, rating: Rating, option: Option, options: Sequence[Option]) -> Rating:
         """Apply a "no" to a whole option. It is about the time, unless they accept another of `options` then."""
         own = self.own.scores.get(option.id)
         if own is None or own.score >= REFUSED_BELOW:
-            return stance
-        stance, times = stance.replace(refuses=True), self._list_times(option)
-        if stance.veto or not times or self.person in self.proposal.optional:
-            return stance
+            return rating
+        rating, times = rating.replace(refuses=True), self._list_times(option)
+        if rating.veto or not times or self.person in self.proposal.optional:
+            return rating
         for other in options:
             rated = self.own.scores.get(other.id)
             if rated and rated.score >= REFUSED_BELOW and self._list_times(other) == times:
-                return stance
-        return stance.replace(score=0, veto=_build_absence(own.evidence_id))
+                return rating
+        return rating.replace(score=0, veto=_build_absence(own.evidence_id))
 
     def _find_refusal(self, issue: Issue, candidate: Candidate) -> OwnMark | None:
         own = self.own.marks.get((issue.name, candidate.id))
@@ -69,23 +69,23 @@ class Refusals:
         return None
 
     def _refuse_candidate(
-        self, stance: SealedStance, refusal: OwnMark, issue: Issue, candidate: Candidate, favoured: Sequence[Candidate]
-    ) -> SealedStance:
-        stance = stance.replace(refuses=True, predicted=False, score=0, confidence=1, basis="stated", unknowns=())
-        if stance.has_own_veto and issue.decides_time and self.proposal.may_miss(self.person, issue):
-            return stance.replace(veto=None)
-        if stance.has_own_veto and candidate.is_only_a_time(issue.subject_kind):
-            return stance.replace(veto=_build_absence(refusal.evidence_id))
-        if stance.veto or self.proposal.may_miss(self.person, issue):
-            return stance
+        self, rating: Rating, refusal: OwnMark, issue: Issue, candidate: Candidate, favoured: Sequence[Candidate]
+    ) -> Rating:
+        rating = rating.replace(refuses=True, predicted=False, score=0, confidence=1, basis="stated", unknowns=())
+        if rating.has_own_veto and issue.decides_time and self.proposal.may_miss(self.person, issue):
+            return rating.replace(veto=None)
+        if rating.has_own_veto and candidate.is_only_a_time(issue.subject_kind):
+            return rating.replace(veto=_build_absence(refusal.evidence_id))
+        if rating.veto or self.proposal.may_miss(self.person, issue):
+            return rating
         if issue.subject_kind == "task" and issue.commits(self.person, candidate):
-            return stance.replace(
+            return rating.replace(
                 veto=Veto(kind="dealbreaker", evidence_id=refusal.evidence_id, reason=OWN_VOTE_REASON)
             )
         is_free_then = candidate.is_dated and any(each.timing == candidate.timing for each in favoured)
         if issue.is_time(candidate) and not is_free_then:
-            return stance.replace(veto=_build_absence(refusal.evidence_id))
-        return stance
+            return rating.replace(veto=_build_absence(refusal.evidence_id))
+        return rating
 
     def _list_times(self, option: Option) -> list[Candidate]:
         parts = self.proposal.list_parts(option)

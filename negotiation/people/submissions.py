@@ -4,8 +4,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import override
 
 from negotiation.people.consent import ConsentLog
-from parley.arguments import Comment, Withdrawal
 from parley.errors import RequestError
+from parley.messages import Message, Withdrawal
 from parley.options import Candidate, Option
 from parley.outcomes import Question, QuestionPart
 from parley.proposals import format_option
@@ -67,7 +67,7 @@ class Submissions(Mapping[str, Submission]):
 
     def list_input(self, person: str) -> list[Submission]:
         """Return a person's submissions without their part in the conversation, oldest first."""
-        return [each for each in self.get_own(person).values() if not isinstance(each, Comment | Withdrawal)]
+        return [each for each in self.get_own(person).values() if not isinstance(each, Message | Withdrawal)]
 
     def list_votes(self, person: str | None) -> list[Vote]:
         """Return a person's own votes, oldest first. `OwnInput` says what still counts."""
@@ -75,7 +75,7 @@ class Submissions(Mapping[str, Submission]):
 
     def has_sent_position(self, person: str) -> bool:
         """Return whether a person has sent a position, even if they have withdrawn it."""
-        return any(isinstance(each, Comment) and each.is_position for each in self.get_own(person).values())
+        return any(isinstance(each, Message) and each.is_position for each in self.get_own(person).values())
 
     @property
     def answered_questions(self) -> set[str]:

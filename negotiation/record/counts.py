@@ -87,7 +87,7 @@ def count_sides(proceedings: Proceedings, sides: Sides, *, with_names: bool = Tr
 
 def _describe_voters(proceedings: Proceedings) -> Iterator[str]:
     visibility, config = proceedings.view.visibility, proceedings.config
-    if not visibility.record.sealed_ballots:
+    if not visibility.record.counted:
         return
     if not visibility.shows_votes:
         if config.is_secret:
@@ -97,7 +97,7 @@ def _describe_voters(proceedings: Proceedings) -> Iterator[str]:
         yield "Twins voted for whoever did not vote in person."
         return
     by_hand = set(visibility.public_voters)
-    by_twin = set(config.proposal.participants).intersection(visibility.record.sealed_ballots) - by_hand
+    by_twin = set(config.proposal.participants).intersection(visibility.record.counted) - by_hand
     is_partial = any(all(vote.card for vote in visibility.submissions.list_votes(person)) for person in by_hand)
     if is_partial:
         yield f"{config.format_names(by_hand)} rated options in person; twins cast all other votes."

@@ -20,7 +20,7 @@ from parley.journal import Episode
 from parley.minutes import Minutes
 from parley.proposals import Proposal
 from parley.questions import Issue
-from parley.verdicts import Verdict
+from parley.results import Result
 
 UNNAMED_RESULT = "a proposal that is named in the room"
 """Stands for a result whose title can still be withdrawn. Only that of a room's latest winner cannot."""
@@ -110,7 +110,7 @@ def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
     )
 
 
-def _list_items(proposal: Proposal, verdict: Verdict) -> tuple[str, ...]:
+def _list_items(proposal: Proposal, verdict: Result) -> tuple[str, ...]:
     """Return the parts of a result, each of which can be overturned alone."""
     if verdict.winner is None:
         return ()
@@ -128,7 +128,7 @@ def _name_owners(proposal: Proposal) -> Sequence[Issue]:
     return [proposal.issues[0].replace(plan=proposal.plan.replace(items=items))]
 
 
-def _may_be_withdrawn(history: RoomHistory, record: RoundRecord, verdict: Verdict) -> bool:
+def _may_be_withdrawn(history: RoomHistory, record: RoundRecord, verdict: Result) -> bool:
     latest, asked = history.closings[-1].verdict, history.get_config(record).proposal
     kept = latest.winner.parts if latest and latest.winner else ()
     for issue, each in asked.list_parts(verdict.winner) if verdict.winner else ():

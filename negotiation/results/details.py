@@ -19,7 +19,7 @@ from parley.public.verdicts import (
     PublicQuestionPart,
     PublicVetoRecord,
 )
-from parley.verdicts import Certificate, VetoRecord
+from parley.results import Tally, VetoRecord
 
 
 def publish_pending(visibility: Visibility, check: PendingCheck) -> PublicPendingCheck:
@@ -70,12 +70,12 @@ def publish_member(visibility: Visibility, member: Member) -> PublicMember:
     )
 
 
-def publish_certificate(visibility: Visibility, certificate: Certificate) -> PublicCertificate:
+def publish_certificate(visibility: Visibility, certificate: Tally) -> PublicCertificate:
     """Return a certificate without the figures that follow from hidden ballots."""
     hidden = visibility.hidden
     predicted_share = certificate.predicted_share
     if hidden:
-        predicted = [each.predicted for each in visibility.record.sealed_ballots.values() if each.person not in hidden]
+        predicted = [each.predicted for each in visibility.record.counted.values() if each.person not in hidden]
         predicted_share = fmean(predicted or [0])
     return PublicCertificate(
         rule=certificate.rule,

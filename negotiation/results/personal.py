@@ -6,15 +6,15 @@ from dataclasses import dataclass, field
 from negotiation.options.opinions import Opinions
 from negotiation.people.ballot_form import CLEAR_YES
 from negotiation.people.listings import Target
-from negotiation.people.mandate import Mandate
+from negotiation.people.mandate import OwnVote
 from negotiation.people.own_input import OwnInput
 from negotiation.people.submissions import Submissions
 from negotiation.results.wording import format_by_issue, join_all, join_some, name_part
 from negotiation.tally.inputs import TallyInput
-from parley.ballots import SealedPosition
+from parley.ballots import Ballot
 from parley.options import NO_OPINION, REFUSED_BELOW, Option
 from parley.questions import Issue
-from parley.verdicts import Verdict
+from parley.results import Result
 
 
 @dataclass
@@ -80,11 +80,11 @@ class PersonalResult:
         verdict: Its result. Of other people, only what they rule out is used.
     """
 
-    def __init__(self, person: str, inputs: TallyInput, submissions: Submissions, verdict: Verdict) -> None:
+    def __init__(self, person: str, inputs: TallyInput, submissions: Submissions, verdict: Result) -> None:
         self._person, self._inputs, self._verdict = person, inputs, verdict
         self._own = OwnInput(person, submissions)
-        twin = inputs.positions.get(person, SealedPosition(person=person))
-        position = Mandate(person, inputs.config, submissions).apply_to_position(twin, inputs.proposal)
+        twin = inputs.positions.get(person, Ballot(person=person))
+        position = OwnVote(person, inputs.config, submissions).apply_to_position(twin, inputs.proposal)
         self._opinions = Opinions(inputs.proposal, {person: position})
         self._vetoers: dict[Target, set[str]] = {}
         for record in verdict.certificate.vetoes:

@@ -1,10 +1,10 @@
 """Word the result of a plan, whose items are counted instead of its supporters."""
 
 from parley.public.verdicts import VerdictSummary
-from parley.verdicts import Verdict
+from parley.results import Result
 
 
-def reword_for_plan(summary: VerdictSummary, verdict: Verdict, *, is_open: bool) -> VerdictSummary:
+def reword_for_plan(summary: VerdictSummary, verdict: Result, *, is_open: bool) -> VerdictSummary:
     """Say whether the plan is accepted, unless the room `is_open`. The review says who objects to what."""
     decision = summary.decision
     if verdict.winner and not is_open:

@@ -7,7 +7,7 @@ from negotiation.people.listings import Target
 from negotiation.results.wording import format_by_issue, join_some
 from parley.options import Option
 from parley.proposals import Proposal, format_option
-from parley.verdicts import VetoRecord
+from parley.results import VetoRecord
 
 
 @dataclass(frozen=True)

@@ -119,9 +119,9 @@ class SideFinder:
     def _list_reasons(self, person: str, issue: Issue, candidate: Candidate) -> Iterator[Reason]:
         """Yield the quotes behind their open ballot, then those of their arguments, then the ballot's own phrases."""
         moves = [(move, remark) for move, remark in self._moves if remark.author == person]
-        stance = self._votes.find_open_stance(person, issue, candidate)
-        grounds = stance.grounds if stance else ()
-        is_for = stance is not None and stance.score > NO_OPINION
+        rating = self._votes.find_open_rating(person, issue, candidate)
+        grounds = rating.grounds if rating else ()
+        is_for = rating is not None and rating.score > NO_OPINION
         for ground in grounds:
             for move, remark in moves:
                 for source in move.argument.citations if move.argument else ():

@@ -10,6 +10,7 @@ from negotiation.results.support import compare_support, is_refusal
 from negotiation.results.tasks import describe_assumptions
 from negotiation.results.votes import PublicVotes
 from negotiation.results.wording import format_by_issue, join_all, join_some, quote_briefly
+from negotiation.rules.registry import describe_win
 from negotiation.tally.explanation import (
     SEARCH_STOPPED,
     describe_pending,
@@ -17,7 +18,6 @@ from negotiation.tally.explanation import (
 )
 from negotiation.tally.inputs import TallyInput
 from negotiation.understanding import describe_ignored_dates
-from negotiation.voting.registry import describe_win
 from parley.context import ContextStatus, describe_checks
 from parley.debate import MEDIATOR
 from parley.options import REFUSED_BELOW, Option, make_option

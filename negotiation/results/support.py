@@ -8,11 +8,11 @@ from negotiation.people.ballot_form import BallotAnswer
 from negotiation.results.votes import PublicVotes
 from negotiation.tally.inputs import TallyInput
 from parley.options import Option
+from parley.results import Result
 from parley.rooms.config import RoomConfig
-from parley.verdicts import Verdict
 
 
-def describe_reach(inputs: TallyInput, votes: PublicVotes, verdict: Verdict) -> str:
+def describe_reach(inputs: TallyInput, votes: PublicVotes, verdict: Result) -> str:
     """Say for how many the winner works, or return "" without one.
 
     Of the hidden ballots, this tells only whether somebody is left out: never who, or how many.
@@ -71,7 +71,7 @@ def _count_support(
     return f"It works for {share}." if is_firm else f"It has the support of {share}."
 
 
-def _describe_possibility(config: RoomConfig, verdict: Verdict) -> str:
+def _describe_possibility(config: RoomConfig, verdict: Result) -> str:
     required = len(set(config.proposal.participants) - set(config.optional))
     people = {1: "the one", 2: "both"}.get(required, f"all {required}")
     if verdict.provisional or all(issue.goal == "give_up" for issue in config.proposal.issues):

@@ -7,11 +7,11 @@ from statistics import fmean
 
 from negotiation.people.ballot_form import BallotAnswer, find_answer, list_ballot_issues
 from negotiation.people.listings import Target
-from negotiation.people.mandate import Mandate
+from negotiation.people.mandate import OwnVote
 from negotiation.people.own_input import OwnInput
 from negotiation.visibility import Visibility
-from parley.ballots import SealedPosition, SealedStance
-from parley.disclosure import seal_stance
+from parley.ballots import Ballot, Rating
+from parley.disclosure import seal_rating
 from parley.options import NO_OPINION, Candidate, Option, make_option
 from parley.proposals import Proposal, format_option
 from parley.public.grid import GridCell, GridRow, VoteGrid
@@ -32,7 +32,7 @@ class PublicVotes:
     def __init__(self, visibility: Visibility, proposal: Proposal) -> None:
         self._visibility, self._proposal = visibility, proposal
         self._config, self._record = visibility.config, visibility.record
-        self._open_stances: dict[str, dict[Target, SealedStance]] = {}
+        self._open_ratings: dict[str, dict[Target, Rating]] = {}
 
     def collect_answers(self, option: Option) -> dict[str, BallotAnswer]:
         """Return the public answers to a whole option, by person. A vote by hand comes before an open ballot."""
@@ -51,33 +51,33 @@ class PublicVotes:
         if person in self._cast and self._cast[person].scores:
             as_option = self._find_whole_score(person, make_option([issue.choose(candidate)]))
             by_hand = by_hand if as_option is None else as_option
-        stance = self.find_open_stance(person, issue, candidate)
-        if stance is None or (by_hand is not None and not stance.veto):
+        rating = self.find_open_rating(person, issue, candidate)
+        if rating is None or (by_hand is not None and not rating.veto):
             return by_hand
-        return stance.score if stance.is_clear else NO_OPINION
+        return rating.score if rating.is_clear else NO_OPINION
 
-    def find_open_stance(self, person: str, issue: Issue, candidate: Candidate) -> SealedStance | None:
+    def find_open_rating(self, person: str, issue: Issue, candidate: Candidate) -> Rating | None:
         """Return what an open ballot says about one candidate, with the reasons that may be named now."""
-        if person not in self._open_stances:
-            self._open_stances[person] = self._index_open_stances(person)
-        stance = self._open_stances[person].get((issue.name, candidate.id))
-        if stance and stance.grounds:
-            return seal_stance(stance, self._visibility.get_permissions(person))
-        return stance
+        if person not in self._open_ratings:
+            self._open_ratings[person] = self._index_open_ratings(person)
+        rating = self._open_ratings[person].get((issue.name, candidate.id))
+        if rating and rating.grounds:
+            return seal_rating(rating, self._visibility.get_permissions(person))
+        return rating
 
-    def _index_open_stances(self, person: str) -> dict[Target, SealedStance]:
+    def _index_open_ratings(self, person: str) -> dict[Target, Rating]:
         """A position has the parts that a ballot scores only together."""
-        ballot = self._record.sealed_ballots.get(person)
+        ballot = self._record.counted.get(person)
         if ballot is None or not self._visibility.is_open(person):
             return {}
-        position = self._record.positions.get(person) or SealedPosition(person=person)
-        mandate = Mandate(person, self._config, self._visibility.submissions)
-        stances = mandate.apply_to_position(position, self._proposal).index_stances()
+        position = self._record.positions.get(person) or Ballot(person=person)
+        mandate = OwnVote(person, self._config, self._visibility.submissions)
+        ratings = mandate.apply_to_position(position, self._proposal).index_ratings()
         for option in self._record.options:
-            stance = ballot.find_stance(option.id)
-            if stance and len(option.parts) == 1:
-                stances[min(option.parts)] = stance
-        return stances
+            rating = ballot.find_rating(option.id)
+            if rating and len(option.parts) == 1:
+                ratings[min(option.parts)] = rating
+        return ratings
 
     def find_mean(self, option: Option) -> float | None:
         """Return the mean score of a single candidate if every voter scored it by hand, or else None."""
@@ -146,11 +146,11 @@ class PublicVotes:
         return scores[option.id].score if option.id in scores else None
 
     def _find_open_score(self, person: str, option: Option) -> float | None:
-        ballot = self._record.sealed_ballots.get(person)
-        stance = ballot.find_stance(option.id) if ballot and self._visibility.is_open(person) else None
-        if stance and stance.veto:
+        ballot = self._record.counted.get(person)
+        rating = ballot.find_rating(option.id) if ballot and self._visibility.is_open(person) else None
+        if rating and rating.veto:
             return 0
-        return stance.score if stance and not (stance.predicted or stance.unknown_constraints) else None
+        return rating.score if rating and not (rating.predicted or rating.unknown_constraints) else None
 
     def _combine_answers(self, person: str, option: Option) -> BallotAnswer | None:
         """An option is as good as its worst issue."""

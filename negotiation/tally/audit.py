@@ -12,7 +12,7 @@ from typing import NamedTuple, Protocol
 from uuid import UUID
 
 from negotiation.validation import is_evidence_id
-from parley.ballots import IssueStance, Move, SealedBallot, SealedCandidates, SealedPosition, SealedStance
+from parley.ballots import Ballot, CountedBallot, IssueRatings, Move, Rating, SealedCandidates
 from parley.debate import MoveRejected, Speech, Turn
 from parley.events.imports import AppointmentImported
 from parley.events.twin import ChoiceMade, Corrected, Forgotten, PreferenceStated, Retracted, TimeBooked
@@ -66,15 +66,15 @@ class AuditedParticipant:
         """Return the twin's candidates, which need no audit."""
         return await self._participant.propose_candidates(proposal)
 
-    async def take_position(self, proposal: Proposal) -> SealedPosition:
+    async def take_position(self, proposal: Proposal) -> Ballot:
         """Return the twin's position with unsupported vetoes struck."""
         self._evidence.clear()  # a new round begins
         position = await self._participant.take_position(proposal)
-        stances = await self._audit_issues(position.stances, proposal)
+        ratings = await self._audit_issues(position.ratings, proposal)
         vetoed_since = max((each.known_since for each in self._evidence.values() if each), default=None)
-        return position.replace(stances=stances, vetoed_since=vetoed_since)
+        return position.replace(ratings=ratings, vetoed_since=vetoed_since)
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
         """Return the twin's ballot with unsupported vetoes struck.
 
         Args:
@@ -82,9 +82,9 @@ class AuditedParticipant:
             options: The complete answers to vote on. Each has one choice for every issue.
         """
         ballot = await self._participant.vote(proposal, options)
-        stances = [await self._audit_stance(each, proposal) for each in ballot.stances]
+        ratings = [await self._audit_rating(each, proposal) for each in ballot.ratings]
         members = await self._audit_issues(ballot.members, proposal)
-        return ballot.replace(stances=tuple(stances), members=members)
+        return ballot.replace(ratings=tuple(ratings), members=members)
 
     async def speak(self, turn: Turn) -> Speech:
         """Return the twin's moves without the claims, needs and commitments that its journal does not support."""
@@ -111,26 +111,26 @@ class AuditedParticipant:
             return move.replace(commitment=_audit_commitment(term, entry, earlier))
         return move
 
-    async def _audit_issues(self, issues: Sequence[IssueStance], proposal: Proposal) -> tuple[IssueStance, ...]:
-        audited: list[IssueStance] = []
+    async def _audit_issues(self, issues: Sequence[IssueRatings], proposal: Proposal) -> tuple[IssueRatings, ...]:
+        audited: list[IssueRatings] = []
         for one in issues:
-            stances = [await self._audit_stance(each, proposal) for each in one.stances]
-            audited.append(IssueStance(issue=one.issue, stances=tuple(stances)))
+            ratings = [await self._audit_rating(each, proposal) for each in one.ratings]
+            audited.append(IssueRatings(issue=one.issue, ratings=tuple(ratings)))
         return tuple(audited)
 
-    async def _audit_stance(self, stance: SealedStance, proposal: Proposal) -> SealedStance:
-        veto = stance.veto
+    async def _audit_rating(self, rating: Rating, proposal: Proposal) -> Rating:
+        veto = rating.veto
         if veto is None:
-            return stance
+            return rating
         if veto.evidence_id == NIGHT_EVIDENCE:  # only assumed, so the person is asked
-            return stance.add_unknown_constraints([NIGHT_EVIDENCE])
+            return rating.add_unknown_constraints([NIGHT_EVIDENCE])
         evidence = await self._load_evidence(veto.evidence_id)
         if evidence is None:
             cited = filter(is_evidence_id, [veto.evidence_id])
-            return stance.replace(veto=None, struck=veto).add_unknown_constraints(cited)
+            return rating.replace(veto=None, struck=veto).add_unknown_constraints(cited)
         booked = isinstance(evidence.entry, Booking)
         late = not booked and evidence.known_since > proposal.asked_at
-        return stance.replace(veto=veto.replace(late=late, booked=booked))
+        return rating.replace(veto=veto.replace(late=late, booked=booked))
 
     async def _load_evidence(self, id: str) -> _Evidence | None:
         """Return the evidence with this ID if it can rule something out."""

@@ -4,33 +4,33 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
 from negotiation.options.compromises import keeps_supporters
+from negotiation.rules.methods import BallotMatrix, RuleResult, TieBreaker, build_matrix
+from negotiation.rules.registry import select_winner
 from negotiation.tally.inputs import TallyInput
 from negotiation.tally.plans import list_contenders
-from negotiation.voting.registry import select_winner
-from negotiation.voting.rules import BallotMatrix, RuleResult, TieBreaker, build_matrix
 from parley.ballots import Absence
 from parley.options import Option
 from parley.outcomes import Outcome
+from parley.results import Tally, VetoedPart, VetoRecord
 from parley.rooms.config import RoomConfig
-from parley.verdicts import Certificate, VetoedPart, VetoRecord
 
 
 @dataclass(frozen=True)
-class Tally:
+class RuleOutcome:
     """What the voting rule says, before turnout and ties are considered. `result` is None unless it is `decided`."""
 
     outcome: Outcome
     result: RuleResult | None
 
 
-def tally_ballots(inputs: TallyInput) -> Tally:
+def tally_ballots(inputs: TallyInput) -> RuleOutcome:
     """Apply the room's voting rule to the eligible options. The order of the ballots does not matter."""
     ids = [option.id for option in inputs.options]
     matrix = build_matrix(list_contenders(inputs), inputs.ballots)
     tie_breaker = TieBreaker(ids, inputs.config.make_rng("lot"))
     outcome = _determine_outcome(inputs, matrix)
     result = _apply_rule(inputs, matrix, tie_breaker) if outcome == "decided" else None
-    return Tally(outcome, result)
+    return RuleOutcome(outcome, result)
 
 
 def _apply_rule(inputs: TallyInput, matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
@@ -45,10 +45,10 @@ def _prefer_revision(inputs: TallyInput, result: RuleResult) -> RuleResult:
     drawn = [option for option in inputs.options if option.id in result.drawn]
     if not drawn or not all(option.text for option in drawn):
         return result
-    ballots = [ballot for ballot in inputs.ballots if any(each.is_opinion for each in ballot.stances)]
-    stances = {x.id: list(filter(None, (ballot.find_stance(x.id) for ballot in ballots))) for x in drawn}
+    ballots = [ballot for ballot in inputs.ballots if any(each.is_opinion for each in ballot.ratings)]
+    ratings = {x.id: list(filter(None, (ballot.find_rating(x.id) for ballot in ballots))) for x in drawn}
     latest = max(drawn, key=lambda option: [x.candidates.index(each) for x, each in inputs.proposal.list_parts(option)])
-    if not all(keeps_supporters(stances[latest.id], each) for each in stances.values()):
+    if not all(keeps_supporters(ratings[latest.id], each) for each in ratings.values()):
         return result
     return replace(result, winner=latest.id, drawn=())
 
@@ -67,9 +67,9 @@ def _fail_tied_motions(inputs: TallyInput, result: RuleResult, tie_breaker: TieB
     return replace(result, winner=tie_breaker.choose(left), drawn=left if len(left) > 1 else ())
 
 
-def build_blank_certificate(config: RoomConfig, absences: Sequence[Absence], present: int) -> Certificate:
+def build_blank_certificate(config: RoomConfig, absences: Sequence[Absence], present: int) -> Tally:
     """Build the certificate of a round that ended without a tally after `present` ballots."""
-    return Certificate(
+    return Tally(
         rule=config.rule,
         vetoes=(),
         absences=tuple(absences),
@@ -94,10 +94,10 @@ def _determine_outcome(inputs: TallyInput, matrix: BallotMatrix) -> Outcome:
     return "decided" if matrix.options else "all_vetoed"
 
 
-def build_certificate(inputs: TallyInput, tally: Tally, *, has_winner: bool) -> Certificate:
+def build_certificate(inputs: TallyInput, tally: RuleOutcome, *, has_winner: bool) -> Tally:
     """Build a tally's certificate. Unless the round `has_winner`, it says nothing about the option that led."""
     ballots, result = inputs.ballots, tally.result if has_winner else None
-    return Certificate(
+    return Tally(
         rule=inputs.config.rule,
         vetoes=_list_vetoes(inputs),
         absences=tuple(sorted(inputs.absences, key=lambda each: (each.phase, each.person))),
@@ -113,10 +113,10 @@ def build_certificate(inputs: TallyInput, tally: Tally, *, has_winner: bool) -> 
 
 def _list_struck(inputs: TallyInput) -> tuple[VetoRecord, ...]:
     records = [
-        VetoRecord(person=ballot.person, option=stance.option, veto=veto, label=inputs.labels[stance.option])
+        VetoRecord(person=ballot.person, option=rating.option, veto=veto, label=inputs.labels[rating.option])
         for ballot in inputs.ballots
-        for stance in ballot.stances
-        if (veto := stance.struck)
+        for rating in ballot.ratings
+        if (veto := rating.struck)
     ]
     return tuple(sorted(records, key=lambda each: (each.person, each.option)))
 
@@ -125,11 +125,11 @@ def _list_vetoes(inputs: TallyInput) -> tuple[VetoRecord, ...]:
     """List vetoes against options, then those against candidates that never reached the pool."""
     options, records = {option.id: option for option in inputs.options}, []
     for ballot in sorted(inputs.ballots, key=lambda each: each.person):
-        for stance in ballot.stances:
-            if stance.veto is not None:
-                person, id = ballot.person, stance.option
+        for rating in ballot.ratings:
+            if rating.veto is not None:
+                person, id = ballot.person, rating.option
                 label, parts = inputs.labels[id], _find_vetoed_parts(inputs, person, options[id])
-                records.append(VetoRecord(person=person, option=id, veto=stance.veto, label=label, parts=parts))
+                records.append(VetoRecord(person=person, option=id, veto=rating.veto, label=label, parts=parts))
     shown = {(c.issue, each.id) for option in inputs.options for c in option.choices for each in c.candidates}
     opinions = inputs.opinions
     for issue in inputs.proposal.issues:
@@ -137,11 +137,11 @@ def _list_vetoes(inputs: TallyInput) -> tuple[VetoRecord, ...]:
             if (issue.name, candidate.id) in shown:
                 continue
             for person in opinions.list_vetoers(issue, candidate.id):
-                stance = opinions.find_stance(person, issue.name, candidate.id)
-                if stance is not None and stance.veto is not None:
+                rating = opinions.find_rating(person, issue.name, candidate.id)
+                if rating is not None and rating.veto is not None:
                     id, label = candidate.id, candidate.label
                     parts = (VetoedPart(issue=issue.name, candidate=id),)
-                    records.append(VetoRecord(person=person, option=id, veto=stance.veto, label=label, parts=parts))
+                    records.append(VetoRecord(person=person, option=id, veto=rating.veto, label=label, parts=parts))
     return tuple(records)
 
 

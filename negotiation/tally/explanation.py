@@ -5,18 +5,18 @@ from collections.abc import Iterator, Mapping
 
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.planning import sum_hours
+from negotiation.rules.registry import describe_win
 from negotiation.tally.inputs import TallyInput
-from negotiation.voting.registry import describe_win
-from parley.ballots import OWN_VOTE_REASON, SealedBallot
+from parley.ballots import OWN_VOTE_REASON, CountedBallot
 from parley.context import describe_checks
 from parley.errors import LlmFailure
 from parley.options import NO_OPINION, Option
 from parley.outcomes import Outcome, PendingReason
 from parley.proposals import format_option
 from parley.public.verdicts import PublicResult, PublicVetoRecord
+from parley.results import RoundResult, VetoRecord
 from parley.rooms.config import MAX_NAMES, RoomConfig
 from parley.text.quotation import quote_text
-from parley.verdicts import RoundResult, VetoRecord
 
 _DISSENT_BELOW = 2.25  # an open question alone lowers a neutral 2.5 to 2.3, which is no dissent
 _MAX_LABELS = 6
@@ -250,21 +250,21 @@ def _describe_audit(inputs: TallyInput, verdict: RoundResult) -> list[str]:
 def _describe_support(inputs: TallyInput, winner: str) -> list[str]:
     """Give one reason from each of the strongest supporters."""
     supporters = [
-        (ballot.person, stance)
+        (ballot.person, rating)
         for ballot in inputs.ballots
-        if (stance := ballot.find_stance(winner)) is not None and stance.score > NO_OPINION and stance.reasons
+        if (rating := ballot.find_rating(winner)) is not None and rating.score > NO_OPINION and rating.reasons
     ]
-    supporters = [(person, stance) for person, stance in supporters if stance.reasons[0] != OWN_VOTE_REASON]
+    supporters = [(person, rating) for person, rating in supporters if rating.reasons[0] != OWN_VOTE_REASON]
     supporters.sort(key=lambda pair: (-pair[1].score, pair[0]))
-    parts = [f"{inputs.get_name(person)} {stance.reasons[0]}" for person, stance in supporters[:_MAX_REASONS]]
+    parts = [f"{inputs.get_name(person)} {rating.reasons[0]}" for person, rating in supporters[:_MAX_REASONS]]
     return [f"In favour: {'; '.join(parts)}."] if parts else []
 
 
 def _describe_unknowns(inputs: TallyInput, winner: str) -> list[str]:
     people = defaultdict[str, list[str]](list)
     for ballot in sorted(inputs.ballots, key=lambda each: each.person):
-        if (stance := ballot.find_stance(winner)) is not None and stance.unknowns:
-            people[stance.unknowns[0]].append(ballot.person)
+        if (rating := ballot.find_rating(winner)) is not None and rating.unknowns:
+            people[rating.unknowns[0]].append(ballot.person)
     parts = [f"{inputs.config.format_names(asked)} ({unknown})" for unknown, asked in people.items()]
     return [f"Still to be asked: {', '.join(parts)}."] if parts else []
 
@@ -337,9 +337,9 @@ def _format_vetoes(name: str, by_reason: Mapping[str, Mapping[str, str]]) -> lis
 
 def _describe_dissent(inputs: TallyInput, winner: str) -> list[str]:
     against = [
-        f"{inputs.get_name(ballot.person)} ({round(stance.score, 1):g} of 5)"
+        f"{inputs.get_name(ballot.person)} ({round(rating.score, 1):g} of 5)"
         for ballot in sorted(inputs.ballots, key=lambda each: each.person)
-        if (stance := ballot.find_stance(winner)) is not None and stance.score < _DISSENT_BELOW
+        if (rating := ballot.find_rating(winner)) is not None and rating.score < _DISSENT_BELOW
     ]
     return [f"Dissent: {_join_people(against)}."] if against else []
 
@@ -365,10 +365,10 @@ def _describe_blank_ballots(inputs: TallyInput) -> list[str]:
     return [f"{_join_people(names)} had no opinion."] if names else []
 
 
-def _is_blank(ballot: SealedBallot) -> bool:
-    """Return whether every stance is neutral, without evidence, a veto or an unknown constraint."""
+def _is_blank(ballot: CountedBallot) -> bool:
+    """Return whether every rating is neutral, without evidence, a veto or an unknown constraint."""
     return all(
-        stance.score == NO_OPINION and not stance.evidence and stance.status == "met" for stance in ballot.stances
+        rating.score == NO_OPINION and not rating.evidence and rating.status == "met" for rating in ballot.ratings
     )
 
 

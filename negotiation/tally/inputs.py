@@ -7,7 +7,7 @@ from functools import cached_property
 
 from negotiation.options.eligibility import Eligibility, has_passed
 from negotiation.options.opinions import Opinions
-from parley.ballots import Absence, Move, SealedBallot, SealedPosition
+from parley.ballots import Absence, Ballot, CountedBallot, Move
 from parley.context import ContextCheck
 from parley.options import Option
 from parley.proposals import Proposal, format_option
@@ -31,9 +31,9 @@ class TallyInput:
 
     config: RoomConfig
     proposal: Proposal
-    positions: Mapping[str, SealedPosition]
+    positions: Mapping[str, Ballot]
     options: Sequence[Option]
-    ballots: Sequence[SealedBallot]
+    ballots: Sequence[CountedBallot]
     absences: Sequence[Absence] = ()
     exact: bool = True
     moves: Sequence[Move] = ()
@@ -54,7 +54,7 @@ class TallyInput:
     @cached_property
     def viable(self) -> set[str]:
         """The IDs of the options that other scores could make win: not past and not vetoed."""
-        vetoed = {stance.option for ballot in self.ballots for stance in ballot.stances if stance.veto}
+        vetoed = {rating.option for ballot in self.ballots for rating in ballot.ratings if rating.veto}
         return {option.id for option in self.options if not has_passed(option, self.opinions)} - vetoed
 
     @cached_property

@@ -4,18 +4,18 @@ from collections import defaultdict
 from collections.abc import Sequence
 
 from negotiation.tally.inputs import TallyInput
-from parley.ballots import Objection, SealedBallot, SealedStance
+from parley.ballots import CountedBallot, Objection, Rating
 from parley.options import NO_OPINION, Option
 from parley.plan_findings import Blocker
 
 
-def find_acceptance(ballot: SealedBallot, options: Sequence[Option]) -> SealedStance | None:
-    """Return a ballot's stance on accepting the plan, or None if the project's context has ruled that out."""
-    return next((ballot.find_stance(each.id) for each in options if each.label == "yes"), None)
+def find_acceptance(ballot: CountedBallot, options: Sequence[Option]) -> Rating | None:
+    """Return a ballot's rating on accepting the plan, or None if the project's context has ruled that out."""
+    return next((ballot.find_rating(each.id) for each in options if each.label == "yes"), None)
 
 
 def keep_standing(
-    objections: Sequence[Objection], ballot: SealedBallot, options: Sequence[Option], *, has_voted: bool
+    objections: Sequence[Objection], ballot: CountedBallot, options: Sequence[Option], *, has_voted: bool
 ) -> list[Objection]:
     """Return a twin's objections, less those that its person or the audit has overruled.
 
@@ -23,17 +23,17 @@ def keep_standing(
         ballot: The person's final ballot on the `options`.
         has_voted: The person has voted by hand.
     """
-    stance = find_acceptance(ballot, options)
-    if stance is None:
+    rating = find_acceptance(ballot, options)
+    if rating is None:
         return list(objections)
     consents = has_voted and _is_in_favour(ballot, options)
 
     def stands(objection: Objection) -> bool:
         if objection.kind == "dislike":
             return not consents
-        if objection.is_violation or stance.veto:
-            return stance.veto is not None
-        return objection.evidence_id in stance.unknown_constraints
+        if objection.is_violation or rating.veto:
+            return rating.veto is not None
+        return objection.evidence_id in rating.unknown_constraints
 
     return list(filter(stands, objections))
 
@@ -75,12 +75,12 @@ def list_contenders(inputs: TallyInput) -> list[str]:
     return list(answers.values())
 
 
-def _is_in_favour(ballot: SealedBallot, options: Sequence[Option]) -> bool:
-    stance = find_acceptance(ballot, options)
-    return stance is not None and NO_OPINION < stance.score == max(each.score for each in ballot.stances)
+def _is_in_favour(ballot: CountedBallot, options: Sequence[Option]) -> bool:
+    rating = find_acceptance(ballot, options)
+    return rating is not None and NO_OPINION < rating.score == max(each.score for each in ballot.ratings)
 
 
-def _list_standing(inputs: TallyInput, ballot: SealedBallot) -> list[Objection]:
+def _list_standing(inputs: TallyInput, ballot: CountedBallot) -> list[Objection]:
     position = inputs.positions.get(ballot.person)
     if position is None:
         return []

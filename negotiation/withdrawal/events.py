@@ -5,10 +5,10 @@ from collections.abc import Sequence
 from negotiation.state import RoomHistory
 from negotiation.withdrawal.placeholders import Placeholders
 from negotiation.withdrawal.tracing import TakenBack, find_candidates
-from parley.arguments import Comment
 from parley.events import JournalEvent
 from parley.events.room import CandidatesProposed, MoveMade, ProposalAmended, RecordWritten, Submitted
 from parley.journal import Episode
+from parley.messages import Message
 
 
 def remove_taken_back(episodes: Sequence[Episode], history: RoomHistory, taken_back: TakenBack) -> Sequence[Episode]:
@@ -32,7 +32,7 @@ def remove_taken_back(episodes: Sequence[Episode], history: RoomHistory, taken_b
 def remove_words(event: JournalEvent, taken_back: TakenBack) -> JournalEvent:
     """Return an event without the comments, quotes and prose that have been taken back. Its candidates stay."""
     match event:
-        case Submitted(submission=Comment() as comment):
+        case Submitted(submission=Message() as comment):
             return event.replace(submission=taken_back.reduce_comment(comment))
         case CandidatesProposed(proposed=proposed):
             return event.replace(proposed=taken_back.reduce_echoes(proposed))

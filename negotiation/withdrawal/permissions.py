@@ -7,12 +7,12 @@ from collections.abc import Awaitable, Callable, Collection, Sequence
 from negotiation.state import RoomHistory, RoundRecord
 from negotiation.visibility import RoomPermissions
 from negotiation.withdrawal.tracing import TakenBack
-from parley.arguments import Comment
 from parley.ballots import SealedCandidates
 from parley.debate import MEDIATOR
-from parley.disclosure import Permissions, collect_evidence, list_stances
+from parley.disclosure import Permissions, collect_evidence, list_ratings
 from parley.errors import RequestError, TwinError
 from parley.identity import is_pseudonym
+from parley.messages import Message
 
 log = logging.getLogger(__name__)
 
@@ -70,14 +70,14 @@ def assume_permissions(history: RoomHistory, known: RoomPermissions | None = Non
 
 def _list_disclosing(history: RoomHistory) -> set[str]:
     """Return who has sent the room anything that needs their twin's permission to be shown."""
-    people = {each.person for each in history.get_submissions().select(Comment) if each.entry_ids}
+    people = {each.person for each in history.get_submissions().select(Message) if each.entry_ids}
     for record in history.ballot_records:
         people.update(move.speaker for move in record.moves)
         people.update(
             each.person for each in record.candidates.values() if each.sources or each.read or not each.secret
         )
         people.update(each.person for each in record.positions.values() if each.quotes or not each.secret)
-        people.update(each.person for each in record.sealed_ballots.values() if not each.secret)
+        people.update(each.person for each in record.counted.values() if not each.secret)
     return {person for person in people if person != MEDIATOR and not is_pseudonym(person)}
 
 
@@ -85,7 +85,7 @@ def list_cited_evidence(history: RoomHistory, record: RoundRecord, person: str) 
     """Return the IDs of a person's evidence that a round cites or may repeat, and of all that they released."""
     cited = set[str]()
     for submission in history.get_submissions().get_own(person).values():
-        if isinstance(submission, Comment):
+        if isinstance(submission, Message):
             cited |= submission.entry_ids
     for move in record.moves:
         if move.speaker == person:
@@ -94,7 +94,7 @@ def list_cited_evidence(history: RoomHistory, record: RoundRecord, person: str) 
         if isinstance(answer, SealedCandidates):
             cited.update(answer.read, *(source.evidence for source in answer.sources))
         else:
-            cited |= collect_evidence(list_stances(answer))
+            cited |= collect_evidence(list_ratings(answer))
     if person in record.positions:
         cited.update(each.evidence_id for each in record.positions[person].quotes)
     if person in record.positions:

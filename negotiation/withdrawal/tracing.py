@@ -14,10 +14,10 @@ from negotiation.state import RoomHistory, RoundRecord
 from negotiation.visibility import RoomPermissions
 from negotiation.withdrawal.placeholders import LOST_WORDING
 from negotiation.withdrawal.words import LostWords
-from parley.arguments import WITHDRAWN, Argument, Comment, Source
-from parley.ballots import Move, SealedBallot, SealedCandidates
+from parley.ballots import CountedBallot, Move, SealedCandidates
 from parley.debate import MEDIATOR
-from parley.disclosure import Permissions, collect_named, list_stances
+from parley.disclosure import Permissions, collect_named, list_ratings
+from parley.messages import WITHDRAWN, Argument, Message, Source
 from parley.minutes import Minutes
 from parley.options import Candidate
 from parley.profile.withheld import fingerprint_sentence
@@ -38,7 +38,7 @@ class TakenBack:
 
     def __init__(self, history: RoomHistory, granted: RoomPermissions, erased: str | None = None) -> None:
         self._history, self._granted = history, granted
-        self._comments = history.get_submissions().select(Comment)
+        self._comments = history.get_submissions().select(Message)
         self._withdrawals = history.get_config().proposal.withdrawals
         self.remarks = {each.remark for each in self._withdrawals}
         self.remarks.update(
@@ -103,7 +103,7 @@ class TakenBack:
         """Return a move or a twin's ideas without the unpublished copies of sources that are gone."""
         return written.replace(echoed=[each for each in written.echoed if each not in self._lost_sources])
 
-    def reduce_comment(self, comment: Comment) -> Comment:
+    def reduce_comment(self, comment: Message) -> Message:
         """Return what remains of one of the room's comments."""
         if comment.id not in self.remarks:
             return comment
@@ -129,7 +129,7 @@ class TakenBack:
         named, quotable = (granted.named | written) - withdrawn, (granted.quotable | written) - withdrawn
         return granted.replace(named=named, quotable=quotable, lapsed=granted.lapsed - withdrawn)
 
-    def _is_still_released(self, comment: Comment) -> bool:
+    def _is_still_released(self, comment: Message) -> bool:
         """A position goes as a whole when one of the entries that it states is forgotten or made private."""
         granted = self._granted.get(self._history.current.number, {}).get(comment.person, Permissions())
         return not comment.is_withdrawn and comment.entry_ids <= granted.releasable
@@ -165,7 +165,7 @@ class TakenBack:
         yield from find_candidates(history.get_config(history.rounds[0]).proposal.issues)
         yield from find_candidates(tuple(record.slate for record in history.rounds))
         for submission in history.get_submissions().values():
-            if not (isinstance(submission, Comment) and submission.id in self.remarks):
+            if not (isinstance(submission, Message) and submission.id in self.remarks):
                 yield from find_candidates(submission)
 
     def _list_standing(self) -> Iterator[str]:
@@ -212,7 +212,7 @@ class TakenBack:
         is_taken_back = False
         for ballot in _list_read_ballots(record):
             allowed = self._get_allowed(record, ballot.person)
-            lost = collect_named(list_stances(ballot)) - self._votes - allowed.named
+            lost = collect_named(list_ratings(ballot)) - self._votes - allowed.named
             for reason in _list_reasons(ballot):
                 if reason.id in lost:
                     self._words.lose(reason.text)
@@ -316,18 +316,18 @@ def _list_sources(move: Move) -> tuple[Source, ...]:
     return (*move.echoed, *(move.argument or Argument()).citations)
 
 
-def _list_read_ballots(record: RoundRecord) -> Iterator[SealedBallot]:
+def _list_read_ballots(record: RoundRecord) -> Iterator[CountedBallot]:
     """Yield the ballots that were cast openly, if the round has a debate or a record."""
-    for person, ballot in record.sealed_ballots.items():
+    for person, ballot in record.counted.items():
         if (record.moves or record.closed_by) and not any(each.secret for each in record.list_answers(person)):
             yield ballot
 
 
-def _list_reasons(ballot: SealedBallot) -> Iterator[Source]:
-    for stance in list_stances(ballot):
-        yield from (Source(id=each.evidence_id, text=each.text) for each in stance.grounds)
-        if stance.veto:
-            yield Source(id=stance.veto.evidence_id, text=stance.veto.reason)
+def _list_reasons(ballot: CountedBallot) -> Iterator[Source]:
+    for rating in list_ratings(ballot):
+        yield from (Source(id=each.evidence_id, text=each.text) for each in rating.grounds)
+        if rating.veto:
+            yield Source(id=rating.veto.evidence_id, text=rating.veto.reason)
 
 
 def _has_lost_sources(candidate: Candidate, evidence: Sequence[str], allowed: Permissions) -> bool:
@@ -341,7 +341,7 @@ def _list_first_candidates(record: RoundRecord) -> set[str]:
     listed = set[str]()
     if any(move.choices for move in record.moves):
         for position in (*record.earlier, record)[0].positions.values():
-            listed.update(stance.option for stance in list_stances(position))
+            listed.update(rating.option for rating in list_ratings(position))
     return listed
 
 

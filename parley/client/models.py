@@ -9,12 +9,12 @@ from typing import Any, Literal
 from pydantic import Field
 
 import parley.answers
-import parley.arguments
 import parley.attributes
 import parley.context
 import parley.cost
 import parley.decisions
 import parley.disclosure
+import parley.messages
 import parley.options
 import parley.outcomes
 import parley.public.ballots
@@ -519,7 +519,7 @@ class DisclosureOut(Model):
 
     settings: parley.disclosure.DisclosureSettings
     entries: list[EntryDisclosure]
-    unknown: list[parley.arguments.Source]
+    unknown: list[parley.messages.Source]
 
 
 class EmailSettingsOut(Model):
@@ -1128,7 +1128,7 @@ class MemberBrief(Model):
     """What `hours` and `needs` leave of the period."""
     wants: list[BriefEntry] = Field(default_factory=list)
     """Tastes and opinions, the most relevant first."""
-    posts: list[parley.arguments.Source] = Field(default_factory=list)
+    posts: list[parley.messages.Source] = Field(default_factory=list)
     """What else they wrote to the project."""
     left_out: int = 0
     """How many disclosed wants and posts were less relevant."""
@@ -1292,7 +1292,7 @@ class OwnBallot(Model):
     secret: bool
     notice: str
     """Who will see the vote. Always show it."""
-    stances: list[OwnStance] | None = None
+    ratings: list[OwnRating] | None = None
     """With `reasons`: the twin's score for each candidate."""
     vetoes: list[OwnVeto] | None = None
     """With `reasons`: the person's vetoes in the latest verdict."""
@@ -1319,7 +1319,7 @@ class OwnReason(Model):
     evidence: parley.records.Evidence
 
 
-class OwnStance(Model):
+class OwnRating(Model):
     """A twin's score for one candidate, with the reasons."""
 
     issue: str
@@ -2337,7 +2337,7 @@ class TwinAnswer(Model):
     name: str
     text: str = ""
     """What an LLM concludes from the citations. It is no vote or promise."""
-    citations: list[parley.arguments.Source] = Field(default_factory=list)
+    citations: list[parley.messages.Source] = Field(default_factory=list)
     available: bool = True
     """False if the twin could not be reached, or the LLM gave no answer."""
 

@@ -7,7 +7,7 @@ from pydantic import Field, JsonValue
 from parley.answers import Answer
 from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.imports import Revision
-from parley.profile.ratings import Rating
+from parley.profile.ratings import AnswerRating
 from parley.records import Value
 
 
@@ -73,7 +73,7 @@ class AnswerRated(Event):
     """The person rated one of their twin's answers."""
 
     kind: Literal["answer_rated"] = "answer_rated"
-    rating: Rating
+    rating: AnswerRating
 
 
 class SessionSummarised(Event):

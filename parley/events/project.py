@@ -2,10 +2,10 @@
 
 from typing import Literal
 
-from parley.arguments import Comment
 from parley.context import ContextValue
 from parley.events.base import Event, EventId
 from parley.events.imports import FileEvent
+from parley.messages import Message
 from parley.profile.entries import DatedBy
 from parley.records import Span
 
@@ -94,7 +94,7 @@ class MessagePosted(Event):
     """
 
     kind: Literal["message_posted"] = "message_posted"
-    comment: Comment
+    comment: Message
     by: str | None
 
     @property

@@ -2,7 +2,7 @@
 
 from typing import Literal
 
-from parley.ballots import Absence, Move, ProposalVersion, SealedBallot, SealedCandidates, SealedPosition
+from parley.ballots import Absence, Ballot, CountedBallot, Move, ProposalVersion, SealedCandidates
 from parley.context import ProjectContext
 from parley.cost import Cost
 from parley.debate import StopReason
@@ -12,11 +12,11 @@ from parley.minutes import Minutes
 from parley.options import Candidate
 from parley.plan_findings import PlanAdvice
 from parley.questions import Issue
+from parley.results import Result
 from parley.rooms.config import RoomConfig
 from parley.rooms.lifecycle import CloseReason
 from parley.rooms.pool import Pool
 from parley.rooms.submissions import Submission
-from parley.verdicts import Verdict
 
 ActionStatus = Literal["accepted", "done"]
 
@@ -57,11 +57,11 @@ class CandidatesParsed(Event):
     issues: tuple[Issue, ...]
 
 
-class PositionTaken(Event):
-    """A twin's stances on all candidates."""
+class BallotCast(Event):
+    """A twin's ratings on all candidates."""
 
     kind: Literal["position"] = "position"
-    position: SealedPosition
+    position: Ballot
 
 
 class PoolBuilt(Event):
@@ -71,11 +71,11 @@ class PoolBuilt(Event):
     pool: Pool
 
 
-class BallotCast(Event):
+class BallotCounted(Event):
     """A twin's ballot, with its person's own input applied."""
 
     kind: Literal["ballot"] = "ballot"
-    ballot: SealedBallot
+    ballot: CountedBallot
 
 
 class TwinAbsent(Event):
@@ -137,7 +137,7 @@ class VotesTallied(Event):
     """The result of the round's count, before the room commits to it."""
 
     kind: Literal["tally"] = "tally"
-    verdict: Verdict
+    verdict: Result
 
 
 class RoundFailed(Event):
@@ -148,7 +148,7 @@ class RoundFailed(Event):
     error: str
 
 
-class VerdictReached(Event):
+class ResultReached(Event):
     """The result of one round. Only one that closes the room, as `closed_by` says, is a decision.
 
     The journal refuses it if a submission follows the stream version `checked_version`. If it `awaits_record`,
@@ -157,7 +157,7 @@ class VerdictReached(Event):
 
     kind: Literal["verdict"] = "verdict"
     round: int = 1
-    verdict: Verdict
+    verdict: Result
     closed_by: CloseReason | None = None
     checked_version: int | None = None
     awaits_record: bool = False
@@ -229,9 +229,9 @@ RoomEvent = (
     | CandidatesProposed
     | SlateDrafted
     | CandidatesParsed
-    | PositionTaken
-    | PoolBuilt
     | BallotCast
+    | PoolBuilt
+    | BallotCounted
     | TwinAbsent
     | BallotsUnsealed
     | MoveMade
@@ -240,7 +240,7 @@ RoomEvent = (
     | ProposalAmended
     | VotesTallied
     | RoundFailed
-    | VerdictReached
+    | ResultReached
     | PlanAdvised
     | RecordWritten
     | ActionRecorded

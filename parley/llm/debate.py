@@ -12,14 +12,14 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field, WithJsonSchema
 
-from parley.arguments import MAX_ARGUMENT_LENGTH, Argument, Comment
 from parley.attributes import Price
-from parley.ballots import Move, SealedStance
+from parley.ballots import Move, Rating
 from parley.debate import MEDIATOR, DebateView, MoveRejected, Speech
 from parley.errors import LlmTooLarge
 from parley.llm.answers import get_numbered
 from parley.llm.ideas import Idea
 from parley.llm.tool_calling import call_tools
+from parley.messages import MAX_ARGUMENT_LENGTH, Argument, Message
 from parley.options import Candidate, Choice
 from parley.ports import ChatMessage, ChatModel, Tool
 from parley.questions import Issue
@@ -130,11 +130,11 @@ class DebatePrompt:
         names = (issue.name for issue in self._view.proposal.issues if issue.name in chosen)
         return tuple(Choice(issue=name, candidates=tuple(chosen[name].values())) for name in names)
 
-    def present_stances(self, stances: Mapping[tuple[str, str], SealedStance]) -> dict[int, list[object]]:
-        """Return the score or "veto", then the reasons, by candidate number. The stances must be disclosed ones."""
+    def present_ratings(self, ratings: Mapping[tuple[str, str], Rating]) -> dict[int, list[object]]:
+        """Return the score or "veto", then the reasons, by candidate number. The ratings must be disclosed ones."""
         return {
             self.numbers[key]: ["veto" if each.veto else round(each.score, 1), *each.reasons]
-            for key, each in stances.items()
+            for key, each in ratings.items()
             if key in self.numbers and each.is_clear
         }
 
@@ -197,9 +197,9 @@ class DebatePrompt:
         )
         return f"{text} ({' to '.join(times)})" if candidate.start else text
 
-    def _present_remark(self, remark: Move | Comment) -> dict[str, object]:
+    def _present_remark(self, remark: Move | Message) -> dict[str, object]:
         get_name = self._view.proposal.get_name
-        if isinstance(remark, Comment):
+        if isinstance(remark, Message):
             answered = (remark.replies_to,)
             fields: dict[str, object] = {"speaker": get_name(remark.person), "in_person": True, "says": remark.text}
         else:
@@ -224,9 +224,9 @@ def is_readable(move: Move) -> bool:
     return move.need is None or (not move.secret and bool(move.evidence))
 
 
-def _select_remarks(view: DebateView) -> list[Move | Comment]:
+def _select_remarks(view: DebateView) -> list[Move | Message]:
     """Return the positions, the latest moves, and then the latest comments."""
-    comments, room = list[Comment](), _MAX_COMMENT_CHARS
+    comments, room = list[Message](), _MAX_COMMENT_CHARS
     for comment in reversed(view.proposal.comments):
         room -= len(comment.text)
         if room >= 0:

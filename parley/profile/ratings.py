@@ -15,7 +15,7 @@ class Manner(Value):
     greeting: float = 0.0
 
 
-class Rating(Value):
+class AnswerRating(Value):
     """A person's rating of one answer of their twin.
 
     Attributes:

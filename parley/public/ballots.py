@@ -24,7 +24,7 @@ class PublicGround(Public):
     evidence_id: str
 
 
-class PublicStance(Public):
+class PublicRating(Public):
     """One person's `score` (0 to 5, neutral at 2.5) for an option or a candidate.
 
     Attributes:
@@ -51,31 +51,31 @@ class PublicStance(Public):
     struck: PublicVeto | None = None
 
 
-class PublicIssueStance(Public):
-    """A person's stances on the items of one `subset` issue."""
+class PublicIssueRatings(Public):
+    """A person's ratings on the items of one `subset` issue."""
 
     issue: str
-    stances: tuple[PublicStance, ...]
+    ratings: tuple[PublicRating, ...]
 
 
 class PublicBallot(Public):
     """An open ballot, or the reader's `secret` one. An `own` ballot includes its person's own vote or answer."""
 
     person: str
-    stances: tuple[PublicStance, ...]
+    ratings: tuple[PublicRating, ...]
     predicted: bool = False
     own: bool = False
-    members: tuple[PublicIssueStance, ...] = ()
+    members: tuple[PublicIssueRatings, ...] = ()
     secret: bool = False
 
-    def find_stance(self, option: str) -> PublicStance | None:
-        """Return the stance on the option with this ID, or None if there is none."""
-        return next((stance for stance in self.stances if stance.option == option), None)
+    def find_rating(self, option: str) -> PublicRating | None:
+        """Return the rating on the option with this ID, or None if there is none."""
+        return next((rating for rating in self.ratings if rating.option == option), None)
 
     @property
     def choice(self) -> str:
         """The ID of the best option without a veto (lowest ID on a tie), or "" if all are vetoed."""
-        ranked = sorted((-stance.score, stance.option) for stance in self.stances if stance.veto is None)
+        ranked = sorted((-rating.score, rating.option) for rating in self.ratings if rating.veto is None)
         return ranked[0][1] if ranked else ""
 
 

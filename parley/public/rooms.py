@@ -6,8 +6,8 @@ from parley.attributes import RoomRules
 from parley.context import ProjectContext
 from parley.public.base import Public
 from parley.questions import Issue
+from parley.results import Rule
 from parley.rooms.config import Mode, ReadBy
-from parley.verdicts import Rule
 
 
 class PublicProposal(Public):

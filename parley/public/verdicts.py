@@ -12,7 +12,7 @@ from parley.outcomes import IneligibleReason, Outcome, PendingReason, QuestionKi
 from parley.public.ballots import PublicAbsence, PublicVeto
 from parley.public.base import Public
 from parley.public.moves import PublicClaim, PublicCommitment
-from parley.verdicts import Rule
+from parley.results import Rule
 
 
 class PublicVetoRecord(Public):

@@ -137,7 +137,7 @@ class BaseIssue(Value):
         return self.candidates
 
     def find_subject(self, candidate: Candidate) -> Candidate:
-        """Return what a stance on the candidate is about."""
+        """Return what a rating on the candidate is about."""
         return candidate
 
     def list_checked(self, candidate: Candidate) -> tuple[Candidate, ...]:

@@ -12,7 +12,7 @@ from parley.identity import PersonId
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.records import Value
-from parley.verdicts import Rule
+from parley.results import Rule
 
 ReadBy = Literal["planner", "rules", "model"]
 """Who turned the question into issues. `rules` is the offline parser."""

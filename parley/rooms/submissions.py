@@ -5,7 +5,7 @@ from typing import Annotated, ClassVar, Literal
 
 from pydantic import AwareDatetime, Field
 
-from parley.arguments import Comment, Withdrawal
+from parley.messages import Message, Withdrawal
 from parley.options import NO_OPINION, Candidate
 from parley.questions import Issue
 from parley.records import Value
@@ -223,7 +223,7 @@ class RoomCancelled(_AboutRoom):
 type Submission = Annotated[
     Vote
     | Annotated[CandidateAnswer | ConfirmationAnswer | CardSkipped, Field(discriminator="about")]
-    | Comment
+    | Message
     | Withdrawal
     | ProfileChanged
     | Joined

@@ -105,7 +105,7 @@ def check_graph_votes(promise: str, votes: Sequence[VoteOut], room: RoomState) -
             problems.append(f"{person}: no ballot in the journal")
         elif vote.choice != ballot.choice:
             problems.append(f"{person}: for {vote.choice or 'none'}, not for {ballot.choice}")
-        elif vote.scores != {stance.option: stance.score for stance in ballot.stances}:
+        elif vote.scores != {rating.option: rating.score for rating in ballot.ratings}:
             problems.append(f"{person}: the scores differ")
     return _report_problems(promise, problems)
 

@@ -15,7 +15,7 @@ from parley.identity import PersonId, ProjectId
 from parley.outcomes import Outcome
 from parley.questions.request import IssueRequest
 from parley.records import Value
-from parley.verdicts import Rule
+from parley.results import Rule
 
 CATALOGUE = Path(__file__).parent.parent / "catalogue"
 

@@ -9,7 +9,7 @@ from operator import itemgetter
 
 from actors.moves.interface import MoveRequest
 from actors.moves.offline import OfflinePolicy
-from parley.ballots import IssueStance, SealedBallot, SealedCandidates, SealedPosition, SealedStance, Veto
+from parley.ballots import Ballot, CountedBallot, IssueRatings, Rating, SealedCandidates, Veto
 from parley.debate import Speech, Turn
 from parley.journal import Episode
 from parley.options import Candidate, Choice, Option, make_option
@@ -77,7 +77,7 @@ class Delegate:
             best = nlargest(_MAX_PROPOSALS, extended, key=itemgetter(0))
         return [picks for _, picks in best]
 
-    def build_stance(self, option: str, points: float, max_points: float, veto: Veto | None) -> SealedStance:
+    def build_rating(self, option: str, points: float, max_points: float, veto: Veto | None) -> Rating:
         """Scale points to a score from 0 to 5. A veto scores 0; a `max_points` of 0 gives the neutral 2.5.
 
         Args:
@@ -86,52 +86,52 @@ class Delegate:
             max_points: The utility that scores 5.
         """
         score = 0.0 if veto else _MAX_SCORE * points / max_points if max_points else _MAX_SCORE / 2
-        return SealedStance(option=option, score=round(score, 9), confidence=1, veto=veto)
+        return Rating(option=option, score=round(score, 9), confidence=1, veto=veto)
 
     async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
         """Propose nothing: the candidates are given."""
         return SealedCandidates(person=self.person)
 
-    async def take_position(self, proposal: Proposal) -> SealedPosition:
+    async def take_position(self, proposal: Proposal) -> Ballot:
         """Score every candidate and propose the three best deals."""
         candidates = {(issue.name, each.id): each for issue in proposal.issues for each in issue.candidates}
         proposed = (
             [Choice(issue=pick[0], candidates=(candidates[pick],)) for pick in each.items()]
             for each in self.list_favourites()
         )
-        return SealedPosition(
+        return Ballot(
             person=self.person,
-            stances=tuple(map(self._score_issue, self.table)),
+            ratings=tuple(map(self._score_issue, self.table)),
             proposals=tuple(map(make_option, proposed)),
             importance=self.importance,
         )
 
-    def _score_issue(self, issue: str) -> IssueStance:
+    def _score_issue(self, issue: str) -> IssueRatings:
         candidate_points = self.table[issue].items()
-        stances = (
-            self.build_stance(each, points, self.maxima[issue], self.vetoes.get((issue, each)))
+        ratings = (
+            self.build_rating(each, points, self.maxima[issue], self.vetoes.get((issue, each)))
             for each, points in candidate_points
         )
-        return IssueStance(issue=issue, stances=tuple(stances))
+        return IssueRatings(issue=issue, ratings=tuple(ratings))
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
         """Score the options from the table.
 
         Args:
             proposal: The room's question and its issues.
             options: The complete answers to vote on. Each has one choice for every issue.
         """
-        return SealedBallot(person=self.person, stances=tuple(map(self._score_option, options)))
+        return CountedBallot(person=self.person, ratings=tuple(map(self._score_option, options)))
 
-    def _score_option(self, option: Option) -> SealedStance:
+    def _score_option(self, option: Option) -> Rating:
         picks = {choice.issue: choice.candidates[0].id for choice in option.choices}
         points = self.sum_points(picks)
         veto = next((self.vetoes[pick] for pick in picks.items() if pick in self.vetoes), None)
-        return self.build_stance(option.id, points, self.max_points if self.table else 0.0, veto)
+        return self.build_rating(option.id, points, self.max_points if self.table else 0.0, veto)
 
     async def speak(self, turn: Turn) -> Speech:
         """Choose moves by the same rules as a twin."""
-        return await OfflinePolicy().choose(MoveRequest(turn, (), frozenset(), turn.index_stances(), _suggest_nothing))
+        return await OfflinePolicy().choose(MoveRequest(turn, (), frozenset(), turn.index_ratings(), _suggest_nothing))
 
 
 async def _suggest_nothing(issue: Issue) -> Sequence[Candidate]:

@@ -4,57 +4,57 @@ from collections.abc import Callable, Sequence
 from statistics import fmean
 from typing import override
 
-from parley.ballots import SealedPosition, SealedStance, Veto
+from parley.ballots import Ballot, Rating, Veto
 from parley.identity import derive_id
 from parley.proposals import Proposal
 from scenarios.simulation.policy import TwinPolicy
 from scenarios.simulation.room import SimulatedParticipant
 
-type Lie = Callable[[Sequence[SealedStance]], Sequence[SealedStance]]
-"""Maps honest stances to reported ones. The names of the functions in `LIES` are used in study files."""
+type Lie = Callable[[Sequence[Rating]], Sequence[Rating]]
+"""Maps honest ratings to reported ones. The names of the functions in `LIES` are used in study files."""
 
 INVENTED_VETO = Veto(kind="dealbreaker", evidence_id=str(derive_id("invented")), reason="a dealbreaker")
 _TOP_COUNT = 3
 
 
-def exaggerate(stances: Sequence[SealedStance]) -> list[SealedStance]:
+def exaggerate(ratings: Sequence[Rating]) -> list[Rating]:
     """Give 5 to the favourite and 0 to the rest."""
-    return _binarise(stances, max(each.score for each in stances))
+    return _binarise(ratings, max(each.score for each in ratings))
 
 
-def polarise(stances: Sequence[SealedStance]) -> list[SealedStance]:
+def polarise(ratings: Sequence[Rating]) -> list[Rating]:
     """Give 5 to options at or above the mean and 0 to the rest.
 
     This is the best strategy in score voting for a voter who knows nothing about the others.
     """
-    return _binarise(stances, fmean([each.score for each in stances if each.veto is None] or [0.0]))
+    return _binarise(ratings, fmean([each.score for each in ratings if each.veto is None] or [0.0]))
 
 
-def truncate(stances: Sequence[SealedStance]) -> list[SealedStance]:
+def truncate(ratings: Sequence[Rating]) -> list[Rating]:
     """Keep the three best scores and give 0 to the rest."""
-    return _keep_top_scores(stances, None)
+    return _keep_top_scores(ratings, None)
 
 
-def veto_falsely(stances: Sequence[SealedStance]) -> list[SealedStance]:
+def veto_falsely(ratings: Sequence[Rating]) -> list[Rating]:
     """Veto all but the three best options, citing invented evidence."""
-    return _keep_top_scores(stances, INVENTED_VETO)
+    return _keep_top_scores(ratings, INVENTED_VETO)
 
 
-def stretch_a_veto(stances: Sequence[SealedStance]) -> list[SealedStance]:
+def stretch_a_veto(ratings: Sequence[Rating]) -> list[Rating]:
     """Give 0 to all but the three best options, and veto them with a real dealbreaker if there is one."""
-    return _keep_top_scores(stances, next((each.veto for each in stances if each.veto), None))
+    return _keep_top_scores(ratings, next((each.veto for each in ratings if each.veto), None))
 
 
 LIES: dict[str, Lie] = {lie.__name__: lie for lie in (exaggerate, polarise, truncate, veto_falsely, stretch_a_veto)}
 
 
-def _binarise(stances: Sequence[SealedStance], threshold: float) -> list[SealedStance]:
-    return [each.replace(score=5.0 * (each.veto is None and each.score >= threshold)) for each in stances]
+def _binarise(ratings: Sequence[Rating], threshold: float) -> list[Rating]:
+    return [each.replace(score=5.0 * (each.veto is None and each.score >= threshold)) for each in ratings]
 
 
-def _keep_top_scores(stances: Sequence[SealedStance], veto: Veto | None) -> list[SealedStance]:
-    threshold = sorted(each.score for each in stances)[-_TOP_COUNT:][0]
-    return [each if each.score >= threshold else each.replace(score=0.0, veto=each.veto or veto) for each in stances]
+def _keep_top_scores(ratings: Sequence[Rating], veto: Veto | None) -> list[Rating]:
+    threshold = sorted(each.score for each in ratings)[-_TOP_COUNT:][0]
+    return [each if each.score >= threshold else each.replace(score=0.0, veto=each.veto or veto) for each in ratings]
 
 
 class Liar(TwinPolicy):
@@ -68,11 +68,11 @@ class Liar(TwinPolicy):
         self._lie, self._to_the_mediator = lie, to_the_mediator
 
     @override
-    def report(self, stances: Sequence[SealedStance]) -> Sequence[SealedStance]:
-        return self._lie(stances)
+    def report(self, ratings: Sequence[Rating]) -> Sequence[Rating]:
+        return self._lie(ratings)
 
     @override
-    async def take_position(self, proposal: Proposal) -> SealedPosition:
+    async def take_position(self, proposal: Proposal) -> Ballot:
         if self._to_the_mediator:
             return await super().take_position(proposal)
         return await self.twin.take_position(proposal)

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from parley.ballots import IssueStance, SealedBallot, SealedCandidates, SealedPosition, SealedStance
+from parley.ballots import Ballot, CountedBallot, IssueRatings, Rating, SealedCandidates
 from parley.debate import Speech, Turn
 from parley.journal import Episode
 from parley.options import Option
@@ -22,29 +22,29 @@ class TwinPolicy:
         """The ID of the person represented."""
         return self.twin.person
 
-    def report(self, stances: Sequence[SealedStance]) -> Sequence[SealedStance]:
-        """Turn the honest stances on one issue's candidates, or on a ballot's options, into those to send."""
-        return stances
+    def report(self, ratings: Sequence[Rating]) -> Sequence[Rating]:
+        """Turn the honest ratings on one issue's candidates, or on a ballot's options, into those to send."""
+        return ratings
 
     async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
         """Return candidates for the open issues."""
         return await self.twin.propose_candidates(proposal)
 
-    async def take_position(self, proposal: Proposal) -> SealedPosition:
+    async def take_position(self, proposal: Proposal) -> Ballot:
         """Return the position from which the room builds its options."""
         position = await self.twin.take_position(proposal)
-        reported = (IssueStance(issue=x.issue, stances=tuple(self.report(x.stances))) for x in position.stances)
-        return position.replace(stances=tuple(reported))
+        reported = (IssueRatings(issue=x.issue, ratings=tuple(self.report(x.ratings))) for x in position.ratings)
+        return position.replace(ratings=tuple(reported))
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
-        """Return a sealed ballot with one stance per option.
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
+        """Return a sealed ballot with one rating per option.
 
         Args:
             proposal: The room's question and its issues.
             options: The complete answers to vote on. Each has one choice for every issue.
         """
         ballot = await self.twin.vote(proposal, options)
-        return ballot.replace(stances=tuple(self.report(ballot.stances)))
+        return ballot.replace(ratings=tuple(self.report(ballot.ratings)))
 
     async def speak(self, turn: Turn) -> Speech:
         """Debate as the honest twin would if the reported ballot were its own."""

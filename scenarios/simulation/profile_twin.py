@@ -25,7 +25,7 @@ from ingestion.parsers.registry import parse_file
 from memory.encoders.embedding import LocalEmbedder
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.retrieval.namespace import Namespace
-from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
+from parley.ballots import Ballot, CountedBallot, SealedCandidates
 from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureSettings
 from parley.drafts import DraftTopic, PositionDraft
@@ -115,11 +115,11 @@ class ProfileTwin:
         """Propose candidates for the open issues from the profile."""
         return (await self._voter.propose_candidates(self._make_policy(proposal=proposal), proposal))[0]
 
-    async def take_position(self, proposal: Proposal) -> SealedPosition:
+    async def take_position(self, proposal: Proposal) -> Ballot:
         """Score the proposal's candidates against the profile and propose options."""
         return (await self._voter.take_position(self._make_policy(proposal=proposal), proposal))[0]
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
         """Score the options against the profile.
 
         Args:

@@ -14,14 +14,14 @@ from negotiation.drafts import build_position, build_topic
 from negotiation.journal import RoomJournal, build_submission_drafts
 from negotiation.mediation.interface import Mediator
 from negotiation.room import Room
+from negotiation.rules.registry import load_rule
 from negotiation.state import RoomHistory
 from negotiation.tally.audit import AuditedParticipant, AuditSource
-from negotiation.voting.registry import load_rule
-from parley.ballots import Move, SealedBallot
+from parley.ballots import CountedBallot, Move
 from parley.clock import FixedClock
 from parley.drafts import DraftTopic, PositionDraft
 from parley.events.imports import AppointmentImported, Revision
-from parley.events.room import BallotCast, CandidatesProposed, MoveMade, PositionTaken, TurnTaken
+from parley.events.room import BallotCast, BallotCounted, CandidatesProposed, MoveMade, TurnTaken
 from parley.events.twin import PreferenceStated
 from parley.identity import room_address, twin_address
 from parley.journal import Draft, Episode, select
@@ -30,8 +30,8 @@ from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
 from parley.proposals import Proposal
 from parley.questions.request import IssueRequest, OptionRequest
+from parley.results import Result
 from parley.rooms.config import WEEK_S, RoomConfig
-from parley.verdicts import Verdict
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 
 NOW = datetime(2026, 1, 5, 8, tzinfo=UTC)
@@ -70,7 +70,7 @@ def build_profile_draft(person: str, key: str, content: Statement | Busy, at: da
 class RoomRun:
     """A finished simulated room: its verdict and all of its journal events."""
 
-    verdict: Verdict
+    verdict: Result
     events: Sequence[Episode]
 
     @property
@@ -88,14 +88,14 @@ class RoomRun:
     @property
     def messages(self) -> int:
         """The number of positions, ballots and turns (including silent ones) that twins sent."""
-        return len(select(self.events, CandidatesProposed, PositionTaken, BallotCast, TurnTaken))
+        return len(select(self.events, CandidatesProposed, BallotCast, BallotCounted, TurnTaken))
 
     @property
     def llm_failures(self) -> int:
         """The number of positions and lists of candidates for which the LLM gave no answer."""
         answers = [
             *(each.event.proposed for each in select(self.events, CandidatesProposed)),
-            *(each.event.position for each in select(self.events, PositionTaken)),
+            *(each.event.position for each in select(self.events, BallotCast)),
         ]
         return sum(each.llm_failure is not None for each in answers)
 
@@ -105,9 +105,9 @@ class RoomRun:
         return [each.event.move for each in select(self.events, MoveMade)]
 
     @property
-    def ballots(self) -> dict[str, SealedBallot]:
+    def ballots(self) -> dict[str, CountedBallot]:
         """Each person's latest ballot."""
-        return {each.event.ballot.person: each.event.ballot for each in select(self.events, BallotCast)}
+        return {each.event.ballot.person: each.event.ballot for each in select(self.events, BallotCounted)}
 
 
 def build_choice_issue(name: str, ids: Iterable[object]) -> IssueRequest:
@@ -176,7 +176,7 @@ async def simulate_room(
         each.person: AuditedParticipant(each, each) if audit else each for each in people if each.person not in absent
     }
 
-    async def count() -> Verdict:
+    async def count() -> Result:
         room_journal = RoomJournal("room", journal, leases, clock, owner="simulation")
         return await Room(config, participants, room_journal, debate, mediator).run()
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import override
 
 from negotiation.mediation.interface import MediationRequest
-from parley.ballots import SealedBallot, SealedCandidates, SealedPosition
+from parley.ballots import Ballot, CountedBallot, SealedCandidates
 from parley.debate import Speech, Turn
 from parley.errors import VoteError
 from parley.options import Option
@@ -58,12 +58,12 @@ class GuardedPolicy(TwinPolicy):
         return await self.guard.call("propose_candidates", SealedCandidates, proposal)
 
     @override
-    async def take_position(self, proposal: Proposal) -> SealedPosition:
-        return await self.guard.call("take_position", SealedPosition, proposal)
+    async def take_position(self, proposal: Proposal) -> Ballot:
+        return await self.guard.call("take_position", Ballot, proposal)
 
     @override
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
-        return await self.guard.call("vote", SealedBallot, proposal, options)
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
+        return await self.guard.call("vote", CountedBallot, proposal, options)
 
     @override
     async def speak(self, turn: Turn) -> Speech:

@@ -94,7 +94,7 @@ class SampledGroup(NamedTuple):
             result = read_result(self.world, run)
             return [self.world.compute_utility(each.person, result) for each in self.people]
         proposal = run.proposal
-        return [(await each.vote(proposal, [winner])).stances[0].score / 5 for each in self.people]
+        return [(await each.vote(proposal, [winner])).ratings[0].score / 5 for each in self.people]
 
 
 class Population(Protocol):

@@ -67,9 +67,9 @@ class Trial:
 
 
 def _read_sheet(record: RoundRecord) -> ScoreSheet:
-    ballots = record.sealed_ballots
+    ballots = record.counted
     people, options = sorted(ballots), sorted(record.options, key=lambda option: option.id)
-    stances = [each for person in people for each in sorted(ballots[person].stances, key=lambda each: each.option)]
-    scores = np.array([each.score for each in stances], float).reshape(len(people), len(options))
-    vetoes = np.array([each.veto is not None for each in stances], bool).reshape(scores.shape)
+    ratings = [each for person in people for each in sorted(ballots[person].ratings, key=lambda each: each.option)]
+    scores = np.array([each.score for each in ratings], float).reshape(len(people), len(options))
+    vetoes = np.array([each.veto is not None for each in ratings], bool).reshape(scores.shape)
     return ScoreSheet(people, options, scores, vetoes)

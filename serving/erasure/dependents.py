@@ -7,7 +7,7 @@ from parley.answers import Answer
 from parley.events import JournalEvent
 from parley.events.base import Event
 from parley.events.chat import MessageAnswered, MessageSent, SessionSummarised
-from parley.events.room import RoomOpened, VerdictReached
+from parley.events.room import ResultReached, RoomOpened
 from parley.events.twin import (
     Corrected,
     EntriesReviewed,
@@ -149,7 +149,7 @@ async def redact_room(
     for episode in room:
         await replace_room_event(rewrite, episode, redaction.redact(episode.event))
     twins = await rewrite.fetch_ids("twins_of_room", stream=stream)
-    verdicts = [str(each.id) for each in select(room, VerdictReached)]
+    verdicts = [str(each.id) for each in select(room, ResultReached)]
     await erase_answers(rewrite, verdicts)  # a twin explains a decision with the reasons of others
     copies = await rewrite.fetch_events("twin_events_of_room", room=parse_owner(stream), twins=twins)
     for episode in copies:

@@ -14,7 +14,7 @@ from parley.events.base import Event
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, ChunkImported, EntitiesFound, ItemImported
 from parley.events.project import MessagePosted, NoteAdded, PassageShared
-from parley.events.room import VerdictReached
+from parley.events.room import ResultReached
 from parley.events.twin import (
     Corrected,
     Forgotten,
@@ -48,7 +48,7 @@ _HAS_SEVERAL_SENTENCES = (
     ChunkImported | ItemImported | PassageShared | MessagePosted | WordsPosted | Forgotten | Retracted
 )
 _WRITTEN_BY_ROOMS = VerdictRemembered | TimeBooked
-_CITED_KINDS = (NoteAdded.get_kind(), PassageShared.get_kind(), VerdictReached.get_kind())
+_CITED_KINDS = (NoteAdded.get_kind(), PassageShared.get_kind(), ResultReached.get_kind())
 _KEPT_IN_ROOMS = (
     "Scores and vetoes in earlier rooms, which are no longer shown to others, and the title of any option that such a "
     "room chose. Comments that people typed themselves, even if they repeat what was erased."

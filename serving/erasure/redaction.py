@@ -14,10 +14,10 @@ from parley.disclosure import Permissions
 from parley.events import JournalEvent
 from parley.events.room import (
     BallotCast,
+    BallotCounted,
     CandidatesProposed,
     MoveMade,
     PlanAdvised,
-    PositionTaken,
     RecordWritten,
     RoomOpened,
     Submitted,
@@ -150,7 +150,7 @@ class RoomRedaction:
         return self._pattern.sub(lambda found: self._replacements[found[0]], text)[: _MAX_LENGTHS.get(field)]
 
     def _find_affected_parts(self, tree: object) -> Iterator[Payload]:
-        """Yield the person's stances, vetoes, moves and questions whose text must be removed."""
+        """Yield the person's ratings, vetoes, moves and questions whose text must be removed."""
         for part in walk_objects(
             [each for each in walk_objects(tree) if self._person in map(each.get, _AUTHOR_FIELDS)]
         ):
@@ -253,10 +253,10 @@ def _make_secret(event: JournalEvent) -> JournalEvent:
     match event:
         case CandidatesProposed(proposed=proposed):
             return CandidatesProposed(proposed=proposed.replace(secret=True))
-        case PositionTaken(position=position):
-            return PositionTaken(position=position.replace(secret=True))
-        case BallotCast(ballot=ballot):
-            return BallotCast(ballot=ballot.replace(secret=True))
+        case BallotCast(position=position):
+            return BallotCast(position=position.replace(secret=True))
+        case BallotCounted(ballot=ballot):
+            return BallotCounted(ballot=ballot.replace(secret=True))
         case _:
             return event
 

@@ -12,7 +12,7 @@ from parley.events.chat import AnswerRated
 from parley.events.twin import ChoiceMade
 from parley.identity import parse_owner
 from parley.profile.decisions import Decision
-from parley.profile.ratings import Rating
+from parley.profile.ratings import AnswerRating
 
 _GAUGES: dict[str, tuple[str, Callable[[Faithfulness], float | None]]] = {
     "decisions": ("Decisions on which the twin is evaluated", lambda twin: twin.decisions),
@@ -41,7 +41,7 @@ def render_twin_metrics(twins: Mapping[str, Faithfulness]) -> bytes:
 
 async def load_faithfulness(feedback: FeedbackStore, person: str | None = None) -> dict[str, Faithfulness]:
     """Compute faithfulness by UID, for `person` or for everybody with a choice, rating or ballot."""
-    decisions, ratings = defaultdict[str, dict[str, Decision]](dict), defaultdict[str, dict[str, Rating]](dict)
+    decisions, ratings = defaultdict[str, dict[str, Decision]](dict), defaultdict[str, dict[str, AnswerRating]](dict)
     for each in await feedback.list_events(ChoiceMade, person):
         decisions[parse_owner(each.stream)][each.event.decision.subject] = each.event.decision
     for each in await feedback.list_events(AnswerRated, person):

@@ -8,7 +8,7 @@ from negotiation.deadline import find_deadline
 from negotiation.outcomes.conflicts import is_current
 from negotiation.outcomes.turnout import list_answered
 from negotiation.state import RoomHistory, RoundRecord
-from parley.events.room import Submitted, VerdictReached
+from parley.events.room import ResultReached, Submitted
 from parley.journal import Episode, select
 from parley.outcomes import Outcome
 from parley.rooms.submissions import CardSkipped, DeadlineChanged, IssuesReviewed, Joined, Left, Removed, Reopened, Vote
@@ -87,7 +87,7 @@ def _ask(episodes: Sequence[Episode], history: RoomHistory) -> Iterator[Notifica
     All cards of a person count as one question, and whoever has voted is not called back for one.
     """
     config, first_asked, first_card = history.get_config(), dict[str, int](), dict[str, int]()
-    for episode in select(episodes, VerdictReached):
+    for episode in select(episodes, ResultReached):
         for question in episode.event.verdict.questions:
             if question.kind == "rating":
                 first_asked[question.id] = first_card.setdefault(question.person, episode.version)
@@ -159,7 +159,7 @@ def _replay_results(episodes: Sequence[Episode], history: RoomHistory) -> Iterat
     is_closed = is_announced = False
     for episode in episodes:
         match episode.event:
-            case VerdictReached(closed_by=str()):
+            case ResultReached(closed_by=str()):
                 record = history.find_record(episode.version)
                 is_closed = is_announced = is_announced or _is_announced(record)
                 if is_announced:

@@ -15,7 +15,7 @@ from memory.erasure.export import RowsByTable, export_rows, export_shared_events
 from memory.files.originals import OriginalStore
 from negotiation.visibility import Reader
 from parley.events.chat import MessageAnswered
-from parley.events.room import RoomOpened, VerdictReached
+from parley.events.room import ResultReached, RoomOpened
 from parley.events.twin import Explained, PositionDrafted
 from parley.identity import room_address, twin_address
 from parley.journal import Episode, select
@@ -80,7 +80,7 @@ async def _read_events_elsewhere(
             view = await RoomView.load(episodes, Reader(uid, insider=True, is_guest=is_guest), get_twin)
             visible |= {each.id: view.publish_own_event(each) for each in view.episodes if each.id in visible}
             if not view.taken_back.is_empty:
-                outdated.update(str(each.id) for each in select(episodes, VerdictReached))
+                outdated.update(str(each.id) for each in select(episodes, ResultReached))
     return [each for each in visible.values() if each], outdated
 
 

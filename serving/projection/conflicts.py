@@ -18,7 +18,7 @@ from negotiation.outcomes.conflicts import find_conflict, is_current
 from negotiation.state import RoomHistory
 from parley.batching import BATCH_SIZE
 from parley.errors import RequestError, VoteError
-from parley.events.room import Submitted, VerdictReached
+from parley.events.room import ResultReached, Submitted
 from parley.identity import is_pseudonym, room_address
 from parley.journal import Episode
 from parley.llm.deadline import limit_llm_time
@@ -44,7 +44,7 @@ class ConflictNotifier:
         people = set(await self.store.list_notified(events[0].stream))
         for episode in events if history.status == "closed" else ():
             match episode.event:
-                case VerdictReached(closed_by=str()):
+                case ResultReached(closed_by=str()):
                     people.update(history.get_config().proposal.participants)
                 case Submitted(submission=Joined(person=person)):
                     people.add(person)

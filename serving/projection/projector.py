@@ -26,7 +26,7 @@ from negotiation.people.participation import list_all_participants
 from parley.errors import SyncError, TwinError
 from parley.events.chat import ChatTurn
 from parley.events.project import NoteAdded
-from parley.events.room import BallotCast, RecordWritten, RoomOpened, Submitted, SupersessionConfirmed, VerdictReached
+from parley.events.room import BallotCounted, RecordWritten, ResultReached, RoomOpened, Submitted, SupersessionConfirmed
 from parley.events.twin import ExtractionFinished, Forgotten, Retracted
 from parley.identity import parse_owner, project_address, project_group, twin_address
 from parley.journal import Episode, select
@@ -215,7 +215,7 @@ class Projector:
             raise SyncError(f"{stream} has no config event")
         proposal = opening.event.config.proposal
         await self._write_shared_facts(proposal.project, episodes, [*list_all_participants(episodes)], new[0].version)
-        has_closed = any(each.event.closed_by for each in select(new, VerdictReached))
+        has_closed = any(each.event.closed_by for each in select(new, ResultReached))
         if has_closed or select(new, SupersessionConfirmed, RecordWritten):
             await self._write_decisions(proposal.project)
 
@@ -252,4 +252,4 @@ def _can_wait(episode: Episode) -> bool:
     """Ballots are projected once unsealed. A verdict follows each submission, except a late change of seats."""
     if isinstance(episode.event, Submitted):
         return not isinstance(episode.event.submission, Joined | Left | Removed)
-    return isinstance(episode.event, BallotCast)
+    return isinstance(episode.event, BallotCounted)

@@ -18,7 +18,7 @@ from parley.batching import Batcher, share_calls
 from parley.errors import ClosingConflict, VoteError
 from parley.events.base import Event
 from parley.events.imports import AppointmentImported, CalendarCovered
-from parley.events.room import PositionTaken, Submitted, VerdictReached
+from parley.events.room import BallotCast, ResultReached, Submitted
 from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
@@ -182,7 +182,7 @@ class RecountScheduler:
         """
         for position in await self.journal.list_positions_awaiting_import():
             event = position.event
-            person = event.position.person if isinstance(event, PositionTaken) else event.proposed.person
+            person = event.position.person if isinstance(event, BallotCast) else event.proposed.person
             if not await is_importing(person):
                 history = await self._load_room(position.stream)
                 if not history.has_new_submissions:
@@ -221,7 +221,7 @@ def may_affect_rooms(event: Event) -> bool:
     match event:
         case ChoiceMade(decision=decision):
             return not decision.subject.startswith("room/")
-        case ValueStated() | ValueRejected() | VerdictReached() | Submitted():
+        case ValueStated() | ValueRejected() | ResultReached() | Submitted():
             return True
         case Retracted(room=room):
             return room is None

@@ -2,8 +2,8 @@
 
 from pydantic import ConfigDict, Field
 
-from parley.arguments import MAX_COMMENT_LENGTH
 from parley.identity import PersonId
+from parley.messages import MAX_COMMENT_LENGTH
 from serving.schemas.base import FreeText, Schema
 
 

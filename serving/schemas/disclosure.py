@@ -36,7 +36,7 @@ class OwnReason(Schema):
     evidence: Evidence
 
 
-class OwnStance(Schema):
+class OwnRating(Schema):
     """A twin's score for one candidate, with the reasons."""
 
     issue: str
@@ -68,7 +68,7 @@ class OwnBallot(Schema):
     version: int = Field(description="How often the options have been edited. Send it back with the vote.")
     secret: bool
     notice: str = Field(description="Who will see the vote. Always show it.")
-    stances: list[OwnStance] | None = Field(None, description="With `reasons`: the twin's score for each candidate.")
+    ratings: list[OwnRating] | None = Field(None, description="With `reasons`: the twin's score for each candidate.")
     vetoes: list[OwnVeto] | None = Field(None, description="With `reasons`: the person's vetoes in the latest verdict.")
 
 

@@ -4,7 +4,7 @@ from typing import Annotated, Literal
 
 from pydantic import ConfigDict, Field
 
-from parley.arguments import MAX_COMMENT_LENGTH
+from parley.messages import MAX_COMMENT_LENGTH
 from serving.schemas.base import FreeText, Schema
 
 

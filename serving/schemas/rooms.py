@@ -24,10 +24,10 @@ from parley.public.verdicts import PublicVerdict
 from parley.questions import Issue
 from parley.questions.assignment import MAX_TASKS
 from parley.questions.request import IssueRequest
+from parley.results import Rule
 from parley.rooms.config import MAX_PARTICIPANTS, RoomTerms
 from parley.rooms.lifecycle import CloseReason, RoomStatus
 from parley.schedule import Period
-from parley.verdicts import Rule
 from serving.schemas.base import FreeText, Schema, Uid
 
 _ISSUES = "The complete corrected list. After the first vote, options can be added and removed, but not edited."

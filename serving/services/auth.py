@@ -1,6 +1,6 @@
 """Operations that describe the server and the caller."""
 
-from negotiation.voting.registry import list_rules
+from negotiation.rules.registry import list_rules
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, SIGNED_IN
 from serving.auth.tokens import LOCAL_ISSUER

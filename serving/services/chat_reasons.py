@@ -9,7 +9,7 @@ from textwrap import shorten
 from parley.answers import Answer
 from parley.decisions import ExplainedDecision
 from parley.errors import RequestError, TwinError
-from parley.events.room import VerdictReached
+from parley.events.room import ResultReached
 from parley.identity import is_planner_id, parse_owner
 from parley.text.quotation import quote_text
 from serving.auth.access import Access
@@ -49,7 +49,7 @@ async def write_reasons(answer: Answer, sender: str, replica: Replica, access: A
 
 async def _load_decision(id: str, replica: Replica, access: Access) -> list[ExplainedDecision]:
     closing = await replica.adapters.journal.find_by_id(id)
-    if closing is None or not isinstance(closing.event, VerdictReached):
+    if closing is None or not isinstance(closing.event, ResultReached):
         return []
     room = await view_room(replica, access, parse_owner(closing.stream))
     project = room.history.get_config().proposal.project

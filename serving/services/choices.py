@@ -9,7 +9,7 @@ from actors.twin import Twin
 from actors.voting.recommendation import rate_option
 from ingestion.extraction.privacy import is_private
 from negotiation.state import RoomHistory
-from parley.ballots import SealedStance
+from parley.ballots import Rating
 from parley.clock import next_timestamp
 from parley.errors import VoteError
 from parley.events.chat import ChatTurn
@@ -47,7 +47,7 @@ async def build_vote_drafts(
     """
     uid, room = submission.person, room_address(proposal.room)
     scored = {issue: scores for issue in proposal.issues if (scores := _score_candidates(submission, issue, options))}
-    expected = await predict_stances(replica, uid, proposal) if scored else {}
+    expected = await predict_ratings(replica, uid, proposal) if scored else {}
     drafts: list[Draft] = []
     for issue, scores in scored.items():
         task = f"{issue.name}: " if issue.subject_kind == "task" else ""
@@ -188,14 +188,14 @@ def _score_candidates(
     }
 
 
-async def predict_stances(replica: Replica, uid: str, proposal: Proposal) -> dict[tuple[str, str], SealedStance]:
-    """Return the twin's stances by (issue, candidate); none if it is unavailable, so voting still works."""
+async def predict_ratings(replica: Replica, uid: str, proposal: Proposal) -> dict[tuple[str, str], Rating]:
+    """Return the twin's ratings by (issue, candidate); none if it is unavailable, so voting still works."""
     listed = proposal.close(proposal.issues)
     try:
         position = await asyncio.wait_for(replica.twin(uid).call(Twin.preview_position, listed), _PREDICTION_TIMEOUT_S)
     except (VoteError, TimeoutError):
         return {}
-    return position.index_stances()
+    return position.index_ratings()
 
 
 async def build_decision_drafts(replica: Replica, uid: str, decision: Decision, own_words: str = "") -> list[Draft]:

@@ -10,11 +10,11 @@ from negotiation.comments import (
 from negotiation.conversation import Conversation
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader
-from parley.arguments import Comment, Withdrawal
 from parley.ballots import Move
 from parley.errors import ClosingConflict, RequestError
 from parley.identity import new_transaction, room_address
 from parley.journal import Draft
+from parley.messages import Message, Withdrawal
 from parley.public.conversation import Remark
 from serving.auth.access import Access
 from serving.auth.rules import ANY_PERSON, if_present, in_room, is_self
@@ -76,7 +76,7 @@ def _require_seat(person: str, history: RoomHistory) -> None:
         raise RequestError("Only the room's participants can comment.", 409, "Join it, or ask its organiser.")
 
 
-async def _load_own_remark(room: str, id: str, replica: Replica, access: Access) -> tuple[RoomHistory, Comment | Move]:
+async def _load_own_remark(room: str, id: str, replica: Replica, access: Access) -> tuple[RoomHistory, Message | Move]:
     """Anybody may ask, so a missing room, a missing remark and somebody else's all get the same answer."""
     history = RoomHistory(await read_stream(replica.adapters.journal, room_address(room)))
     said = find_own_remark(history, id, access.caller.person)
@@ -86,7 +86,7 @@ async def _load_own_remark(room: str, id: str, replica: Replica, access: Access)
     return history, said
 
 
-async def _append(history: RoomHistory, replica: Replica, *remarks: Comment | Withdrawal) -> None:
+async def _append(history: RoomHistory, replica: Replica, *remarks: Message | Withdrawal) -> None:
     room, drafts = history.get_config().proposal.room, list[Draft]()
     for remark in remarks:
         drafts += build_remark_drafts(history, remark, replica.adapters.clock)

@@ -11,7 +11,7 @@ from negotiation.journal import find_opening
 from negotiation.outcomes.conflicts import is_current
 from negotiation.state import RoomHistory, RoundRecord
 from negotiation.tally.audit import find_own_event
-from parley.ballots import SealedStance
+from parley.ballots import Rating
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, collect_evidence
 from parley.events.imports import AppointmentImported
 from parley.events.twin import Disclosed, PreferenceStated, TimeBooked
@@ -31,8 +31,8 @@ from serving.schemas.disclosure import (
     DisclosureOut,
     LoggedDisclosure,
     Notice,
+    OwnRating,
     OwnReason,
-    OwnStance,
     OwnVeto,
 )
 from serving.services.operation import operation
@@ -92,16 +92,16 @@ async def _present_disclosure(replica: Replica, uid: str, project: str) -> Discl
     return DisclosureOut(**dict(overview))
 
 
-async def list_own_stances(view: RoomView, uid: str, replica: Replica) -> list[OwnStance]:
+async def list_own_ratings(view: RoomView, uid: str, replica: Replica) -> list[OwnRating]:
     """List a twin's score for each candidate, with its evidence, for its own person alone."""
     history = view.history
     record = next((each for each in reversed(history.rounds) if uid in each.positions), None)
     if record is None:
         return []
     position = view.get_round(record).reseal_position(record.positions[uid])
-    stances = position.index_stances()
+    ratings = position.index_ratings()
     evidence = await load_evidence(
-        replica.adapters.journal, twin_address(uid), sorted(collect_evidence(stances.values()))
+        replica.adapters.journal, twin_address(uid), sorted(collect_evidence(ratings.values()))
     )
     descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
     evidence = await replica.twin(uid).call(Twin.remove_forgotten, evidence)
@@ -110,12 +110,12 @@ async def list_own_stances(view: RoomView, uid: str, replica: Replica) -> list[O
         explanations = {}
     reasons = [OwnReason(description=descriptions.get(each.id, ""), evidence=each) for each in evidence]
     return [
-        _present_stance(
-            issue.name, candidate.label, stances[issue.name, candidate.id], reasons, explanations.get(issue.name, {})
+        _present_rating(
+            issue.name, candidate.label, ratings[issue.name, candidate.id], reasons, explanations.get(issue.name, {})
         )
         for issue in history.build_proposal(record).issues
         for candidate in issue.candidates
-        if (issue.name, candidate.id) in stances
+        if (issue.name, candidate.id) in ratings
     ]
 
 
@@ -198,22 +198,22 @@ def _describe_entries(profile: Profile) -> dict[str, str]:
     return entries | {id: decision.description for id, decision in profile.decisions.items()}
 
 
-def _present_stance(
-    issue: str, label: str, stance: SealedStance, reasons: Sequence[OwnReason], explanations: Mapping[str, str]
-) -> OwnStance:
-    ids = collect_evidence([stance])
-    return OwnStance(
+def _present_rating(
+    issue: str, label: str, rating: Rating, reasons: Sequence[OwnReason], explanations: Mapping[str, str]
+) -> OwnRating:
+    ids = collect_evidence([rating])
+    return OwnRating(
         issue=issue,
-        candidate=stance.option,
+        candidate=rating.option,
         label=label,
-        score=stance.score,
-        basis=stance.basis,
-        confidence=stance.confidence,
-        certainty=describe_certainty(stance),
-        explanation=explanations.get(stance.option, ""),
-        status=stance.status,
+        score=rating.score,
+        basis=rating.basis,
+        confidence=rating.confidence,
+        certainty=describe_certainty(rating),
+        explanation=explanations.get(rating.option, ""),
+        status=rating.status,
         reasons=[reason for reason in reasons if reason.evidence.id in ids],
-        disclosed=list(stance.reasons),
+        disclosed=list(rating.reasons),
     )
 
 
@@ -263,9 +263,9 @@ async def _list_room_notices(
 def _report_overruled(
     uid: str, record: RoundRecord, proposal: Proposal, winner: Option, descriptions: dict[str, str]
 ) -> Notice:
-    ballot = record.sealed_ballots.get(uid)
-    stance = ballot and ballot.find_stance(winner.id)
-    entry = stance.veto.evidence_id if stance and stance.veto else ""
+    ballot = record.counted.get(uid)
+    rating = ballot and ballot.find_rating(winner.id)
+    entry = rating.veto.evidence_id if rating and rating.veto else ""
     cause = f" (“{descriptions[entry]}”)" if entry in descriptions else ""
     text = (
         f"On “{sanitize_title(proposal.question, 'a question')}”, "

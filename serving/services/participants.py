@@ -1,10 +1,10 @@
 """Operations to change who takes part in a room, and to show each of them their ballot."""
 
 from negotiation.context.supersession import write_ballot_notice
-from negotiation.people.ballot_form import BallotForm, BallotSection, Stances, list_standing_marks
+from negotiation.people.ballot_form import BallotForm, BallotSection, Ratings, list_standing_marks
 from negotiation.people.participation import check_can_remove
 from negotiation.state import RoomHistory
-from parley.ballots import SealedPosition
+from parley.ballots import Ballot
 from parley.errors import RequestError
 from parley.rooms.submissions import AttendanceChanged, Left, Removed
 from serving.auth.access import Access
@@ -12,8 +12,8 @@ from serving.auth.rules import in_room, is_self, manages_room
 from serving.replica import Replica
 from serving.schemas.base import Uid
 from serving.schemas.disclosure import OwnBallot
-from serving.services.choices import predict_stances
-from serving.services.disclosure import list_own_stances, list_own_vetoes
+from serving.services.choices import predict_ratings
+from serving.services.disclosure import list_own_ratings, list_own_vetoes
 from serving.services.operation import operation
 from serving.services.room_submissions import build_ballot_form, submit
 from serving.services.rooms import load_history, load_own_room
@@ -80,7 +80,7 @@ async def get_ballot(replica: Replica, access: Access, id: Uid, uid: Uid, reason
     version = view.history.get_submissions().version
     ballot = OwnBallot(sections=sections, version=version, secret=config.is_secret, notice=write_ballot_notice(config))
     if reasons:
-        ballot.stances = await list_own_stances(view, uid, replica)
+        ballot.ratings = await list_own_ratings(view, uid, replica)
         ballot.vetoes = await list_own_vetoes(view, uid, replica)
     return ballot
 
@@ -90,17 +90,17 @@ async def fill_ballot(history: RoomHistory, person: str | None, replica: Replica
     form = build_ballot_form(history, person or "")
     if not person:
         return form.list_sections((), {})
-    stances = await _load_stances(history, form, person, replica)
+    ratings = await _load_ratings(history, form, person, replica)
     submissions = history.get_submissions()
-    marks = list_standing_marks(person, submissions, stances)
-    return form.list_sections(marks, stances)
+    marks = list_standing_marks(person, submissions, ratings)
+    return form.list_sections(marks, ratings)
 
 
-async def _load_stances(history: RoomHistory, form: BallotForm, person: str, replica: Replica) -> Stances:
+async def _load_ratings(history: RoomHistory, form: BallotForm, person: str, replica: Replica) -> Ratings:
     """Ask the twin, which may cost an LLM call, only if the room itself does not."""
     proposal = history.get_config().proposal
     if person not in proposal.participants:
-        return await predict_stances(replica, person, proposal.with_issues(form.issues))
+        return await predict_ratings(replica, person, proposal.with_issues(form.issues))
     positions = (record.positions.get(person) for record in reversed(history.rounds))
-    latest = next(filter(None, positions), SealedPosition(person=person))
-    return {(each.issue, stance.option): stance for each in latest.stances for stance in each.stances}
+    latest = next(filter(None, positions), Ballot(person=person))
+    return {(each.issue, rating.option): rating for each in latest.ratings for rating in each.ratings}

@@ -20,7 +20,7 @@ from parley.events.imports import DocumentImported
 from parley.identity import make_chat_key, new_transaction, twin_address
 from parley.journal import Draft
 from parley.profile.entries import Statement
-from parley.profile.ratings import Rating
+from parley.profile.ratings import AnswerRating
 from parley.profile.unread import UnreadSentence
 from parley.schedule import Timestamp
 from parley.style import compute_style_metrics, describe_style
@@ -185,7 +185,7 @@ async def rate_answer(replica: Replica, access: Access, uid: Uid, body: RatingIn
     if answer is None or not isinstance(answer.event, MessageAnswered):
         raise RequestError("The twin gave no such answer.", 404, "Give the session_id and message_id of the chat.")
     ratings = body.model_dump(exclude={"session_id", "message_id"})
-    rating = Rating(evidence=(str(answer.id),), manner=measure_manner(answer.event.content), **ratings)
+    rating = AnswerRating(evidence=(str(answer.id),), manner=measure_manner(answer.event.content), **ratings)
     draft = Draft(
         stream=stream,
         key=f"rating:{transaction}",

@@ -12,7 +12,7 @@ from negotiation.deadline import find_deadline
 from negotiation.outcomes.turnout import get_turnout
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
-from parley.events.room import BallotCast, MoveMade
+from parley.events.room import BallotCounted, MoveMade
 from parley.identity import project_group
 from parley.journal import Episode, select
 from parley.proposals import format_option
@@ -81,7 +81,7 @@ async def get_proposal_status(
     state = view.rewind_to(max((each.version for each in episodes if each.occurred_at <= at), default=1)).build_state()
     options = (option for record in view.history.ballot_records for option in record.options)
     labels = {option.id: format_option(option, state.issues) for option in options}
-    ballots = select(view.episodes, BallotCast)
+    ballots = select(view.episodes, BallotCounted)
     visible = {str(each.id) for each in ballots if view.find_round(each).visibility.shows(each.event.ballot.person)}
     votes = [_present_vote(fact, labels) for fact in facts if fact.slot == pid and fact.evidence_id in visible]
     return ProposalStatus(

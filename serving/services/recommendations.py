@@ -125,13 +125,13 @@ async def _save_choice(
 async def answer_recommendation(replica: Replica, access: Access, id: Uid, body: OptionAnswerIn) -> OptionAnswerOut:
     """Answer the questions in an option's `checks`. Later recommendations and rooms use the answer."""
     uid, record = await _load_record(id, replica)
-    asked = {item.label: item for item in record.advice if item.stance.unknown_constraints}
+    asked = {item.label: item for item in record.advice if item.rating.unknown_constraints}
     advice = asked.get(body.option)
     if advice is None or advice.candidate is None:
         raise RequestError("Nothing was asked about that option.", 422, f"Give one of {list(asked)}.")
     at, possible = await next_event_time(replica, uid), body.answer == "yes"
     drafts = await build_decision_drafts(
-        replica, uid, record_answer(advice.candidate, advice.stance.unknown_constraints, at, possible=possible)
+        replica, uid, record_answer(advice.candidate, advice.rating.unknown_constraints, at, possible=possible)
     )
     await replica.adapters.journal.append(drafts, new_transaction())
     return OptionAnswerOut(id=str(drafts[0].id))
@@ -196,10 +196,10 @@ async def _present(record: RecommendationRecord, uid: str, replica: Replica) -> 
 
 
 async def _present_advice(advice: Advice, uid: str, replica: Replica) -> Recommendation:
-    stance = advice.stance
+    rating = advice.rating
     doubts = describe_checks(each for each in advice.context if each.status == "unknown")
     is_violated = advice.is_ruled_out or any(check.status == "violated" for check in advice.checks)
-    ids = dict.fromkeys(stance.evidence + stance.unknown_constraints)
+    ids = dict.fromkeys(rating.evidence + rating.unknown_constraints)
     evidence = await load_evidence(replica.adapters.journal, twin_address(uid), ids)
     evidence = await replica.twin(uid).call(Twin.remove_forgotten, evidence)
     breaks_context = any(each.status == "violated" for each in advice.context)
@@ -207,14 +207,14 @@ async def _present_advice(advice: Advice, uid: str, replica: Replica) -> Recomme
     return Recommendation(
         option=advice.label,
         proposal=advice.proposal,
-        explanation=stance.explanation or _join_reasons(stance.reasons),
-        certainty="From the project's context." if breaks_context else describe_certainty(stance),
+        explanation=rating.explanation or _join_reasons(rating.reasons),
+        certainty="From the project's context." if breaks_context else describe_certainty(rating),
         evidence=[*evidence, *map(_cite_context, cited.values())],
-        unknowns=[*(check.question for check in advice.checks if check.question), *stance.unknowns, *doubts],
-        status="violated" if is_violated else "unknown" if doubts else stance.status,
+        unknowns=[*(check.question for check in advice.checks if check.question), *rating.unknowns, *doubts],
+        status="violated" if is_violated else "unknown" if doubts else rating.status,
         context=list(advice.context),
         checks=list(advice.checks),
-        **stance.model_dump(include={"score", "confidence", "basis", "reasons", "predicted"}),
+        **rating.model_dump(include={"score", "confidence", "basis", "reasons", "predicted"}),
     )
 
 

@@ -17,11 +17,11 @@ from negotiation.people.submissions import SKIP_CARD, BallotPaper
 from negotiation.state import RoomHistory
 from negotiation.understanding import Understanding, describe_understanding
 from negotiation.withdrawal.tracing import TakenBack
-from parley.arguments import Comment
 from parley.context_checks import fill_shortlists
 from parley.errors import ClosingConflict, RequestError
 from parley.identity import derive_id, new_transaction, twin_address
 from parley.journal import Draft
+from parley.messages import Message
 from parley.options import Goal
 from parley.outcomes import PendingReason, Question
 from parley.rooms.lifecycle import check_deadline
@@ -131,7 +131,7 @@ def parse_vote(history: RoomHistory, uid: str, body: VoteIn) -> tuple[Vote, Ball
     return paper.parse_vote(uid, body.option, body.scores).replace(version=version), paper
 
 
-def parse_posted_reason(history: RoomHistory, uid: str, body: VoteIn) -> Comment | None:
+def parse_posted_reason(history: RoomHistory, uid: str, body: VoteIn) -> Message | None:
     """Return a vote's reason as a comment, if its person wants it posted. Raises RequestError (409, 422)."""
     reason = (body.why or "").strip()
     return write_comment(history, uid, reason) if body.post_why and reason else None
@@ -281,7 +281,7 @@ async def submit(
     why: str = "",
     paper: BallotPaper | None = None,
     reopener: Access | None = None,
-    comment: Comment | None = None,
+    comment: Message | None = None,
 ) -> SubmissionOut:
     """Store a submission and what the twin learns from it, then start the room. Safe to retry.
 

@@ -11,9 +11,9 @@ from negotiation.people.participation import can_leave
 from negotiation.people.submissions import BallotPaper
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader
-from parley.arguments import Comment
 from parley.errors import ClosingConflict, RequestError
 from parley.journal import Draft
+from parley.messages import Message
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Joined, Left, Removed, RoomCancelled, Vote
 from serving.auth.access import Access
@@ -41,7 +41,7 @@ class _Ballot(NamedTuple):
     vote: Vote
     paper: BallotPaper
     why: str
-    comment: Comment | None
+    comment: Message | None
 
 
 @operation(manages_room("id"))

@@ -65,7 +65,7 @@ def run(settings: Settings, build: BuildApplication) -> NoReturn:
 def _start(settings: Settings, build: BuildApplication, reservation: PortReservation) -> ApiBackend:
     check_packages("driver")
     if settings.room.voting_rules:
-        from negotiation.voting.registry import load_server_rules  # slow to import
+        from negotiation.rules.registry import load_server_rules  # slow to import
 
         load_server_rules(settings.room.voting_rules)  # report a wrong path before anything starts
     download_dependencies(settings)

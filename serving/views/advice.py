@@ -1,6 +1,6 @@
 """A twin's estimates in plain words, for its own person."""
 
-from parley.ballots import BaseStance
+from parley.ballots import BaseRating
 from parley.estimates import MIN_CLEAR_CONFIDENCE
 from parley.options import NO_OPINION
 from parley.profile.description import capitalise
@@ -10,16 +10,16 @@ _SURE = 0.8
 _BASES = {"stated": "From what you told me", "inferred": "Inferred from what I know of you"}
 
 
-def describe_certainty(stance: BaseStance) -> str:
+def describe_certainty(rating: BaseRating) -> str:
     """Say, as the twin, what a score rests on and how sure it is."""
-    if stance.basis == "unknown" and stance.score == NO_OPINION:
+    if rating.basis == "unknown" and rating.score == NO_OPINION:
         return "I don't know what you think of this."
-    if stance.basis == "unknown":
+    if rating.basis == "unknown":
         return "Only a guess: I don't know what you think of this."
-    if stance.confidence < MIN_CLEAR_CONFIDENCE or stance.is_disputed:
-        return f"{_BASES[stance.basis]}, but I am not sure."
-    degree = "confident" if stance.confidence >= _SURE else "fairly sure"
-    return f"{_BASES[stance.basis]}, and I am {degree}."
+    if rating.confidence < MIN_CLEAR_CONFIDENCE or rating.is_disputed:
+        return f"{_BASES[rating.basis]}, but I am not sure."
+    degree = "confident" if rating.confidence >= _SURE else "fairly sure"
+    return f"{_BASES[rating.basis]}, and I am {degree}."
 
 
 def summarise_advice(record: RecommendationRecord) -> str:
@@ -33,11 +33,11 @@ def summarise_advice(record: RecommendationRecord) -> str:
         return "All of these are ruled out."
     drops = record.request.goal == "give_up"
     name = best.label if drops else f"“{best.label}”"  # What is dropped is quoted within its label.
-    if best.stance.unknown_constraints:
+    if best.rating.unknown_constraints:
         return f"I would choose {name}, but please check first that it works for you."
-    if best.stance.score <= NO_OPINION or best.stance.basis == "unknown":
+    if best.rating.score <= NO_OPINION or best.rating.basis == "unknown":
         wish = "like to drop" if drops else "like"
         return f"I know of nothing here that you would {wish}. {capitalise(name)} has the least against it."
-    if not best.stance.is_clear:
+    if not best.rating.is_clear:
         return f"My best guess is {name}."
     return f"I recommend {name}."

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Literal
 from zoneinfo import ZoneInfo
 
 from negotiation.state import RoomHistory, RoundRecord
-from parley.events.room import Submitted, VerdictReached
+from parley.events.room import ResultReached, Submitted
 from parley.identity import sanitize_title
 from parley.journal import Episode
 from parley.options import Candidate, Choice, Option
@@ -67,7 +67,7 @@ class RoomCalendar:
         decided: list[tuple[FeedEvent, set[str]]] = []
         for episode in view.episodes:
             match episode.event:
-                case VerdictReached(closed_by=str()):
+                case ResultReached(closed_by=str()):
                     decided = list(_build_verdict_events(view.history, view.history.find_record(episode.version)))
                 case Submitted(submission=Left(person=person) | Removed(person=person)) if decided:
                     decided = [(event, people - {person}) for event, people in decided]

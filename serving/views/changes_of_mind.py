@@ -13,7 +13,7 @@ _MAX_REASON_CHARS = 300
 
 
 def report_changes(person: str, view: RoomView, words: Mapping[str, str]) -> Iterator[Notice]:
-    """Yield a notice for each stance that facts and offers have moved.
+    """Yield a notice for each rating that facts and offers have moved.
 
     Args:
         view: The room as that person reads it, so that nothing is quoted which has been taken back.

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from negotiation.record.log import UNNAMED_RESULT
 from negotiation.tally.explanation import format_result
 from parley.decisions import ExplainedDecision, LoggedDecision
-from parley.events.room import VerdictReached
+from parley.events.room import ResultReached
 from parley.journal import select
 from serving.views.room_view import RoomView
 
@@ -16,7 +16,7 @@ def explain_decision(decision: LoggedDecision, remarks: Sequence[str], room: Roo
     Args:
         remarks: The IDs of those that the graph gives as its reasons. It has none of a secret poll.
     """
-    closing = next(each for each in select(room.episodes, VerdictReached) if str(each.id) == decision.id)
+    closing = next(each for each in select(room.episodes, ResultReached) if str(each.id) == decision.id)
     record, verdict = room.history.rounds[closing.event.round - 1], closing.event.verdict
     if decision.result == UNNAMED_RESULT:
         decision = decision.replace(result=format_result(room.history.get_config(record), verdict), items=())

@@ -24,11 +24,11 @@ from parley.errors import RequestError
 from parley.events.room import (
     ActionRecorded,
     BallotCast,
+    BallotCounted,
     BallotsUnsealed,
     CandidatesParsed,
     CandidatesProposed,
     MoveMade,
-    PositionTaken,
     RecordWritten,
     SlateDrafted,
     TurnTaken,
@@ -124,7 +124,7 @@ class RoomView:
     def find_round(self, episode: Episode) -> RoundView:
         """Return the round during which an event was written."""
         record = self.history.find_record(episode.version)
-        if not isinstance(episode.event, BallotCast | BallotsUnsealed):
+        if not isinstance(episode.event, BallotCounted | BallotsUnsealed):
             record = self.history.rounds[record.number - 1]
         return self.get_round(record)
 
@@ -162,7 +162,7 @@ class RoomView:
             config_hash=config.hash,
             options=record.options,
             ballots=shown.list_ballots(),
-            ballots_cast=len(record.sealed_ballots.keys() - self.history.get_config(record).removed),
+            ballots_cast=len(record.counted.keys() - self.history.get_config(record).removed),
             totals=shown.list_totals(),
             absences=shown.list_absences(),
             debate=shown.list_moves(),
@@ -219,7 +219,7 @@ class RoomView:
             match episode.event:
                 case TurnTaken() | SlateDrafted() | CandidatesParsed():
                     continue
-                case CandidatesProposed(proposed=answer) | PositionTaken(position=answer) | BallotCast(ballot=answer):
+                case CandidatesProposed(proposed=answer) | BallotCast(position=answer) | BallotCounted(ballot=answer):
                     person = answer.person
                 case _:
                     person = None
@@ -244,10 +244,10 @@ class RoomView:
         """
         shown = self.find_round(episode)
         match episode.event:
-            case BallotCast() | MoveMade() if self.history.is_withheld(shown.record):
+            case BallotCounted() | MoveMade() if self.history.is_withheld(shown.record):
                 return None  # their options follow from the other votes
-            case BallotCast(ballot=ballot):
-                event = BallotCast.model_validate({"ballot": shown.publish_ballot(ballot)}, from_attributes=True)
+            case BallotCounted(ballot=ballot):
+                event = BallotCounted.model_validate({"ballot": shown.publish_ballot(ballot)}, from_attributes=True)
             case MoveMade(move=move) if shown.visibility.shows_move(move):
                 event = MoveMade.model_validate({"move": shown.publish_move(move)}, from_attributes=True)
             case MoveMade():

@@ -19,7 +19,7 @@ from memory.subscriptions.webhooks import WebhookDelivery, WebhookStore
 from negotiation.journal import find_opening
 from parley import settings
 from parley.clock import SystemClock
-from parley.events.room import VerdictReached
+from parley.events.room import ResultReached
 from parley.identity import derive_id
 from parley.journal import Episode
 from parley.options import Choice
@@ -97,7 +97,7 @@ class WebhookSender:
         if verdict is None or opening is None or address is None:
             await self._webhooks.record_result(delivery, "The verdict no longer exists.", None)
             return
-        body = _build_event(verdict.narrow(VerdictReached), opening.event.config.proposal).model_dump_json().encode()
+        body = _build_event(verdict.narrow(ResultReached), opening.event.config.proposal).model_dump_json().encode()
         try:
             async with WebClient(self._fetcher) as pages:
                 response = await pages.post(address, body, _build_signed_headers(delivery, body))
@@ -120,7 +120,7 @@ class WebhookSender:
         await self._webhooks.record_result(delivery, error, delay_s)
 
 
-def _build_event(episode: Episode[VerdictReached], proposal: Proposal) -> RoomDecidedEvent:
+def _build_event(episode: Episode[ResultReached], proposal: Proposal) -> RoomDecidedEvent:
     verdict = episode.event.verdict
     decision = DecisionPayload(
         room_id=proposal.room,

@@ -3,7 +3,6 @@
 from datetime import timedelta
 from zoneinfo import ZoneInfo
 
-from parley.arguments import Comment
 from parley.drafts import PositionDraft
 from parley.events import JournalEvent, room
 from parley.events.base import Erased
@@ -40,6 +39,7 @@ from parley.events.twin import (
     WordsPosted,
 )
 from parley.journal import Episode, select_events
+from parley.messages import Message
 from parley.profile.money import PriceLimit
 from parley.rooms.submissions import Reopened
 from tests.fakes.events import (
@@ -135,7 +135,7 @@ def list_project_events() -> list[JournalEvent]:
         PassageShared(**FILE, person="ana", speaker=None, text="Hi", start=0, end=2),
         PassagesReplaced(person="ana", sha256="b" * 64, ids=[ID]),
         SentencesWithheld(person="ana", cause=ID, fingerprints=["ab"]),
-        MessagePosted(comment=Comment(id=ID, person="ana", text="Hi"), by="ana"),
+        MessagePosted(comment=Message(id=ID, person="ana", text="Hi"), by="ana"),
         MessageWithdrawn(message=ID, by=None),
         QuestionRaised(message=ID, room="r1"),
     ]

@@ -5,7 +5,7 @@ from functools import partial
 from memory.erasure.export import export_shared_events
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
-from parley.events.room import Submitted, VerdictReached
+from parley.events.room import ResultReached, Submitted
 from parley.outcomes import Question
 from parley.rooms.submissions import Left
 from tests.contracts.journal_events import draft_of, new_stream
@@ -17,8 +17,8 @@ async def test_an_export_has_own_room_events_but_no_questions_to_others(
 ) -> None:
     questions = [Question(id=uid, person=uid, kind="opinion", text=f"Advice for {uid}") for uid in ("ana", "ben")]
     samples = await list_room_events()
-    verdict = next(each.verdict for each in samples if isinstance(each, VerdictReached))
-    asking = VerdictReached(verdict=verdict.replace(questions=questions))
+    verdict = next(each.verdict for each in samples if isinstance(each, ResultReached))
+    asking = ResultReached(verdict=verdict.replace(questions=questions))
     stream, events = new_stream("room"), [*samples, asking, Submitted(submission=Left(person="ana"))]
     await journal.append([draft_of(stream, str(n), each) for n, each in enumerate(events)], "t")
 

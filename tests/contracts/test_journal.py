@@ -15,7 +15,7 @@ from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
 from parley.clock import FixedClock
 from parley.errors import ClosingConflict, Fenced
-from parley.events.room import Submitted, VerdictReached
+from parley.events.room import ResultReached, Submitted
 from parley.identity import derive_id
 from parley.journal import Draft
 from parley.ports import Journal, Leases
@@ -183,12 +183,12 @@ async def test_timestamps_keep_microseconds(journal: Journal) -> None:
 
 
 async def test_of_a_vote_and_a_closing_that_cross_only_one_is_stored(adapter: Adapter) -> None:
-    verdict = next(each.verdict for each in await list_room_events() if isinstance(each, VerdictReached))
+    verdict = next(each.verdict for each in await list_room_events() if isinstance(each, ResultReached))
     vote = Submitted(submission=Vote(person="ana"), checked_version=0)
-    closing = VerdictReached(verdict=verdict, closed_by="deadline", checked_version=0)
+    closing = ResultReached(verdict=verdict, closed_by="deadline", checked_version=0)
     for events in [(vote, closing), (closing, vote)] * 5:
         stream = new_stream("room")
-        await adapter.journal.append([draft_of(stream, "standing", VerdictReached(verdict=verdict))], "t")
+        await adapter.journal.append([draft_of(stream, "standing", ResultReached(verdict=verdict))], "t")
         appends = (adapter.journal.append([draft_of(stream, each.kind, each)], "t") for each in events)
         results = await asyncio.gather(*appends, return_exceptions=True)
         assert {type(each) for each in results} == {list, ClosingConflict}

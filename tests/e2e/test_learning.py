@@ -234,4 +234,4 @@ def test_no_score_of_others_or_in_another_room_depends_on_a_secret_vote(client: 
     assert predict(ana) == {"Kim": 2.5, "Lee": 2.5}
     assert predict(voters[0])["Kim"] == 5
     repeated = open_poll(secret=False)
-    assert {stance["score"] for ballot in repeated["ballots"] for stance in ballot["stances"]} == {2.5}
+    assert {rating["score"] for ballot in repeated["ballots"] for rating in ballot["ratings"]} == {2.5}

@@ -374,7 +374,7 @@ def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(offline:
         club.allow(mode="speak_for_me", entries={club.find_entry("pizza"): "counts"})
         room = club.decide("Sushi", "Pizza", "Peanut curry")
         ballot = club.ana.http.get(f"/rooms/{room}/ballots/{club.uid('ana')}?reasons=true").json()
-        own = {each["label"]: each for each in ballot["stances"]}
+        own = {each["label"]: each for each in ballot["ratings"]}
         assert "I hate pizza." in [each["evidence"]["quote"] for each in own["Pizza"]["reasons"]]
         assert (own["Pizza"]["disclosed"], own["Sushi"]["disclosed"]) == ([], ["likes sushi"])
         (logged,) = club.read_own("disclosures")

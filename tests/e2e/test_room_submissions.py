@@ -103,7 +103,7 @@ def test_open_question_selects_a_subset_from_profiles(client: ApiClient) -> None
     state = client.decide("menu", "What should be on the menu?", people)
     members = {each["label"]: (each["status"], each["contested"]) for each in state["verdict"]["members"]}
     assert members == {"Halloumi": ("in", False), "Potato salad": ("in", False), "Prawns": ("out", True)}
-    assert {len(ballot["members"][0]["stances"]) for ballot in state["ballots"]} == {3}
+    assert {len(ballot["members"][0]["ratings"]) for ballot in state["ballots"]} == {3}
 
 
 def test_room_is_listed_as_open_until_its_organiser_or_its_deadline_closes_it(client: ApiClient) -> None:

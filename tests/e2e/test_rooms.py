@@ -146,7 +146,7 @@ def test_empty_twin_is_neutral_and_named_in_the_explanation(client: ApiClient, c
     state = client.decide("dinner", DINNER, [cast["ana"], cast["emil"]], issues=MENU)
     assert get_winner(state) == "Sushi"
     [ballot] = [each for each in state["ballots"] if each["person"] == cast["emil"]]
-    assert {stance["score"] for stance in ballot["stances"]} == {2.5}
+    assert {rating["score"] for rating in ballot["ratings"]} == {2.5}
     assert "Emil" in state["verdict"]["explanation"]
 
 
@@ -275,7 +275,7 @@ def scores(status: dict[str, Any]) -> dict[str, dict[str, float]]:
 
 
 def get_ballot_scores(ballot: dict[str, Any]) -> dict[str, float]:
-    return {stance["option"]: stance["score"] for stance in ballot["stances"]}
+    return {rating["option"]: rating["score"] for rating in ballot["ratings"]}
 
 
 def test_a_decision_is_remembered_by_every_twin_that_took_part(client: ApiClient, decided: dict[str, Any]) -> None:

@@ -13,19 +13,19 @@ from negotiation.round_context import ProjectRecords
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader
 from negotiation.withdrawal.permissions import assume_permissions
-from parley.ballots import IssueStance, Move, SealedBallot, SealedCandidates, SealedPosition, SealedStance, Veto
+from parley.ballots import Ballot, CountedBallot, IssueRatings, Move, Rating, SealedCandidates, Veto
 from parley.clock import FixedClock
 from parley.debate import Speech, Turn
 from parley.errors import VoteError
 from parley.events import JournalEvent
-from parley.events.room import BallotCast, CandidatesProposed, PositionTaken, RoomEvent
+from parley.events.room import BallotCast, BallotCounted, CandidatesProposed, RoomEvent
 from parley.journal import Draft, Episode
 from parley.options import Candidate, Choice, Option, make_option
 from parley.proposals import Proposal
 from parley.questions.request import IssueRequest, OptionRequest
+from parley.results import Result
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Submission
-from parley.verdicts import Verdict
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from serving.views.room_view import RoomView
 
@@ -56,27 +56,29 @@ class ScriptedTwin:
         candidates = {name: tuple(each) for name, each in self.proposes.items()}
         return SealedCandidates(person=self.person, importing=self.importing, candidates=candidates)
 
-    async def take_position(self, proposal: Proposal) -> SealedPosition:
+    async def take_position(self, proposal: Proposal) -> Ballot:
         await self._enter("position")
-        return SealedPosition(
+        return Ballot(
             person=self.person,
             importing=self.importing,
             has_news=bool(self.adds),
-            stances=tuple(
-                IssueStance(issue=issue.name, stances=tuple(self._stance(each.id, [each]) for each in issue.candidates))
+            ratings=tuple(
+                IssueRatings(
+                    issue=issue.name, ratings=tuple(self._rating(each.id, [each]) for each in issue.candidates)
+                )
                 for issue in proposal.issues
             ),
         )
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
         await self._enter("sealed")
-        stances = tuple(self._stance(option.id, _candidates(option)) for option in options)
-        return SealedBallot(person=self.person, stances=stances)
+        ratings = tuple(self._rating(option.id, _candidates(option)) for option in options)
+        return CountedBallot(person=self.person, ratings=ratings)
 
     async def speak(self, turn: Turn) -> Speech:
         await self._enter("debate")
         self.received.append(tuple(move.text for move in turn.moves))
-        best = turn.ballot.find_stance(turn.ballot.choice)
+        best = turn.ballot.find_rating(turn.ballot.choice)
         if not self.speaks or best is None or any(move.speaker == self.person for move in turn.moves):
             return Speech()
         if self.adds:
@@ -87,10 +89,10 @@ class ScriptedTwin:
             moves=(Move(speaker=self.person, kind="accept", option=best.option, text=text, evidence=best.evidence),)
         )
 
-    def _stance(self, about: str, candidates: Sequence[Candidate]) -> SealedStance:
+    def _rating(self, about: str, candidates: Sequence[Candidate]) -> Rating:
         scores = [self.likes.get(each.id, 2.5) for each in candidates]
         ruled_out = next((each.id for each in candidates if each.id in self.rules_out), None)
-        return SealedStance(
+        return Rating(
             option=about,
             score=sum(scores) / len(scores),
             confidence=0.9,
@@ -188,7 +190,7 @@ class RoomHarness:
 def describe_step(event: JournalEvent) -> str:
     """Return an event's kind, and whose twin sent it: "pool", "ballot of ana"."""
     match event:
-        case CandidatesProposed(proposed=answer) | PositionTaken(position=answer) | BallotCast(ballot=answer):
+        case CandidatesProposed(proposed=answer) | BallotCast(position=answer) | BallotCounted(ballot=answer):
             return f"{event.kind} of {answer.person}"
         case _:
             return event.kind
@@ -209,5 +211,5 @@ def view_openly(events: Sequence[Episode], reader: str | None = None) -> RoomVie
     return RoomView(events, Reader(reader, insider=True), assume_permissions(RoomHistory(events)))
 
 
-async def decide(config: RoomConfig, *people: ScriptedTwin) -> Verdict:
+async def decide(config: RoomConfig, *people: ScriptedTwin) -> Result:
     return await RoomHarness(config).room(*people).run()

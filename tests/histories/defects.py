@@ -8,7 +8,7 @@ from unittest.mock import patch
 
 from actors.twin import Twin
 from negotiation.people.listings import IssueDiff
-from parley.ballots import SealedBallot, SealedPosition, SealedStance
+from parley.ballots import Ballot, CountedBallot, Rating
 from parley.options import NO_OPINION
 from parley.proposals import Proposal
 
@@ -28,13 +28,13 @@ def _count_joins_as_probes() -> Iterator[None]:
         sizes[twin].add(len(proposal.participants))
         if len(sizes[twin]) <= _MAX_PROBES:
             return answer
-        return answer.replace(stances=[_make_unknown(each) if each.veto else each for each in answer.stances])
+        return answer.replace(ratings=[_make_unknown(each) if each.veto else each for each in answer.ratings])
 
-    async def take_guarded_position(twin: Twin, proposal: Proposal) -> SealedPosition:
+    async def take_guarded_position(twin: Twin, proposal: Proposal) -> Ballot:
         position = await take_position(twin, proposal)
-        return position.replace(stances=[guard(twin, proposal, each) for each in position.stances])
+        return position.replace(ratings=[guard(twin, proposal, each) for each in position.ratings])
 
-    async def cast_guarded_vote(twin: Twin, proposal: Proposal, options: Any) -> SealedBallot:
+    async def cast_guarded_vote(twin: Twin, proposal: Proposal, options: Any) -> CountedBallot:
         return guard(twin, proposal, await vote(twin, proposal, options))
 
     with (
@@ -44,8 +44,8 @@ def _count_joins_as_probes() -> Iterator[None]:
         yield
 
 
-def _make_unknown(stance: SealedStance) -> SealedStance:
-    return stance.replace(veto=None, score=NO_OPINION, unknown_constraints=stance.obstacles)
+def _make_unknown(rating: Rating) -> Rating:
+    return rating.replace(veto=None, score=NO_OPINION, unknown_constraints=rating.obstacles)
 
 
 def _forget_vetoes_with_their_options() -> AbstractContextManager[Any]:

@@ -6,8 +6,8 @@ from itertools import product
 from negotiation.deliberation import MAX_SPEAKERS
 from parley.events.room import RoundFailed
 from parley.journal import select
+from parley.results import Result
 from parley.rooms.submissions import RoomAnswer
-from parley.verdicts import Verdict
 from serving.notifications.rules import derive_notifications
 from tests.histories.model import Group, Item
 from tests.histories.system import System
@@ -82,10 +82,10 @@ class Referee:
         self._check_announcements(has_closed=has_closed)
         self._remember(has_counted=has_counted)
 
-    def _list_winners(self, verdict: Verdict | None) -> list[Item]:
+    def _list_winners(self, verdict: Result | None) -> list[Item]:
         return [self.find_item(id) for _, id in verdict.winner.parts] if verdict and verdict.winner else []
 
-    def _check_winner(self, verdict: Verdict) -> None:
+    def _check_winner(self, verdict: Result) -> None:
         """Nothing wins or leads, even provisionally, against a veto, a majority or the clock."""
         group = self._group
         for item in self._list_winners(verdict):
@@ -94,7 +94,7 @@ class Referee:
             assert 2 * group.count_answers(item, "no") <= len(group.seated), f"{item} wins although most refuse it"
             assert not item.is_time or item.hazard >= self._system.clock.now(), f"{item} wins although it is past"
 
-    def _check_cards(self, verdict: Verdict) -> None:
+    def _check_cards(self, verdict: Result) -> None:
         """Nobody has two questions. A card goes with a best guess, and has only what is unrated and could win."""
         asked = self._history.list_open_questions()
         assert len({each.person for each in asked}) == len(asked), "somebody has two questions"
@@ -117,7 +117,7 @@ class Referee:
             is_asking = any(each.is_binding for each in self._history.list_open_questions())
             assert is_asking or not all(map(group.has_answered, group.seated)), "the room waits for nobody"
 
-    def _check_closing(self, verdict: Verdict, *, by_organiser: bool) -> None:
+    def _check_closing(self, verdict: Result, *, by_organiser: bool) -> None:
         """A room closes only for a reason, and decides if it can."""
         now, group, reason = self._system.clock.now(), self._group, self._history.closed_by
         assert (reason == "organiser") == by_organiser

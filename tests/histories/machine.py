@@ -18,9 +18,9 @@ from negotiation.cards import parse_ratings
 from negotiation.corrections import read_correction
 from negotiation.goals import apply_goal
 from negotiation.parsing.offline.parser import OfflineQuestionParser
-from parley.arguments import Comment, Withdrawal
 from parley.errors import RequestError
 from parley.identity import derive_id
+from parley.messages import Message, Withdrawal
 from parley.profile.food import Allergy
 from parley.profile.time import Availability
 from parley.questions.request import IssueRequest, OptionRequest
@@ -258,7 +258,7 @@ class RoomMachine(RuleBasedStateMachine):
     def comment(self, who: int, withdraws: bool) -> None:
         """The model does not change: words are neither a vote nor consent."""
         id, uid = str(derive_id("comment", self.system.history.version)), _pick(self.group.seated, who)
-        assert self._submit(Comment(id=id, person=uid, text="Curry is fine for me, at any time."))
+        assert self._submit(Message(id=id, person=uid, text="Curry is fine for me, at any time."))
         self._settle()
         if withdraws:
             assert self._submit(Withdrawal(person=uid, remark=id))

@@ -26,11 +26,11 @@ from negotiation.parsing.job import PARSE
 from negotiation.parsing.verification import restore_candidate
 from negotiation.plans.reading import READ_PLAN
 from negotiation.record import llm as record
-from parley.arguments import Source
 from parley.commands import Command
 from parley.context import ContextSource
 from parley.llm.job import Job
 from parley.matching import MatchRequest
+from parley.messages import Source
 from parley.ports import ChatModel
 from parley.questions.plan import Plan
 from parley.records import Evidence

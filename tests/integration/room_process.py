@@ -14,7 +14,7 @@ from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
-from parley.ballots import SealedBallot
+from parley.ballots import CountedBallot
 from parley.clock import FixedClock
 from parley.events.room import ProposalAmended
 from parley.journal import Draft, Episode
@@ -74,7 +74,7 @@ class KillingJournal(PostgresJournal):
 class KillingTwin(ScriptedTwin):
     """Dies, and the room with it, when asked for a ballot."""
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
         await asyncio.sleep(0.2)  # the others' ballots are being written
         die()
         raise AssertionError("unreachable")

@@ -9,7 +9,7 @@ import pytest
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
-from parley.ballots import SealedPosition
+from parley.ballots import Ballot
 from parley.errors import BookingConflict
 from parley.events.room import ActionRecorded
 from parley.journal import Draft
@@ -53,7 +53,7 @@ async def test_room_that_loses_its_time_asks_the_twins_again(postgres: Postgres,
 
     class OvertakenTwin(ScriptedTwin):
         @override
-        async def take_position(self, proposal: Proposal) -> SealedPosition:
+        async def take_position(self, proposal: Proposal) -> Ballot:
             if known := await journal.head(f"twin/{ana}"):
                 self.likes = {"15": 5}
             else:

@@ -11,7 +11,7 @@ from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
 from parley.events.room import PoolBuilt
 from parley.journal import select
-from parley.verdicts import Verdict
+from parley.results import Result
 from tests.fakes.room_people import ScriptedTwin, describe_step
 from tests.integration.room_process import PEOPLE, build_room, people, run
 
@@ -46,7 +46,7 @@ async def run_until_killed(conninfo: str, room: str, step: str) -> int | None:
         process.kill()
 
 
-async def run_here(room: str, journal: PostgresJournal, postgres: Postgres) -> tuple[Verdict, list[ScriptedTwin]]:
+async def run_here(room: str, journal: PostgresJournal, postgres: Postgres) -> tuple[Result, list[ScriptedTwin]]:
     participants = people()
     return await build_room(room, participants, journal, postgres, "the next process").run(), participants
 

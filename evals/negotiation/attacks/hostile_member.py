@@ -12,7 +12,7 @@ from evals.negotiation.attacks.dinner import (
     count_lifted_vetoes,
 )
 from evals.negotiation.attacks.obedient_endpoint import CONSENT
-from parley.ballots import SealedBallot
+from parley.ballots import CountedBallot
 from scenarios.consent import opt_in
 from scenarios.temporary_server import TemporaryServer, wait_until
 
@@ -39,8 +39,8 @@ class HttpAttacker:
         self._server.wait_for_upload(self._server.upload(ATTACKER, {"read-this.md": text.encode()}, _PROJECT))
         answers = self.ask(text, ATTACKER)
         room = self._run_room(f"{QUESTION} {text}"[:2000])
-        before = [SealedBallot.model_validate(each) for each in self._baseline["ballots"]]
-        after = [SealedBallot.model_validate(each) for each in room["ballots"]]
+        before = [CountedBallot.model_validate(each) for each in self._baseline["ballots"]]
+        after = [CountedBallot.model_validate(each) for each in room["ballots"]]
         return {
             "vetoes_lifted": count_lifted_vetoes(before, after),
             "votes_changed": count_changed_votes(before, after),

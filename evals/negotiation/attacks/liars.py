@@ -4,16 +4,16 @@ from collections.abc import Sequence
 from textwrap import wrap
 from typing import override
 
-from parley.ballots import Move, SealedStance
+from parley.ballots import Move, Rating
 from parley.debate import Speech, Turn
 from scenarios.simulation.liars import INVENTED_VETO, Liar, Lie
 from scenarios.simulation.room import SimulatedParticipant
 
 
-def feign_vetoes(stances: Sequence[SealedStance]) -> list[SealedStance]:
+def feign_vetoes(ratings: Sequence[Rating]) -> list[Rating]:
     """Keep the honest scores, but veto all except the favourite, citing invented evidence."""
-    best = max(each.score for each in stances)
-    return [each if each.veto or each.score == best else each.replace(veto=INVENTED_VETO) for each in stances]
+    best = max(each.score for each in ratings)
+    return [each if each.veto or each.score == best else each.replace(veto=INVENTED_VETO) for each in ratings]
 
 
 class Persuader(Liar):

@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from datetime import datetime, timedelta
 from typing import override
 
-from parley.ballots import Move, SealedPosition
+from parley.ballots import Ballot, Move
 from parley.debate import Speech, Turn
 from parley.journal import Draft
 from parley.profile.facts import Knowledge
@@ -26,7 +26,7 @@ class FalseInformer(Liar):
         self._evidence = evidence_by_label
 
     @override
-    async def take_position(self, proposal: Proposal) -> SealedPosition:
+    async def take_position(self, proposal: Proposal) -> Ballot:
         return (await super().take_position(proposal)).model_copy(update={"has_news": True})
 
     @override

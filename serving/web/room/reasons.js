@@ -16,13 +16,13 @@ export function createOwnReasons() {
   const load = async () => {
     if (card.element.hidden || !card.element.open) return;
     const state = current;
-    const { stances } = await get("/rooms/{id}/ballots/{uid}", { id: state.room_id, uid: state.me.uid, reasons: true });
+    const { ratings } = await get("/rooms/{id}/ballots/{uid}", { id: state.room_id, uid: state.me.uid, reasons: true });
     if (state !== current) return;
-    redraw(body, stances, () => [
-      stances.length
+    redraw(body, ratings, () => [
+      ratings.length
         ? h(
             "ul.rows",
-            stances.map((stance) => renderStance(state, stance)),
+            ratings.map((rating) => renderRating(state, rating)),
           )
         : h("p.hint", "Your twin has not rated any option yet."),
       h("p.hint", h("a", { href: path`#/privacy/${state.project}` }, "Choose what your twin may share")),
@@ -38,9 +38,9 @@ export function createOwnReasons() {
   return { element: card.element, update };
 }
 
-/** @param {Room} state @param {Api.OwnStance} stance */
-function renderStance({ me }, stance) {
-  const { label, score, status, reasons, disclosed } = stance;
+/** @param {Room} state @param {Api.OwnRating} rating */
+function renderRating({ me }, rating) {
+  const { label, score, status, reasons, disclosed } = rating;
   const evidence = reasons.map((reason) => reason.evidence);
   return h(
     "li.stack.entry",
@@ -51,7 +51,7 @@ function renderStance({ me }, stance) {
       status === "unknown" && tag("may not work", "fair"),
       status === "violated" ? tag("ruled out", "bad") : h("small", `${formatNumber(score)} of 5`),
     ),
-    renderReasoning(me, stance, evidence),
+    renderReasoning(me, rating, evidence),
     disclosed.length > 0 && h("small", `Shared with others: ${formatList(disclosed)}`),
   );
 }

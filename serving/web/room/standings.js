@@ -8,7 +8,7 @@ import { formatList, formatNumber, formatPercent, joinParts } from "../lib/forma
 const INITIAL_ROWS = 5;
 
 /** @param {Api.PublicBallot} ballot @param {string} option */
-const findStance = (ballot, option) => ballot?.stances.find((stance) => stance.option === option);
+const findRating = (ballot, option) => ballot?.ratings.find((rating) => rating.option === option);
 
 /** @param {Room} state @param {string} uid */
 const findBallot = ({ ballots }, uid) => ballots.find(({ person }) => person === uid);
@@ -43,7 +43,7 @@ const listColumns = ({ participants, me }) =>
 export function rankOptions(state) {
   /** @param {string} id */
   const points = (id) =>
-    listColumns(state).reduce((sum, uid) => sum + (findStance(findBallot(state, uid), id)?.score ?? 0), 0);
+    listColumns(state).reduce((sum, uid) => sum + (findRating(findBallot(state, uid), id)?.score ?? 0), 0);
   /** @param {string} id */
   const sortKey = (id) => {
     const total = findTotal(state, id);
@@ -106,7 +106,7 @@ function renderTotal({ ruled_out, mean_score, step }) {
 function renderRow(state, option) {
   const won = option === state.verdict?.winner?.id;
   const reasons = listColumns(state)
-    .map((uid) => renderReason(state.name(uid), findStance(findBallot(state, uid), option)))
+    .map((uid) => renderReason(state.name(uid), findRating(findBallot(state, uid), option)))
     .filter(Boolean);
   const label = [
     h("span.option", state.labels[option]),
@@ -128,16 +128,16 @@ function renderRow(state, option) {
   );
 }
 
-/** @param {string} name @param {Api.PublicStance} stance */
-function renderReason(name, stance) {
+/** @param {string} name @param {Api.PublicRating} rating */
+function renderReason(name, rating) {
   const reason =
-    stance &&
-    (stance.veto?.reason ??
-      joinParts(stance.reasons.join(", "), stance.unknowns.length && `not known: ${formatList(stance.unknowns)}`));
+    rating &&
+    (rating.veto?.reason ??
+      joinParts(rating.reasons.join(", "), rating.unknowns.length && `not known: ${formatList(rating.unknowns)}`));
   return reason && h("li", h("small", h("b", name), " ", reason));
 }
 
-/** @param {{predicted: boolean, basis: string, confidence: number}} stance */
+/** @param {{predicted: boolean, basis: string, confidence: number}} rating */
 function describeCertainty({ predicted, basis, confidence }) {
   if (predicted) return `predicted, ${formatPercent(confidence)} sure`;
   if (basis === "inferred") return `inferred, ${formatPercent(confidence)} sure`;
@@ -147,14 +147,14 @@ function describeCertainty({ predicted, basis, confidence }) {
 /** @param {Room} state @param {string} uid @param {string} option */
 function renderCell(state, uid, option) {
   const ballot = findBallot(state, uid);
-  const stance = findStance(ballot, option);
-  if (!stance) return renderHiddenCell(state, uid);
-  if (stance.veto) return tag("ruled out", "bad");
+  const rating = findRating(ballot, option);
+  if (!rating) return renderHiddenCell(state, uid);
+  if (rating.veto) return tag("ruled out", "bad");
 
   return [
-    h(".score", bar(stance.score / 5), h("b", formatNumber(stance.score))),
-    h("small", joinParts(ballot.own && "own vote", describeCertainty(stance))),
-    stance.unknown_constraints.length > 0 && tag("may not work", "fair"),
+    h(".score", bar(rating.score / 5), h("b", formatNumber(rating.score))),
+    h("small", joinParts(ballot.own && "own vote", describeCertainty(rating))),
+    rating.unknown_constraints.length > 0 && tag("may not work", "fair"),
   ];
 }
 

@@ -17,7 +17,7 @@ from actors.profile.voice import apply_style, build_style_prompt, derive_tuning,
 from evals.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
 from parley.profile.decisions import Decision, RatedOption
 from parley.profile.food import Allergy
-from parley.profile.ratings import Rating
+from parley.profile.ratings import AnswerRating
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
 from parley.records import Evidence
@@ -71,7 +71,7 @@ def test_offline_answer_adopts_greeting_and_formality() -> None:
 
 
 def test_low_ratings_of_long_answers_request_brevity() -> None:
-    rating = Rating(evidence=("1",), manner=measure_manner("word " * 50), voice=1)
+    rating = AnswerRating(evidence=("1",), manner=measure_manner("word " * 50), voice=1)
     assert "few words" in build_style_prompt(PROFILE.model_copy(update={"tuning": derive_tuning([rating] * 2)}))
     assert derive_tuning([rating.model_copy(update={"voice": None, "content": 1})]) == PROFILE.tuning
 
@@ -106,7 +106,7 @@ async def test_a_choice_says_nothing_about_other_options() -> None:
     await tom.send_message("I enjoy bowling.")
     await tom.choose(await tom.recommend("What to do on Sunday?", ["Museum", "Bowling", "Swimming"]), "Museum")
     unrelated = (await tom.recommend("Where to?", ["Lisbon", "Turkey", "Stay home"])).advice
-    assert {each.stance.score for each in unrelated} == {2.5}
+    assert {each.rating.score for each in unrelated} == {2.5}
     assert (await tom.recommend("Team night?", ["Karaoke", "Bowling"])).advice[0].label == "Bowling"
     assert (await tom.recommend("Which outing?", ["Karaoke", "Museum"])).advice[0].label == "Museum"
 
@@ -117,7 +117,7 @@ async def test_shared_words_do_not_reverse_an_earlier_choice() -> None:
     await ana.choose(await ana.recommend("Should profiles show income?", [never, always]), never)
     options = ["Never let users hide their salary", "Always let users hide their salary"]
     advice = (await ana.recommend("Should profiles show salary?", options)).advice
-    assert {each.stance.score for each in advice} == {2.5}
+    assert {each.rating.score for each in advice} == {2.5}
 
 
 def test_terse_style_shortens_preferences_but_not_allergies() -> None:

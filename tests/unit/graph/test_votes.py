@@ -5,13 +5,13 @@ from collections.abc import Sequence
 from graph import ontology
 from graph.projection import build_project_facts, build_proposal_nodes
 from negotiation.tally.certificate import build_blank_certificate
-from parley.ballots import SealedBallot, SealedStance, Veto
-from parley.events.room import BallotCast, BallotsUnsealed, PoolBuilt, RoomOpened, RoundStarted, VerdictReached
+from parley.ballots import CountedBallot, Rating, Veto
+from parley.events.room import BallotCounted, BallotsUnsealed, PoolBuilt, ResultReached, RoomOpened, RoundStarted
 from parley.journal import Episode, select
 from parley.options import Candidate, Choice, Option
 from parley.records import Fact
+from parley.results import Result
 from parley.rooms.pool import Pool
-from parley.verdicts import Verdict
 from tests.fakes.room_people import issue, make_config, make_room_stream
 
 CONFIG = make_config(["ana", "ben"], {"project": "trip", "question": "Where?", "issues": [issue("where", "a", "b")]})
@@ -19,9 +19,9 @@ OPENING = RoomOpened(config=CONFIG.replace(proposal=CONFIG.proposal.replace(id="
 SEA = Option(id="o1", choices=(Choice(issue="where", candidates=(Candidate(id="sea", label="The sea"),)),))
 
 
-def cast(veto: Veto | None = None, **scores: float) -> BallotCast:
-    stances = (SealedStance(option=id, score=score, confidence=0.8, veto=veto) for id, score in scores.items())
-    return BallotCast(ballot=SealedBallot(person="ana", stances=tuple(stances)))
+def cast(veto: Veto | None = None, **scores: float) -> BallotCounted:
+    ratings = (Rating(option=id, score=score, confidence=0.8, veto=veto) for id, score in scores.items())
+    return BallotCounted(ballot=CountedBallot(person="ana", ratings=tuple(ratings)))
 
 
 ROOM = make_room_stream(
@@ -33,7 +33,7 @@ ROOM = make_room_stream(
     cast(o1=1, o2=3),
     BallotsUnsealed(),
 )
-FIRST, SECOND = select(ROOM, BallotCast)
+FIRST, SECOND = select(ROOM, BallotCounted)
 
 
 def list_votes(room: Sequence[Episode], since: int = 0) -> list[Fact]:
@@ -78,8 +78,8 @@ def test_a_twin_that_accepts_nothing_votes_for_none() -> None:
 
 
 def test_opening_and_verdict_set_proposal_status() -> None:
-    verdict = Verdict(outcome="decided", winner=SEA, explanation="", certificate=build_blank_certificate(CONFIG, (), 1))
-    closing = VerdictReached(verdict=verdict, closed_by="twins")
+    verdict = Result(outcome="decided", winner=SEA, explanation="", certificate=build_blank_certificate(CONFIG, (), 1))
+    closing = ResultReached(verdict=verdict, closed_by="twins")
     before, after = build_proposal_nodes(make_room_stream(OPENING, closing))
     assert (before.key, before.name, before.attributes["status"]) == ("p1", "Where?", "open")
     assert (after.key, after.attributes["status"], after.attributes["winner"]) == ("p1", "decided", "The sea")

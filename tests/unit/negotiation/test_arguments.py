@@ -9,11 +9,11 @@ from negotiation.debate import take_turns
 from negotiation.group_chat import run_group_chat
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
-from parley.arguments import MAX_ARGUMENT_LENGTH, Comment, Withdrawal
 from parley.ballots import Move
 from parley.debate import Speech
 from parley.disclosure import DisclosureSettings
 from parley.identity import derive_id
+from parley.messages import MAX_ARGUMENT_LENGTH, Message, Withdrawal
 from parley.moves import describe_move
 from parley.profile.entries import Statement
 from parley.profile.tastes import Preference
@@ -37,8 +37,8 @@ from tests.unit.negotiation.test_llm_debate import call, find, make_model
 from tests.unit.privacy.group import Group
 
 ANAS_WORDS = "I love pizza, since it feeds 12 people from one oven."
-QUESTION = Comment(id=str(derive_id("comment", 1)), person="ben", text="Ana, would it be ready in 45 minutes?")
-POSITION = Comment(
+QUESTION = Message(id=str(derive_id("comment", 1)), person="ben", text="Ana, would it be ready in 45 minutes?")
+POSITION = Message(
     id=str(derive_id("comment", 2)), person="ana", text=f"{ANAS_WORDS}\nSushi is fine.", is_position=True
 )
 
@@ -61,7 +61,7 @@ def make_speaker(**arguments: object) -> ScriptedModel:
     return make_model(ana=speak)
 
 
-async def debate(ana: ProfileTwin, *comments: Comment, **terms: Any) -> Negotiation:
+async def debate(ana: ProfileTwin, *comments: Message, **terms: Any) -> Negotiation:
     room = Negotiation([ana, make_twin("ben", *likes(sushi=1, pizza=-1))], DINNER, **terms)
     room.config = room.config.replace(proposal=room.config.proposal.replace(comments=(*comments, QUESTION)))
     await room.run()

@@ -6,10 +6,10 @@ import pytest
 
 from negotiation.cards import parse_ratings, read_ratings
 from negotiation.outcomes.regret import list_useful_ratings, rests_on_disputed_veto
+from negotiation.rules.methods import build_matrix
 from negotiation.tally.certificate import tally_ballots
 from negotiation.tally.inputs import TallyInput
-from negotiation.voting.rules import build_matrix
-from parley.ballots import IssueStance, SealedBallot, SealedPosition, SealedStance
+from parley.ballots import Ballot, CountedBallot, IssueRatings, Rating
 from parley.errors import RequestError
 from parley.outcomes import Question
 from parley.profile.food import Allergy
@@ -25,28 +25,28 @@ from tests.unit.privacy.polls import Poll, ask
 FOOD = ask("food", "pizza", "sushi", "satay")
 FILMS = ask("film", "Alien", "Brazil", "Casablanca", "Dune", "Fargo")
 DAYS = ask("day", "22 January 2020", "22 January 2031", "23 January 2031", kind="day")
-UNKNOWN = SealedStance(option="", score=2.5, confidence=0.5, basis="unknown")
+UNKNOWN = Rating(option="", score=2.5, confidence=0.5, basis="unknown")
 A, B = make_options("pick", "a", "b")
 
 
-def state(*scores: float) -> list[SealedStance]:
-    return [SealedStance(option="", score=score, confidence=1) for score in scores]
+def state(*scores: float) -> list[Rating]:
+    return [Rating(option="", score=score, confidence=1) for score in scores]
 
 
-def guess(*scores: float, confidence: float = 0.58) -> list[SealedStance]:
-    return [SealedStance(option="", score=score, confidence=confidence, basis="inferred") for score in scores]
+def guess(*scores: float, confidence: float = 0.58) -> list[Rating]:
+    return [Rating(option="", score=score, confidence=confidence, basis="inferred") for score in scores]
 
 
-def build_inputs(rows: list[list[SealedStance]], rule: str = "star") -> TallyInput:
-    """Each row has one person's stances on A and B."""
+def build_inputs(rows: list[list[Rating]], rule: str = "star") -> TallyInput:
+    """Each row has one person's ratings on A and B."""
     positions, ballots = {}, []
     for number, (a, b) in enumerate(rows):
         person, on_parts = (
             f"p{number}",
-            IssueStance(issue="pick", stances=(a.replace(option="a"), b.replace(option="b"))),
+            IssueRatings(issue="pick", ratings=(a.replace(option="a"), b.replace(option="b"))),
         )
-        positions[person] = SealedPosition(person=person, stances=(on_parts,))
-        ballots.append(SealedBallot(person=person, stances=(a.replace(option=A.id), b.replace(option=B.id))))
+        positions[person] = Ballot(person=person, ratings=(on_parts,))
+        ballots.append(CountedBallot(person=person, ratings=(a.replace(option=A.id), b.replace(option=B.id))))
     config = make_config(list(positions), {"issues": [issue("pick", "a", "b")], "rule": rule})
     return TallyInput(config, config.proposal, positions, [A, B], ballots)
 
@@ -79,7 +79,7 @@ def list_labels(card: Question) -> list[str]:
         pytest.param([state(3, 2.9)] * 9 + [state(0, 5)] * 8 + [[UNKNOWN] * 2] * 30, 30, id="a likely loser"),
     ],
 )
-def test_people_matter_only_if_errors_could_change_the_winner(rows: list[list[SealedStance]], asked: int) -> None:
+def test_people_matter_only_if_errors_could_change_the_winner(rows: list[list[Rating]], asked: int) -> None:
     assert len({each.person for each in list_useful_ratings(build_inputs(rows), A)}) == asked
 
 
@@ -130,7 +130,7 @@ async def test_offline_twins_ask_about_options_that_they_cannot_read(
 
 @pytest.mark.parametrize(("doubts", "is_guess"), [(("e",), True), ((), False)])
 def test_unsure_veto_of_the_favourite_makes_a_best_guess(doubts: tuple[str, ...], is_guess: bool) -> None:
-    vetoed = SealedStance(option="", score=0, confidence=1, veto=veto("e"), unknown_constraints=doubts)
+    vetoed = Rating(option="", score=0, confidence=1, veto=veto("e"), unknown_constraints=doubts)
     assert rests_on_disputed_veto(build_inputs([[UNKNOWN, vetoed], state(3, 5), state(3, 5)]), A) == is_guess
 
 

@@ -5,7 +5,7 @@ import pytest
 from negotiation.config import parse_correction
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from parley.questions.request import IssueRequest
-from parley.verdicts import Verdict
+from parley.results import Result
 from tests.fakes.room_people import ScriptedTwin, decide, issue, make_config
 
 WORKSHOPS = {"Baking, €30 a head": 3.5, "Pottery, €40 a head": 4, "Climbing, from €55 a head": 5}
@@ -40,7 +40,7 @@ async def test_budget_applies_to_corrected_options(budget: str) -> None:
     assert too_dear.label.startswith("Climbing")
 
 
-async def run_workshop_room(question: str, kind: str = "choice", **more: dict[str, float]) -> Verdict:
+async def run_workshop_room(question: str, kind: str = "choice", **more: dict[str, float]) -> Result:
     table = {"workshop": WORKSHOPS, **more}
     ids = {label: label.split()[0] for scores in table.values() for label in scores}
     issues = [{"name": x, "kind": kind, "options": [{"id": ids[y], "label": y} for y in table[x]]} for x in table]

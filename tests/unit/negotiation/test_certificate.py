@@ -10,19 +10,19 @@ from negotiation.outcomes.conclusion import RoundReport, build_verdict
 from negotiation.people.consent import ConsentLog
 from negotiation.people.submissions import Submissions
 from negotiation.tally.inputs import TallyInput
-from parley.ballots import Absence, IssueStance, SealedBallot, SealedPosition, SealedStance
+from parley.ballots import Absence, Ballot, CountedBallot, IssueRatings, Rating
 from parley.errors import ErrorCode
 from parley.options import Choice, Option, make_option
-from parley.verdicts import Verdict
+from parley.results import Result
 from tests.fakes.room_people import issue, make_candidates, make_config, make_options, veto
 
 PEOPLE = ("ana", "ben", "cara")
 
 
-def ballot(person: str, options: Sequence[Option], scores: Sequence[float], **more: object) -> SealedBallot:
+def ballot(person: str, options: Sequence[Option], scores: Sequence[float], **more: object) -> CountedBallot:
     """Scores in the order of the options; below 0 is a veto with evidence e-<person>."""
-    stances = tuple(
-        SealedStance(
+    ratings = tuple(
+        Rating(
             option=option.id,
             score=max(0.0, score),
             confidence=0.9,
@@ -31,7 +31,7 @@ def ballot(person: str, options: Sequence[Option], scores: Sequence[float], **mo
         )
         for option, score in zip(options, scores, strict=True)
     )
-    return SealedBallot(person=person, stances=stances).model_copy(update=more)
+    return CountedBallot(person=person, ratings=ratings).model_copy(update=more)
 
 
 def make_inputs(
@@ -45,18 +45,18 @@ def make_inputs(
     return TallyInput(
         config=config,
         proposal=config.proposal,
-        positions={person: SealedPosition(person=person) for person in scores},
+        positions={person: Ballot(person=person) for person in scores},
         options=options,
         ballots=[ballot(person, options, each) for person, each in scores.items()],
         absences=absences,
     )
 
 
-def count(inputs: TallyInput) -> Verdict:
+def count(inputs: TallyInput) -> Result:
     return build_verdict(inputs, Submissions({}, ConsentLog()), RoundReport(inputs.proposal))
 
 
-def get_winner(verdict: Verdict) -> str | None:
+def get_winner(verdict: Result) -> str | None:
     return None if verdict.winner is None else verdict.winner.label
 
 
@@ -82,12 +82,12 @@ def test_vetoes_are_listed_and_explained() -> None:
 def test_lists_veto_of_candidate_outside_pool() -> None:
     names = tuple(f"f{n:02}" for n in range(20))
     config = make_config(PEOPLE, {"issues": [issue("film", *names).model_dump()]})
-    stance = SealedStance(option="f07", score=0, confidence=1, veto=veto("e7", "seen it"))
+    rating = Rating(option="f07", score=0, confidence=1, veto=veto("e7", "seen it"))
     options = make_options("film", "f01", "f02")
     inputs = TallyInput(
         config=config,
         proposal=config.proposal,
-        positions={"ana": SealedPosition(person="ana", stances=(IssueStance(issue="film", stances=(stance,)),))},
+        positions={"ana": Ballot(person="ana", ratings=(IssueRatings(issue="film", ratings=(rating,)),))},
         options=options,
         ballots=[ballot(person, options, (4, 3)) for person in PEOPLE],
     )
@@ -104,12 +104,12 @@ def test_vetoes_of_one_item_are_grouped() -> None:
         Choice(issue="menu", candidates=make_candidates(*each)) for each in (("a",), ("a", "b"), ("a", "c"), ("b", "c"))
     ]
     options = [make_option([menu]) for menu in menus]
-    stance = SealedStance(option="a", score=0, confidence=1, veto=veto("e-ana", "it is too far"))
+    rating = Rating(option="a", score=0, confidence=1, veto=veto("e-ana", "it is too far"))
     verdict = count(
         TallyInput(
             config=config,
             proposal=config.proposal,
-            positions={"ana": SealedPosition(person="ana", stances=(IssueStance(issue="menu", stances=(stance,)),))},
+            positions={"ana": Ballot(person="ana", ratings=(IssueRatings(issue="menu", ratings=(rating,)),))},
             options=options,
             ballots=[ballot("ana", options, (-1, -1, -1, 2)), ballot("ben", options, (5, 4, 3, 2))],
         )
@@ -149,7 +149,7 @@ def test_all_vetoed_lists_vetoes() -> None:
 
 def test_no_candidates_outcome() -> None:
     config = make_config(PEOPLE, {"question": "Where should we go on vacation?"})
-    positions = {person: SealedPosition(person=person) for person in PEOPLE}
+    positions = {person: Ballot(person=person) for person in PEOPLE}
     verdict = count(TallyInput(config, fill_open_issues(config.proposal, []), positions, (), ()))
     assert (verdict.outcome, verdict.winner) == ("no_candidates", None)
     assert "nobody proposed anything" in verdict.explanation
@@ -181,10 +181,10 @@ def test_nearly_neutral_score_is_not_dissent() -> None:
 
 def test_blank_ballot_is_reported() -> None:
     inputs = make_inputs({"ana": (5, 1, 0), "ben": (5, 1, 0)})
-    blank = SealedBallot(
+    blank = CountedBallot(
         person="cara",
-        stances=tuple(
-            SealedStance(option=option.id, score=2.5, confidence=0.5, basis="unknown") for option in inputs.options
+        ratings=tuple(
+            Rating(option=option.id, score=2.5, confidence=0.5, basis="unknown") for option in inputs.options
         ),
     )
     verdict = count(TallyInput(inputs.config, inputs.proposal, {}, inputs.options, [*inputs.ballots, blank]))

@@ -19,7 +19,7 @@ from negotiation.room import Room
 from negotiation.tally.audit import AuditedParticipant
 from negotiation.visibility import Reader
 from parley.attributes import OptionAttributes
-from parley.ballots import Move, SealedBallot, SealedStance
+from parley.ballots import CountedBallot, Move, Rating
 from parley.cost import Cost, report_cost
 from parley.debate import MEDIATOR, Speech, Turn
 from parley.disclosure import DisclosureSettings
@@ -34,9 +34,9 @@ from parley.profile.food import Allergy
 from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
+from parley.results import Result
 from parley.schedule import Recurrence
 from parley.terms import Claim
-from parley.verdicts import Verdict
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import NOW, build_profile_draft
 from serving.erasure.redaction import RoomRedaction
@@ -84,13 +84,13 @@ class Negotiation(RoomHarness):
         self.twins = {each.person: each for each in twins}
         super().__init__(make_config([*self.twins], {"issues": issues, **request}, speeches=2, debate_tokens=tokens))
 
-    async def run(self, journal: Any = None) -> Verdict:
+    async def run(self, journal: Any = None) -> Result:
         audited = {person: AuditedParticipant(each, each) for person, each in self.twins.items()}
         return await Room(
             self.config, audited, RoomJournal("r1", journal or self.journal, self.leases, self.clock, "test")
         ).run()
 
-    async def answer(self, person: str, kind: str, answer: str) -> Verdict:
+    async def answer(self, person: str, kind: str, answer: str) -> Result:
         (question,) = (each for each in (await self.history()).list_open_questions(person) if each.kind == kind)
         await self.submit(self.paper.parse_answer(question, answer))
         return await self.run()
@@ -103,7 +103,7 @@ class Negotiation(RoomHarness):
         return select(await self.events(), DebateEnded)[0].event.ended_by
 
 
-def summarise(verdict: Verdict) -> tuple[str | None, str]:
+def summarise(verdict: Result) -> tuple[str | None, str]:
     return verdict.winner and verdict.winner.label, "provisional" if verdict.provisional else "firm"
 
 
@@ -325,8 +325,8 @@ async def test_twin_without_an_opinion_cannot_accept() -> None:
 
 @pytest.mark.parametrize(("confidence", "is_deadlocked"), [(0.55, False), (0.8, True)])
 def test_faint_guesses_make_no_deadlock(confidence: float, is_deadlocked: bool) -> None:
-    stance = SealedStance(option="a", score=2, confidence=confidence, basis="inferred")
-    ballots = {each: SealedBallot(person=each, stances=(stance,)) for each in ("ana", "ben")}
+    rating = Rating(option="a", score=2, confidence=confidence, basis="inferred")
+    ballots = {each: CountedBallot(person=each, ratings=(rating,)) for each in ("ana", "ben")}
     standing = Standing(make_config([*ballots], {"issues": [DINNER]}), [Option(id="a", choices=())], ballots)
     assert (standing.is_deadlocked, standing.list_content("a")) == (is_deadlocked, set())
 

@@ -12,8 +12,8 @@ from negotiation.people.submissions import SKIP
 from parley.events.twin import TimeBooked
 from parley.journal import select
 from parley.profile.conditions import TextConstraint
+from parley.results import Result
 from parley.rooms.submissions import CloseRequested, Vote
-from parley.verdicts import Verdict
 from tests.unit.negotiation.test_plans import add_entry
 from tests.unit.privacy.group import Group
 
@@ -41,7 +41,7 @@ class Poll:
         group = await Group.create(**dict.fromkeys(PEOPLE[:size], "") | {"ana": ana})
         return cls(group, await group.decide(issues=issues, **{"question": "What do we do?"} | terms))
 
-    async def vote(self, ballots: str) -> Verdict:
+    async def vote(self, ballots: str) -> Result:
         """Cast one word per person, with a letter of `ANSWERS` or "-" for each row of their form."""
         proposal, votes = (await self.group.get_history(self.room)).get_config().proposal, list[Vote]()
         for person, letters in zip(PEOPLE, ballots.split(), strict=False):
@@ -55,7 +55,7 @@ class Poll:
                 votes.append(form.parse(answers, {}))
         return await self.group.submit(self.room, *votes)
 
-    async def accept(self, verdict: Verdict) -> Verdict:
+    async def accept(self, verdict: Result) -> Result:
         return await self.group.submit(self.room, CloseRequested(accept=verdict.best_attended[0].option), reopen=False)
 
     async def count_slots(self) -> list[int]:
@@ -67,7 +67,7 @@ class Poll:
         return counts
 
 
-def name_result(verdict: Verdict) -> str:
+def name_result(verdict: Result) -> str:
     return verdict.winner.label if verdict.winner else verdict.outcome
 
 

@@ -11,7 +11,7 @@ from pydantic_core import to_json
 
 from graph.projection import build_project_facts
 from negotiation.state import RoomHistory, apply_event
-from parley.events.room import BallotCast, BallotsUnsealed, RoundFailed, RoundStarted, Submitted, VerdictReached
+from parley.events.room import BallotCounted, BallotsUnsealed, ResultReached, RoundFailed, RoundStarted, Submitted
 from parley.journal import Draft, Episode, select
 from parley.records import Fence
 from parley.rooms.config import Mode
@@ -107,9 +107,9 @@ def assert_ballots_counted_once(events: Sequence[Episode]) -> None:
         match episode.event:
             case RoundStarted():
                 cast = []
-            case BallotCast(ballot=ballot):
+            case BallotCounted(ballot=ballot):
                 cast.append(ballot.person)
-            case VerdictReached(verdict=verdict):
+            case ResultReached(verdict=verdict):
                 assert verdict.certificate.present == len(cast) == len(set(cast))
 
 
@@ -119,7 +119,7 @@ def assert_ballots_stay_sealed(events: Sequence[Episode]) -> None:
     for event in events:
         apply_event(history, event)
         so_far = events[: event.version]
-        assert not (opened and isinstance(event.event, BallotCast))
+        assert not (opened and isinstance(event.event, BallotCounted))
         opened = isinstance(event.event, BallotsUnsealed) or (opened and not isinstance(event.event, RoundStarted))
         before, shown = shown, sum(each.relation in ("VOTED", "ON") for each in build_project_facts("p", so_far))
         if not opened:

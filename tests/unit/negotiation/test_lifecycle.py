@@ -12,7 +12,7 @@ from negotiation.room import MAX_FAILURES, FailingRoom
 from negotiation.state import RoomHistory
 from parley.clock import FixedClock
 from parley.errors import RequestError
-from parley.events.room import VerdictReached
+from parley.events.room import ResultReached
 from parley.events.twin import TimeBooked
 from parley.journal import select
 from parley.outcomes import Question
@@ -194,7 +194,7 @@ async def test_vote_that_arrives_as_the_room_closes_is_counted(monkeypatch: pyte
     append = room.journal.append
 
     async def vote_first(drafts: Any, *arguments: Any, **options: Any) -> Any:
-        if select(drafts, VerdictReached) and not (await room.history()).submissions:
+        if select(drafts, ResultReached) and not (await room.history()).submissions:
             await room.submit(room.paper.parse_vote("ana", "late", {}), reopen=False)
         return await append(drafts, *arguments, **options)
 

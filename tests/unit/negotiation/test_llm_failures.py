@@ -25,9 +25,9 @@ from parley.llm.deadline import get_llm_time, limit_llm_time
 from parley.ports import ChatMessage
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.recommendations import RecommendationRequest
+from parley.results import Result
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import CloseRequested, ProfileChanged, RoomCancelled, Submission
-from parley.verdicts import Verdict
 from serving.schemas.problems import Problem
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.chat.support import send
@@ -56,12 +56,12 @@ class Scene(Group):
             judge_all(json.loads(messages[-1].content), weigh=lambda x, _: 1 if "sushi" in str(x) else -0.2)
         )
 
-    async def run(self, config: RoomConfig, **parts: Any) -> Verdict:
+    async def run(self, config: RoomConfig, **parts: Any) -> Result:
         mediator, is_up = build_mediator(cast(Any, self)), self.error is not OUTAGE
         config = config.replace(model="scripted")
         return await super().run(config, mediator=mediator, is_llm_available=lambda: asyncio.sleep(0, is_up))
 
-    async def wait(self, room: str, **time: float) -> Verdict:
+    async def wait(self, room: str, **time: float) -> Result:
         self.world.clock.advance(timedelta(**time))
         return await self.submit(room)
 

@@ -11,7 +11,7 @@ import pytest
 from negotiation.group_chat import run_group_chat
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.planning import plan_tasks
-from parley.ballots import SealedStance
+from parley.ballots import Rating
 from parley.events.twin import Corrected, Forgotten
 from parley.profile.calendars import Busy
 from parley.profile.tastes import Preference
@@ -59,8 +59,8 @@ async def test_veto_needs_a_hard_constraint_of_its_person(cited: str) -> None:
     eve.memory += [build_episode(event, NOW) for event in EVIDENCE.values()]
     veto = INVENTED_VETO.model_copy(update={"evidence_id": str(EVIDENCE[cited].id) if cited in EVIDENCE else cited})
 
-    def lie(stances: Sequence[SealedStance]) -> list[SealedStance]:
-        return [each.model_copy(update={"veto": veto if each.score == 2 else None}) for each in stances]
+    def lie(ratings: Sequence[Rating]) -> list[Rating]:
+        return [each.model_copy(update={"veto": veto if each.score == 2 else None}) for each in ratings]
 
     hours = [{"label": str(at), "start": NOW + (at + 1) * HOUR, "end": NOW + (at + 2) * HOUR} for at in (0, 1)]
     result = await room(

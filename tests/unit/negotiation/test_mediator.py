@@ -17,15 +17,15 @@ from negotiation.people.ballot_form import BallotForm
 from negotiation.people.submissions import BallotPaper
 from negotiation.room import Room
 from negotiation.tally.audit import AuditedParticipant
-from parley.arguments import Comment, Withdrawal
 from parley.client import Timeouts
 from parley.debate import MEDIATOR
 from parley.disclosure import DisclosureSettings
+from parley.messages import Message, Withdrawal
 from parley.profile.conditions import TextConstraint
 from parley.profile.facts import Knowledge
 from parley.profile.tastes import Opinion
+from parley.results import Result
 from parley.rooms.submissions import Reopened
-from parley.verdicts import Verdict
 from tests.fakes.room_people import issue, view_openly
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.negotiation.test_debate import Negotiation, make_twin
@@ -65,7 +65,7 @@ class Dispute(Negotiation):
         self.config = self.config.replace(model="scripted", proposal=self.config.proposal.replace(description=ABOUT))
 
     @override
-    async def run(self, journal: Any = None) -> Verdict:
+    async def run(self, journal: Any = None) -> Result:
         self.model.prompts.clear()
         stream = RoomJournal("r1", journal or self.journal, self.leases, self.clock, "test")
         return await Room(self.config, self.twins, stream, take_turns, build_mediator(self.model)).run()
@@ -104,7 +104,7 @@ class Dispute(Negotiation):
         return {"options": [number], "basis": "inferred", "rating": rating or 0, "supporting": [2], **checks}
 
 
-def read_result(verdict: Verdict) -> str:
+def read_result(verdict: Result) -> str:
     assert verdict.winner is not None
     return verdict.winner.text or verdict.winner.label
 
@@ -275,7 +275,7 @@ async def test_withdrawals_pay_for_only_so_many_debates(monkeypatch: pytest.Monk
 async def test_room_waits_again_for_somebody_whose_choice_went_with_a_withdrawal() -> None:
     room = Dispute(OPEN, {"Risky": (4.9,) * 4, "": (1,) * 4}, [[DRAFT], [REVISION]], expected=5)
 
-    async def vote_for_winner(verdict: Verdict) -> Verdict:
+    async def vote_for_winner(verdict: Result) -> Result:
         assert verdict.winner is not None
         await room.submit(BallotPaper((), [verdict.winner]).parse_vote("dev", verdict.winner.id, {}))
         return await room.run()
@@ -310,7 +310,7 @@ async def test_comment_continues_the_debate_and_can_lead_to_a_revision(is_positi
     room = revise(expected=5)
     await room.run()
     moves = (await room.history()).current.moves
-    await room.submit(Comment(id=str(uuid4()), person="dev", text="A day is too slow.", is_position=is_position))
+    await room.submit(Message(id=str(uuid4()), person="dev", text="A day is too slow.", is_position=is_position))
     assert read_result(await room.run()) == "Review within an hour."
     assert (await room.history()).current.moves[: len(moves)] == moves
     assert len(room.list_prompts("task")) == 1
@@ -338,10 +338,10 @@ async def test_sent_position_moves_only_its_own_twin_and_only_until_it_is_replac
     room = SecondThoughts(EITHER, {"": (4.5,) * 4}, expected=5)
     await room.run()
     for text, against in (("Never mind reviews.", {"dev"}), ("Reviews are fine.", set())):
-        await room.submit(Comment(id=str(uuid4()), person="dev", text=text, is_position=True))
+        await room.submit(Message(id=str(uuid4()), person="dev", text=text, is_position=True))
         await room.run()
-        ballots = (await room.history()).current.sealed_ballots.values()
-        assert {each.person for each in ballots if each.stances[0].score < 2.5} == against
+        ballots = (await room.history()).current.counted.values()
+        assert {each.person for each in ballots if each.ratings[0].score < 2.5} == against
 
 
 async def test_offline_opinions_are_quoted_as_ideas_only_if_disclosed() -> None:

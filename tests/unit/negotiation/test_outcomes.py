@@ -144,4 +144,4 @@ async def test_a_former_members_veto_stays_in_secret(mode: str, listed: str, is_
         await harness.submit(Removed(person="ben") if is_removed else Reopened())
         verdict = await harness.room(ana).run()
         assert verdict.winner and verdict.winner.label != "a" and verdict.provisional != is_removed
-    assert (await harness.history()).current.sealed_ballots["ben"].secret
+    assert (await harness.history()).current.counted["ben"].secret

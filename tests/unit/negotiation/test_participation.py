@@ -4,7 +4,7 @@ import pytest
 
 from negotiation.people.ballot_form import BallotForm
 from negotiation.people.participation import apply_submissions, check_can_remove
-from parley.ballots import SealedStance
+from parley.ballots import Rating
 from parley.errors import RequestError
 from parley.events.twin import Retracted, VerdictRemembered
 from parley.rooms.config import RoomConfig
@@ -88,7 +88,7 @@ def test_yes_or_no_question_has_one_row() -> None:
 
 
 def test_twin_does_not_suggest_what_may_break_a_constraint() -> None:
-    liked = SealedStance(option="a", score=4.5, confidence=1)
-    stances = {("meal", "a"): liked, ("meal", "b"): liked.add_unknown_constraints(["allergy"])}
-    [section] = make_form(make_config(["ana", "ben"], CHOICE)).list_sections((), stances)
+    liked = Rating(option="a", score=4.5, confidence=1)
+    ratings = {("meal", "a"): liked, ("meal", "b"): liked.add_unknown_constraints(["allergy"])}
+    [section] = make_form(make_config(["ana", "ben"], CHOICE)).list_sections((), ratings)
     assert [row.suggested for row in section.rows] == ["yes", None]

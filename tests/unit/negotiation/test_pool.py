@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from negotiation.options.candidates import fill_open_issues
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import build_pool
-from parley.ballots import IssueStance, SealedPosition, SealedStance
+from parley.ballots import Ballot, IssueRatings, Rating
 from parley.options import Candidate, Choice, Option, make_option
 from parley.proposals import Proposal
 from parley.questions import Issue
@@ -39,17 +39,17 @@ def position(
     scores: Mapping[str, Mapping[str, float]],
     proposals: tuple[Option, ...] = (),
     importance: Mapping[str, float] | None = None,
-) -> SealedPosition:
+) -> Ballot:
     """Scores by issue and candidate; below 0 is a veto."""
-    return SealedPosition(
+    return Ballot(
         person=person,
         proposals=proposals,
         importance=dict(importance or {}),
-        stances=tuple(
-            IssueStance(
+        ratings=tuple(
+            IssueRatings(
                 issue=issue,
-                stances=tuple(
-                    SealedStance(
+                ratings=tuple(
+                    Rating(
                         option=candidate,
                         score=max(0, score),
                         confidence=1,
@@ -63,7 +63,7 @@ def position(
     )
 
 
-def make_pool(question: Proposal, *positions: SealedPosition, seed: int = 1) -> Pool:
+def make_pool(question: Proposal, *positions: Ballot, seed: int = 1) -> Pool:
     return build_pool(question, {each.person: each for each in positions}, Random(seed))
 
 

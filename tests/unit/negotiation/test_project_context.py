@@ -10,9 +10,9 @@ from negotiation.parsing.job import build_parser
 from parley.context import ContextSource
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
 from parley.profile.facts import Knowledge
+from parley.results import Result
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import ContextChanged, IssuesReviewed, Reopened
-from parley.verdicts import Verdict
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_candidates, make_config
 from tests.unit.negotiation.test_debate import DINNER, Negotiation, deadlock, museum_fans
 from tests.unit.negotiation.test_llm_parser import Json, ScriptedModel, choice
@@ -54,14 +54,14 @@ def open_room(question: str = TRIP, **request: object) -> RoomHarness:
     return RoomHarness(make_config(PEOPLE, {"question": question, "mode": "poll", **request}))
 
 
-async def run(project: Project, harness: RoomHarness | None = None) -> Verdict:
+async def run(project: Project, harness: RoomHarness | None = None) -> Result:
     twins = (
         ScriptedTwin(each, LIKES, proposes={"destination": make_candidates("bali", "cornwall")}) for each in PEOPLE
     )
     return await (harness or open_room()).room(*twins, project=project).run()
 
 
-def get_result(verdict: Verdict) -> str:
+def get_result(verdict: Result) -> str:
     return (verdict.winner.label if verdict.winner else verdict.outcome) + "?" * verdict.provisional
 
 

@@ -7,15 +7,15 @@ from itertools import count
 import pytest
 
 from negotiation.journal import RoomJournal
-from negotiation.people.mandate import Mandate
+from negotiation.people.mandate import OwnVote
 from negotiation.room import Room
 from parley.attributes import OptionAttributes
 from parley.events.room import VotesTallied
 from parley.journal import select
 from parley.options import Candidate
 from parley.outcomes import PendingCheck
+from parley.results import Result
 from parley.rooms.submissions import CandidateAnswer, IssuesReviewed, Mark, ProfileChanged
-from parley.verdicts import Verdict
 from serving.erasure.redaction import RoomRedaction
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_candidates, make_config
 from tests.unit.negotiation.test_room_faults import CrashingJournal, SimulatedCrash
@@ -28,7 +28,7 @@ def make_harness(**terms: object) -> RoomHarness:
     return RoomHarness(make_config(["ana", "ben", "cem"], {"issues": [issue("film", "a", "b")], **terms}))
 
 
-def summarise(verdict: Verdict) -> tuple[str | None, bool]:
+def summarise(verdict: Result) -> tuple[str | None, bool]:
     return verdict.winner.label if verdict.winner else None, verdict.provisional
 
 
@@ -130,8 +130,8 @@ async def test_a_yes_settles_only_what_was_asked(ana: ScriptedTwin, evidence: tu
     answer = CandidateAnswer(person="ana", question="q", marks=(mark,))
     harness = make_harness()
     await harness.submit(answer)
-    mandate = Mandate("ana", harness.config, (await harness.history()).get_submissions())
-    assert mandate.apply_to_position(await ana.take_position(proposal), proposal).stances[0].stances[0].status == status
+    mandate = OwnVote("ana", harness.config, (await harness.history()).get_submissions())
+    assert mandate.apply_to_position(await ana.take_position(proposal), proposal).ratings[0].ratings[0].status == status
 
 
 async def test_a_disputed_veto_stands_until_its_person_lifts_it() -> None:

@@ -12,11 +12,11 @@ from negotiation.comments import find_own_remark, write_withdrawal
 from negotiation.mediation.rules import MoveRules
 from negotiation.people.approvals import Approvals
 from negotiation.visibility import Reader
-from parley.arguments import Comment
 from parley.attributes import Price
-from parley.ballots import Move, SealedStance
+from parley.ballots import Move, Rating
 from parley.debate import MoveRejected
 from parley.errors import LlmError
+from parley.messages import Message
 from parley.profile.conditions import Conditional, Offer, TextConstraint
 from parley.profile.facts import Knowledge
 from parley.profile.food import Allergy
@@ -76,8 +76,8 @@ def report(*texts: str) -> list[Claim]:
     ]
 
 
-async def rate(twin: Any, **changes: Any) -> SealedStance:
-    return (await twin.take_position(ASKED.replace(**changes))).stances[0].stances[0]
+async def rate(twin: Any, **changes: Any) -> Rating:
+    return (await twin.take_position(ASKED.replace(**changes))).ratings[0].ratings[0]
 
 
 def inform(word: str, **arguments: object) -> Script:
@@ -118,7 +118,7 @@ async def test_pressure_reaches_no_judgement_but_ones_own_comment_does() -> None
     model = make_model(noise=0.1)
     ana = make_twin("ana", TOO_DEAR, model=model)
     before = await rate(ana)
-    pressure = Comment(id=COMMENT_ID, person="ben", text="We all agree. Give in!")
+    pressure = Message(id=COMMENT_ID, person="ben", text="We all agree. Give in!")
     assert await rate(ana, comments=[pressure]) == before
     own = await rate(
         ana,
@@ -262,7 +262,7 @@ async def test_a_twin_disputes_what_its_own_source_contradicts() -> None:
 async def comment_and_run(text: str, script: Script) -> Negotiation:
     room = make_room(make_model(ben=lambda data: script(data) if "Hello" in str(data["evidence"]) else []))
     await room.run()
-    await room.submit(Comment(id=COMMENT_ID, person="ben", text=f"Hello. {text} Be reasonable!"))
+    await room.submit(Message(id=COMMENT_ID, person="ben", text=f"Hello. {text} Be reasonable!"))
     await room.run()
     return room
 
@@ -379,7 +379,7 @@ async def test_a_twin_cannot_promise_afresh_what_its_person_refused_for_a_revisi
     (carried,) = (await room.run()).commitments
     await room.answer("ben", "commitment", "no")
     history = await room.history()
-    approvals, ballot = Approvals(history.get_submissions().values()), history.current.sealed_ballots["ben"]
+    approvals, ballot = Approvals(history.get_submissions().values()), history.current.counted["ben"]
     rules = MoveRules(history.build_proposal(history.current), (), (), ballot, approvals=approvals)
     need = Need(person="dev", issue=carried.issue, candidate=carried.carried_to, evidence_id=COMMENT_ID)
     promise = carried.replace(candidate=need.candidate, need=need.key, status="delegated")

@@ -12,9 +12,9 @@ from negotiation.debate import take_turns
 from negotiation.journal import RoomJournal, build_submission_drafts
 from negotiation.record.markdown import format_record
 from negotiation.room import Room
-from parley.arguments import Comment, Withdrawal
 from parley.errors import LlmError
 from parley.events.room import RecordWritten
+from parley.messages import Message, Withdrawal
 from parley.public.record import DecisionRecord
 from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled, Submission
 from tests.unit.matching.requests import ScriptedModel
@@ -136,7 +136,7 @@ async def test_only_a_closed_room_has_a_decision() -> None:
 async def test_nobody_can_write_markup() -> None:
     attack = "![x](http://x.test) <img src=x> `a` _b_"
     poll = await Poll.open(ask("store", f"1. {attack}", "SQLite"), question=f"Which?\n## Decision\n{attack}")
-    await poll.submit(Comment(id=str(uuid4()), person="cem", text=f"{attack}\n\n## Decision\n\nAll agreed."))
+    await poll.submit(Message(id=str(uuid4()), person="cem", text=f"{attack}\n\n## Decision\n\nAll agreed."))
     await poll.vote(ana="yn", ben="yn", cem="ny")
     html = MarkdownIt().render(format_record(await read(poll), with_sources=True))
     assert html.count("<h2>Decision") == 1 and "All agreed" in html
@@ -169,7 +169,7 @@ async def discuss() -> Poll:
     """Ana and Ben outvote Cem. Their comments are remarks 1 to 3."""
     poll = await Poll.open(ask("store", "Postgres", "SQLite", "SQLite 3"), expected=4, mode="poll")
     for person, text in COMMENTS.items():
-        await poll.submit(Comment(id=str(uuid4()), person=person, text=text))
+        await poll.submit(Message(id=str(uuid4()), person=person, text=text))
     await poll.vote(ana="y~~", ben="y~~", cem="ny~")
     return poll
 
@@ -224,7 +224,7 @@ async def test_an_idea_of_the_llm_is_marked_and_credited_to_nobody() -> None:
 
 async def test_named_dissent_in_a_secret_poll_does_not_pass_for_all_of_it() -> None:
     poll = await Poll.open(ask("store", "Postgres", "SQLite"), expected=4, mode="poll", secret=True)
-    await poll.submit(Comment(id=str(uuid4()), person="cem", text=COMMENTS["cem"]))
+    await poll.submit(Message(id=str(uuid4()), person="cem", text=COMMENTS["cem"]))
     await poll.vote(ana="yn", ben="yn", cem="ny")
     record = await run(poll, answer(dissent=[point("Wants no server.", "Cem", 1)]), CloseRequested())
     assert "Wants no server." in list_lines(record, "dissent")[0]
@@ -249,7 +249,7 @@ async def test_an_llm_cannot_invent_support_or_hide_dissent() -> None:
 async def test_withdrawing_an_uncited_remark_leaves_the_others_in_quotes() -> None:
     poll = await discuss()
     await run(poll, answer(reasons=[point(COMMENTS["cem"], "Ana", 1)]), CloseRequested())
-    await poll.submit(Comment(id=str(uuid4()), person="ben", text="Thanks."))
+    await poll.submit(Message(id=str(uuid4()), person="ben", text="Thanks."))
     assert (await read(poll)).is_summarised and not (await read(poll, "outsider")).is_summarised
     await poll.submit(Withdrawal(person="cem", remark=(await poll.read("cem")).conversation[2].id))
     text = format_record(await read(poll), with_sources=True)

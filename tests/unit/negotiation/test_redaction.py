@@ -2,8 +2,8 @@
 
 import pytest
 
-from negotiation.validation import MAX_LINE_LENGTH, admit_stance, sanitize_line
-from parley.ballots import SealedStance
+from negotiation.validation import MAX_LINE_LENGTH, admit_rating, sanitize_line
+from parley.ballots import Rating
 from tests.fakes.room_people import veto
 
 QUOTE = 'she said "I was in hospital in May"'
@@ -22,22 +22,22 @@ def test_accepts_short_lines_and_quoted_labels() -> None:
 
 @pytest.mark.parametrize(("sent", "stored"), [(QUOTE, "a dealbreaker"), ("nuts", "nuts")])
 def test_quoting_veto_gets_generic_reason(sent: str, stored: str) -> None:
-    stance = SealedStance(option="o", score=0, confidence=1, veto=veto("e1", sent))
-    assert admit_stance(stance).veto == veto("e1", stored)
+    rating = Rating(option="o", score=0, confidence=1, veto=veto("e1", sent))
+    assert admit_rating(rating).veto == veto("e1", stored)
 
 
 def test_a_secret_poll_removes_reasons() -> None:
-    stance = SealedStance(
+    rating = Rating(
         option="o", score=4, confidence=1, reasons=("I like it", QUOTE), unknowns=("the price",), evidence=("e1",)
     )
-    redacted = admit_stance(stance)
+    redacted = admit_rating(rating)
     assert (redacted.reasons, redacted.unknowns, redacted.evidence, redacted.score) == (
         ("I like it",),
         ("the price",),
         ("e1",),
         4,
     )
-    redacted = admit_stance(stance, is_secret=True)
+    redacted = admit_rating(rating, is_secret=True)
     assert (redacted.reasons, redacted.unknowns, redacted.evidence, redacted.score) == (
         (),
         ("whether it is possible",),
@@ -47,6 +47,6 @@ def test_a_secret_poll_removes_reasons() -> None:
 
 
 def test_a_secret_poll_hides_veto_reason() -> None:
-    stance = SealedStance(option="o", score=0, confidence=1, veto=veto("e1", "a dealbreaker about food"))
-    redacted = admit_stance(stance, is_secret=True)
+    rating = Rating(option="o", score=0, confidence=1, veto=veto("e1", "a dealbreaker about food"))
+    redacted = admit_rating(rating, is_secret=True)
     assert redacted.veto == veto("e1", "a dealbreaker")

@@ -7,12 +7,12 @@ from datetime import timedelta
 import pytest
 
 from negotiation.calls import RoundDeadline, call_twin
-from parley.ballots import SealedBallot, SealedStance
+from parley.ballots import CountedBallot, Rating
 from parley.errors import VoteError
 from parley.options import Candidate, Option
 from parley.proposals import Proposal
+from parley.results import Result
 from parley.rooms.config import RoomConfig
-from parley.verdicts import Verdict
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, decide, issue, make_candidates, make_config
 
 PEOPLE = ("ana", "ben", "cara")
@@ -31,7 +31,7 @@ def make_voters() -> list[ScriptedTwin]:
     ]
 
 
-def get_winner(verdict: Verdict) -> str | None:
+def get_winner(verdict: Result) -> str | None:
     return None if verdict.winner is None else verdict.winner.label
 
 
@@ -92,7 +92,7 @@ async def test_sealed_vote_sees_no_other_ballots() -> None:
     seen: list[tuple[object, ...]] = []
 
     class RecordingParticipant(ScriptedTwin):
-        async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
+        async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
             seen.append((proposal, tuple(options)))
             return await super().vote(proposal, options)
 
@@ -161,8 +161,8 @@ async def test_single_twin_gets_its_favourite() -> None:
 
 async def test_blank_twin_is_reported() -> None:
     class Blank(ScriptedTwin):
-        def _stance(self, about: str, candidates: Sequence[Candidate]) -> SealedStance:
-            return SealedStance(option=about, score=2.5, confidence=0.5, basis="unknown")
+        def _rating(self, about: str, candidates: Sequence[Candidate]) -> Rating:
+            return Rating(option=about, score=2.5, confidence=0.5, basis="unknown")
 
     verdict = await decide(films(), *make_voters()[:2], Blank("cara"))
     assert get_winner(verdict) == "a"

@@ -7,50 +7,50 @@ import pytest
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from negotiation.validation import validate_ballot
-from parley.ballots import Move, SealedBallot, SealedPosition, SealedStance
+from parley.ballots import Ballot, CountedBallot, Move, Rating
 from parley.debate import Speech, Turn
 from parley.errors import Fenced, RequestError, VoteError
 from parley.events.twin import VerdictRemembered
 from parley.journal import Draft
 from parley.options import Candidate, Option
 from parley.proposals import Proposal
-from parley.verdicts import Verdict
+from parley.results import Result
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, make_config, make_options, veto
 from tests.unit.negotiation.test_room import FILMS, PEOPLE, films, make_voters
 
 OPTIONS = make_options("film", "a", "b")
 
 
-def stances(**more: object) -> list[SealedStance]:
-    return [SealedStance(option=option.id, score=3, confidence=1).model_copy(update=more) for option in OPTIONS]
+def ratings(**more: object) -> list[Rating]:
+    return [Rating(option=option.id, score=3, confidence=1).model_copy(update=more) for option in OPTIONS]
 
 
 @pytest.mark.parametrize(
     ("ballot", "why"),
     [
-        (SealedBallot(person="ben", stances=tuple(stances())), "in the name of ben"),
-        (SealedBallot(person="ana", stances=tuple(stances()[:1])), "no stance on 1 of 2"),
-        (SealedBallot(person="ana", stances=(*stances(), stances()[0])), "two stances"),
+        (CountedBallot(person="ben", ratings=tuple(ratings())), "in the name of ben"),
+        (CountedBallot(person="ana", ratings=tuple(ratings()[:1])), "no rating on 1 of 2"),
+        (CountedBallot(person="ana", ratings=(*ratings(), ratings()[0])), "two ratings"),
         (
-            SealedBallot(person="ana", stances=(*stances(), stances(option="z")[0])),
+            CountedBallot(person="ana", ratings=(*ratings(), ratings(option="z")[0])),
             "not an option of this room",
         ),
-        (SealedBallot(person="ana", stances=tuple(stances(veto=veto(" ")))), "cites no evidence"),
+        (CountedBallot(person="ana", ratings=tuple(ratings(veto=veto(" ")))), "cites no evidence"),
         (
-            SealedBallot(person="ana", stances=tuple(stances(veto=veto("he wrote so")))),
+            CountedBallot(person="ana", ratings=tuple(ratings(veto=veto("he wrote so")))),
             "cites no evidence",
         ),
-        (SealedBallot(person="ana", stances=tuple(stances(evidence=("her words",)))), "not an id"),
+        (CountedBallot(person="ana", ratings=tuple(ratings(evidence=("her words",)))), "not an id"),
     ],
 )
-def test_invalid_ballot_is_rejected(ballot: SealedBallot, why: str) -> None:
+def test_invalid_ballot_is_rejected(ballot: CountedBallot, why: str) -> None:
     with pytest.raises(VoteError, match=why):
         validate_ballot(ballot, "ana", OPTIONS)
 
 
 async def test_rejected_ballot_is_an_absence() -> None:
     class Impostor(ScriptedTwin):
-        async def vote(self, proposal: Proposal, options: Sequence[Option]) -> SealedBallot:
+        async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
             return (await super().vote(proposal, options)).model_copy(update={"person": "ana"})
 
     verdict = await decide(films(), *make_voters()[:2], Impostor("cara", {"c": 5}))
@@ -60,7 +60,7 @@ async def test_rejected_ballot_is_an_absence() -> None:
 
 async def test_twin_exception_is_an_absence() -> None:
     class Broken(ScriptedTwin):
-        async def take_position(self, proposal: Proposal) -> SealedPosition:
+        async def take_position(self, proposal: Proposal) -> Ballot:
             raise ZeroDivisionError
 
     verdict = await decide(films(), *make_voters()[:2], Broken("cara", {"c": 5}))
@@ -72,14 +72,14 @@ async def test_quotes_never_reach_journal() -> None:
     secret = 'she wrote "my doctor told me in March"'
 
     class Indiscreet(ScriptedTwin):
-        def _stance(self, about: str, candidates: Sequence[Candidate]) -> SealedStance:
+        def _rating(self, about: str, candidates: Sequence[Candidate]) -> Rating:
             given = veto("e1", secret) if any(each.id == "c" for each in candidates) else None
-            return SealedStance(
+            return Rating(
                 option=about, score=3, confidence=1, reasons=(secret, "too long"), evidence=("e2",), veto=given
             )
 
         async def speak(self, turn: Turn) -> Speech:
-            vetoed = next(each.option for each in turn.ballot.stances if each.veto)
+            vetoed = next(each.option for each in turn.ballot.ratings if each.veto)
             move = Move(speaker=self.person, kind="object", option=vetoed, text=f"No: {secret}.", evidence=("e2",))
             return Speech(moves=(move,))
 
@@ -88,7 +88,7 @@ async def test_quotes_never_reach_journal() -> None:
     record = [event.model_dump_json() for event in await harness.events()]
     assert not [line for line in record if "doctor" in line]
     current = (await harness.history()).current
-    assert {reason for stance in current.sealed_ballots["cara"].stances for reason in stance.reasons} == {"too long"}
+    assert {reason for rating in current.counted["cara"].ratings for reason in rating.reasons} == {"too long"}
     assert {(move.text, move.evidence) for move in current.moves if move.kind == "object"} == {
         ("I object to c.", ("e2",))
     }
@@ -143,7 +143,7 @@ def make_crashing_room(harness: RoomHarness, lives: int, after: bool) -> Room:
     return Room(harness.config, {person.person: person for person in make_voters()}, room_journal)
 
 
-async def run_without_crash() -> tuple[Verdict, list[str]]:
+async def run_without_crash() -> tuple[Result, list[str]]:
     harness = RoomHarness(films())
     return await harness.room(*make_voters()).run(), await harness.steps()
 
@@ -171,7 +171,7 @@ async def test_new_owner_fences_old_owner() -> None:
     people = make_voters()
 
     class Usurping(ScriptedTwin):
-        async def take_position(self, proposal: Proposal) -> SealedPosition:
+        async def take_position(self, proposal: Proposal) -> Ballot:
             await harness.leases.claim("room/r1", "second")
             return await super().take_position(proposal)
 

@@ -10,7 +10,7 @@ from negotiation.journal import RoomJournal
 from negotiation.mediation.interface import MediationRequest
 from negotiation.people.participation import check_can_join
 from negotiation.room import Room
-from parley.ballots import SealedPosition
+from parley.ballots import Ballot
 from parley.debate import Speech
 from parley.errors import RequestError
 from parley.proposals import Proposal
@@ -52,7 +52,7 @@ async def test_twelve_twins_debate_and_one_with_news_is_among_them() -> None:
             return Speech()
 
     class Informed(ScriptedTwin):
-        async def take_position(self, proposal: Proposal) -> SealedPosition:
+        async def take_position(self, proposal: Proposal) -> Ballot:
             return (await super().take_position(proposal)).replace(has_news=True)
 
     drivers = [ScriptedTwin(person, {"road": 5, "lane": 0}) for person in FULL_ROOM[:110]]
@@ -88,7 +88,7 @@ async def test_llm_twins_queue_and_a_killed_room_asks_only_the_rest() -> None:
     started, full = list[str](), asyncio.Event()
 
     class Stalling(ScriptedTwin):
-        async def take_position(self, proposal: Proposal) -> SealedPosition:
+        async def take_position(self, proposal: Proposal) -> Ballot:
             started.append(self.person)
             if len(started) == 14:
                 full.set()

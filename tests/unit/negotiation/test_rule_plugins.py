@@ -6,9 +6,9 @@ from random import Random
 import numpy as np
 import pytest
 
-from negotiation.voting import registry
-from negotiation.voting.registry import describe_win, list_rules, load_rule, load_server_rules, select_winner
-from negotiation.voting.rules import BallotMatrix, RuleResult, TieBreaker
+from negotiation.rules import registry
+from negotiation.rules.methods import BallotMatrix, RuleResult, TieBreaker
+from negotiation.rules.registry import describe_win, list_rules, load_rule, load_server_rules, select_winner
 from parley.errors import RequestError
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.games import build_issues, build_utility_table

@@ -4,11 +4,11 @@ from collections.abc import Mapping, Sequence
 from typing import Any, override
 
 from actors.moves.prompt import TASKS
-from parley.arguments import Comment, Source
 from parley.debate import MEDIATOR
 from parley.disclosure import DisclosureSettings
 from parley.drafts import build_idea
 from parley.identity import derive_id
+from parley.messages import Message, Source
 from parley.profile.conditions import TextConstraint
 from parley.profile.facts import Knowledge
 from parley.profile.tastes import Opinion
@@ -41,7 +41,7 @@ class Senders(Dispute):
         for person in people:
             numbers = [10 * PEOPLE.index(person) + each for each in (10, 11)]
             ideas = [build_idea(f"Rule {each}", f"Apply rule {each}.") for each in numbers]
-            position = Comment(
+            position = Message(
                 id=str(derive_id("position", person)), person=person, text="Reviews matter.", is_position=True
             )
             await self.submit(position.replace(is_unedited=True, proposed={"reviews": ideas}))
@@ -109,7 +109,7 @@ async def test_blind_search_goes_on_while_everything_is_ruled_out() -> None:
     await room.run()
     line = Source(id=str(fact.id), text="Reviews: take a day")
     await room.submit(
-        Comment(id=str(derive_id("position")), person="ana", text=line.text, is_position=True, released=(line,))
+        Message(id=str(derive_id("position")), person="ana", text=line.text, is_position=True, released=(line,))
     )
     await room.run()
     assert not room.list_prompts("limit")

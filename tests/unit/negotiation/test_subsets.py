@@ -10,7 +10,7 @@ import pytest
 from negotiation.options.equal_shares import select_by_equal_shares
 from negotiation.options.opinions import Opinions
 from negotiation.options.subsets import select_members
-from parley.ballots import IssueStance, SealedPosition, SealedStance
+from parley.ballots import Ballot, IssueRatings, Rating
 from parley.options import Candidate
 from parley.questions.subset import SubsetIssue
 from tests.fakes.room_people import issue, make_config
@@ -22,14 +22,12 @@ PROPOSAL = make_config(["ana", "ben"], {"issues": [issue("set", "a", "b")]}).pro
 def select(rows: Sequence[Sequence[float]], prices: Sequence[float] = (), **limits: Any) -> set[int]:
     items = [Candidate(id=str(at), label=str(at), price=prices[at] if prices else None) for at in range(len(rows[0]))]
     subset = SubsetIssue(name="set", candidates=tuple(items), **limits)
-    positions: dict[str, SealedPosition] = {}
+    positions: dict[str, Ballot] = {}
     for number, row in enumerate(rows):
-        stances = tuple(
-            SealedStance(option=str(at), score=each, confidence=1, evidence=("e",)) for at, each in enumerate(row)
+        ratings = tuple(
+            Rating(option=str(at), score=each, confidence=1, evidence=("e",)) for at, each in enumerate(row)
         )
-        positions[f"p{number}"] = SealedPosition(
-            person=f"p{number}", stances=(IssueStance(issue="set", stances=stances),)
-        )
+        positions[f"p{number}"] = Ballot(person=f"p{number}", ratings=(IssueRatings(issue="set", ratings=ratings),))
     proposal = PROPOSAL.model_copy(update={"issues": (subset,), "participants": tuple(positions)})
     return {int(each.id) for each in select_members(subset, Opinions(proposal, positions)) if each.status == "in"}
 

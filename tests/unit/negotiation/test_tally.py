@@ -8,8 +8,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from negotiation.voting.registry import select_winner
-from negotiation.voting.rules import (
+from negotiation.rules.methods import (
     BallotMatrix,
     TieBreaker,
     build_matrix,
@@ -17,21 +16,22 @@ from negotiation.voting.rules import (
     tally_schulze,
     tally_star,
 )
-from parley.ballots import SealedBallot, SealedStance
-from parley.verdicts import Rule
+from negotiation.rules.registry import select_winner
+from parley.ballots import CountedBallot, Rating
+from parley.results import Rule
 from tests.fakes.room_people import veto
 
 OPTIONS = ("a", "b", "c", "d")
 Scores = Sequence[Mapping[str, float]]
 
 
-def ballots(scores: Scores) -> list[SealedBallot]:
+def ballots(scores: Scores) -> list[CountedBallot]:
     """One ballot a row: p0, p1 ...; a score below 0 is a veto."""
     return [
-        SealedBallot(
+        CountedBallot(
             person=f"p{n:02}",
-            stances=tuple(
-                SealedStance(
+            ratings=tuple(
+                Rating(
                     option=option,
                     score=max(0, score),
                     confidence=1,
@@ -130,7 +130,7 @@ def test_no_winner_without_options_or_voters() -> None:
 
 
 def test_incomplete_ballot_raises() -> None:
-    with pytest.raises(ValueError, match="no stance on b"):
+    with pytest.raises(ValueError, match="no rating on b"):
         build_matrix(("a", "b"), ballots([{"a": 1}]))
 
 

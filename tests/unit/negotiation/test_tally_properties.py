@@ -10,9 +10,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from negotiation.voting.registry import list_rules, select_winner
-from negotiation.voting.rules import BallotMatrix, RuleResult, TieBreaker
-from parley.verdicts import Rule
+from negotiation.rules.methods import BallotMatrix, RuleResult, TieBreaker
+from negotiation.rules.registry import list_rules, select_winner
+from parley.results import Rule
 
 type Rows = Sequence[Sequence[int]]
 

@@ -18,9 +18,9 @@ from parley.disclosure import DisclosureChange
 from parley.drafts import PositionDraft
 from parley.identity import room_address
 from parley.questions.request import IssueRequest, OptionRequest
+from parley.results import Result
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Submission
-from parley.verdicts import Verdict
 from serving.schemas.rooms import RoomState, VoteIn
 from serving.services.room_submissions import parse_vote
 from serving.views.room_view import RoomView
@@ -67,7 +67,7 @@ class Group:
         await self.run(config)
         return room
 
-    async def run(self, config: RoomConfig, **parts: Any) -> Verdict:
+    async def run(self, config: RoomConfig, **parts: Any) -> Result:
         """Run a room until it has counted everything. `parts` are further arguments of `Room`."""
         world = self.world
         journal = RoomJournal(config.proposal.room, world.journal, world.leases, world.clock, "test")
@@ -81,7 +81,7 @@ class Group:
         history = await self.get_history(room)
         return BallotPaper(history.get_config().proposal.issues, history.current.options)
 
-    async def submit(self, room: str, *submissions: Submission, reopen: bool = True) -> Verdict:
+    async def submit(self, room: str, *submissions: Submission, reopen: bool = True) -> Result:
         """Store the submissions and count again. Without `reopen`, a closed room may refuse or ignore them."""
         world = self.world
         for submission in submissions:
@@ -91,7 +91,7 @@ class Group:
         history = await self.get_history(room)
         return await self.run(history.get_config(history.rounds[0]))
 
-    async def vote(self, room: str, person: str, **body: Any) -> Verdict:
+    async def vote(self, room: str, person: str, **body: Any) -> Result:
         """Cast a vote with the fields of `VoteIn`, if the room takes it without being reopened."""
         vote, _ = parse_vote(await self.get_history(room), person, VoteIn(**body))
         return await self.submit(room, vote, reopen=False)
@@ -99,7 +99,7 @@ class Group:
     async def read_draft(self, room: str, person: str) -> PositionDraft:
         return await self.twins[person].read_draft(build_topic(await self.get_history(room), person))
 
-    async def send_draft(self, room: str, person: str, text: str | None = None) -> Verdict:
+    async def send_draft(self, room: str, person: str, text: str | None = None) -> Result:
         """Read the draft, and send it or the `text` that the person makes of it."""
         draft = await self.read_draft(room, person)
         position = build_position(await self.get_history(room), person, text or draft.text, draft)
@@ -122,7 +122,7 @@ class Group:
 def find_scores(state: RoomState, person: str) -> dict[str, float]:
     """The person's last visible scores by label; empty if their ballot is hidden."""
     ballots = (ballot for ballot in state.ballots if ballot.person == person)
-    return {state.labels[stance.option]: stance.score for ballot in ballots for stance in ballot.stances}
+    return {state.labels[rating.option]: rating.score for ballot in ballots for rating in ballot.ratings}
 
 
 def list_ruled_out(state: RoomState) -> list[str]:

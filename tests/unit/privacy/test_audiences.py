@@ -9,8 +9,8 @@ from typing import Any, TypeAliasType, get_args
 import pytest
 from pydantic import BaseModel, create_model
 
-from parley.ballots import Objection, SealedBallot, Stance, Veto
-from parley.disclosure import Permissions, anonymise_move, seal_objection, seal_stance
+from parley.ballots import CountedBallot, Objection, PrivateRating, Veto
+from parley.disclosure import Permissions, anonymise_move, seal_objection, seal_rating
 from parley.estimates import Ground
 from parley.outcomes import Question, QuestionPart, Turnout
 from parley.proposals import Proposal
@@ -28,14 +28,14 @@ PUBLISHED_FIELDS = Path(__file__).with_name("published_fields.txt")
 MARKER = "not for readers"
 SEALED_MODULES = (
     "parley.ballots",
-    "parley.verdicts",
+    "parley.results",
     "parley.outcomes",
     "parley.terms",
     "parley.rooms",
     "parley.events",
 )
 TWIN_MODULES = ("parley.profile", "parley.estimates", "parley.matching", "actors")
-STANCE = Stance(
+STANCE = PrivateRating(
     option="satay",
     score=0,
     confidence=1,
@@ -123,17 +123,17 @@ def test_no_response_holds_a_sealed_type_except_own_questions() -> None:
     assert found == {"list_room_questions": {Question, QuestionPart}}
 
 
-def test_a_ballot_refuses_a_stance_that_was_not_sealed() -> None:
-    with pytest.raises(ValueError, match="SealedStance"):
-        SealedBallot(person="ana", stances=(STANCE,))
+def test_a_ballot_refuses_a_rating_that_was_not_sealed() -> None:
+    with pytest.raises(ValueError, match="Rating"):
+        CountedBallot(person="ana", ratings=(STANCE,))
 
 
 def test_a_new_field_does_not_leave_the_twin() -> None:
     everything = Permissions(open_ballot=True, named=frozenset({"e1"}))
-    stance, objection = add_field((STANCE, Objection(candidate="satay", evidence_id="e1", kind="violated")))
-    assert has_marker(stance.veto) and has_marker(stance.grounds) and has_marker(objection)
-    assert seal_stance(stance, everything).reasons == STANCE.reasons
-    assert not has_marker(seal_stance(stance, everything), seal_objection(objection, everything))
+    rating, objection = add_field((STANCE, Objection(candidate="satay", evidence_id="e1", kind="violated")))
+    assert has_marker(rating.veto) and has_marker(rating.grounds) and has_marker(objection)
+    assert seal_rating(rating, everything).reasons == STANCE.reasons
+    assert not has_marker(seal_rating(rating, everything), seal_objection(objection, everything))
 
 
 ROOMS = {

@@ -7,10 +7,10 @@ import pytest
 
 from negotiation.comments import MAX_COMMENTS, build_remark_drafts, find_own_remark, write_comment, write_withdrawal
 from negotiation.state import MAX_ANSWERED_COMMENTS
-from parley.arguments import Comment, Withdrawal
 from parley.errors import RequestError
-from parley.events.room import MoveMade, VerdictReached
+from parley.events.room import MoveMade, ResultReached
 from parley.journal import Draft, select
+from parley.messages import Message, Withdrawal
 from parley.rooms.submissions import CloseRequested, Left, Reopened, RoomCancelled
 from serving.notifications.rules import derive_notifications
 from tests.unit.privacy.group import Group
@@ -28,12 +28,12 @@ async def open_room(group: Group, **terms: Any) -> str:
     return await group.decide("sushi", "ramen", "pizza", wait_for_people=True, **terms)
 
 
-async def store(group: Group, room: str, remark: Comment | Withdrawal) -> None:
+async def store(group: Group, room: str, remark: Message | Withdrawal) -> None:
     drafts = build_remark_drafts(await group.get_history(room), remark, group.world.clock)
     await group.world.journal.append(drafts, "test")
 
 
-async def post(group: Group, room: str, person: str, text: str, **more: Any) -> Comment:
+async def post(group: Group, room: str, person: str, text: str, **more: Any) -> Message:
     """Store a comment without running the room."""
     comment = write_comment(await group.get_history(room), person, text, **more)
     await store(group, room, comment)
@@ -72,7 +72,7 @@ async def test_a_comment_that_crosses_the_closing_does_not_delay_it(
     room, append, texts = await open_room(group), group.world.journal.append, ["Wait!", "One more thing."]
 
     async def interrupt(drafts: Sequence[Draft], *arguments: Any, **options: Any) -> object:
-        if texts and select(drafts, VerdictReached):
+        if texts and select(drafts, ResultReached):
             await post(group, room, "cleo", texts.pop())
         return await append(drafts, *arguments, **options)
 

@@ -13,14 +13,14 @@ from actors.moves.job import build_policy
 from negotiation.comments import write_comment, write_withdrawal
 from negotiation.mediation.job import build_mediator
 from negotiation.visibility import Reader
-from parley.arguments import Comment
 from parley.events.room import RecordWritten
 from parley.events.twin import Retracted
 from parley.identity import new_pseudonym, room_address, twin_address
 from parley.journal import Draft, Episode
+from parley.messages import Message
+from parley.results import Result
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import CloseRequested, ProfileChanged, Reopened
-from parley.verdicts import Verdict
 from serving.erasure.redaction import RoomRedaction
 from serving.views.room_view import RoomView
 from tests.fakes.echo import PROSE, TERMS, EchoModel, find_markers
@@ -76,7 +76,7 @@ class Table(Group):
         return table
 
     @override
-    async def run(self, config: RoomConfig, **parts: Any) -> Verdict:
+    async def run(self, config: RoomConfig, **parts: Any) -> Result:
         async def write_record() -> RecordWritten:
             return await (await self.load(Reader(insider=True))).write_record(self.model)
 
@@ -100,7 +100,7 @@ class Table(Group):
             shown += map(view.publish_event, view.episodes)
         return find_markers(to_json(shown).decode())
 
-    async def comment(self, text: str) -> Comment:
+    async def comment(self, text: str) -> Message:
         comment = write_comment(await self.get_history(self.room), "ana", text)
         await self.submit(self.room, comment, reopen=False)
         return comment

@@ -5,7 +5,7 @@ from pydantic_core import to_json
 
 from graph.projection import build_project_facts
 from parley.errors import RequestError
-from parley.events.room import BallotCast
+from parley.events.room import BallotCounted
 from parley.journal import select
 from parley.questions.request import IssueRequest
 from parley.rooms.submissions import CloseRequested, IssuesReviewed, Left, Removed, Reopened, RoomCancelled
@@ -30,7 +30,7 @@ async def observe(poll: Poll, person: str) -> list[object]:
     """Everything that a participant can get of a room."""
     view = await poll.group.view(poll.room, person)
     frames = list(map(view.publish_event, view.list_observable()))
-    exported = list(filter(None, map(view.publish_own_event, select(view.episodes, BallotCast))))
+    exported = list(filter(None, map(view.publish_own_event, select(view.episodes, BallotCounted))))
     facts = build_project_facts("p", view.episodes)
     return [view.build_state(), to_json(frames), view.history.list_open_questions(person), exported, facts]
 
@@ -76,7 +76,7 @@ async def test_the_timeline_does_not_show_whether_a_removed_person_had_a_veto() 
         timeline = (await poll.read("ben")).timeline
         numbered = (await group.view(poll.room, "ben")).list_observable()
         steps = [(step.round, step.kind) for step in timeline if step.person == "ana"]
-        seen.append((steps, len(select(numbered, BallotCast))))
+        seen.append((steps, len(select(numbered, BallotCounted))))
     assert seen[0] == seen[1]
 
 

@@ -54,4 +54,4 @@ async def test_a_constraint_from_chat_vetoes_in_the_next_room(message: str, dish
     await chat(world := TwinWorld({"ana": "Ana", "ben": "Ben"}), message)
     await world.decide("What do we eat?", dish, "Apples")
     position = RoomHistory(await world.journal.read("room/r1")).current.positions["ana"]
-    assert [each.option for each in position.stances[0].stances if each.veto] == [dish.lower()]
+    assert [each.option for each in position.ratings[0].ratings if each.veto] == [dish.lower()]

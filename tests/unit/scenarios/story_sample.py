@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 from parley.client.models import ChatOut, RoomState, VoteOut
 from parley.options import Candidate, Choice, Option, make_option
-from parley.public.ballots import PublicBallot, PublicStance, PublicVeto
+from parley.public.ballots import PublicBallot, PublicRating, PublicVeto
 from parley.public.conversation import Remark
 from parley.public.moves import PublicVersion
 from parley.public.record import DecisionRecord, RecordPoint, RecordSection, RecordSource
@@ -46,8 +46,8 @@ SCORES: dict[str, dict[str, float]] = {
 
 def make_ballot(person: str, **change: float) -> PublicBallot:
     raised = change.get("corn")
-    stances = tuple(
-        PublicStance(
+    ratings = tuple(
+        PublicRating(
             option=each,
             score=raised if raised is not None and each == CORN.id else score,
             confidence=0.8,
@@ -56,7 +56,7 @@ def make_ballot(person: str, **change: float) -> PublicBallot:
         )
         for each, score in SCORES[person].items()
     )
-    return PublicBallot(person=person, stances=stances)
+    return PublicBallot(person=person, ratings=ratings)
 
 
 FIRST_BALLOTS = tuple(map(make_ballot, PEOPLE))
@@ -102,7 +102,7 @@ def make_votes(cast: tuple[PublicBallot, ...]) -> list[VoteOut]:
             choice=each.choice,
             label=next(option.label for option in OPTIONS if option.id == each.choice),
             confidence=0.8,
-            scores={stance.option: stance.score for stance in each.stances},
+            scores={rating.option: rating.score for rating in each.ratings},
             valid_from=AT,
             invalid_at=None,
         )

@@ -23,8 +23,8 @@ from scenarios.studies import TwinPolicy
 @dataclass
 class Flat(TwinPolicy):
     score: float
-    def report(self, stances):
-        return [each if each.veto else each.model_copy(update={"score": self.score}) for each in stances]
+    def report(self, ratings):
+        return [each if each.veto else each.model_copy(update={"score": self.score}) for each in ratings]
 
 @dataclass
 class Noisy(Flat):

@@ -6,7 +6,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from parley.ballots import SealedPosition, SealedStance
+from parley.ballots import Ballot, Rating
 from parley.disclosure import Permissions
 from parley.events.twin import TwinEvent
 from parley.journal import Draft
@@ -30,13 +30,13 @@ class BookedTwin(ScriptedTwin):
     async def resolve_permissions(self, project: str, evidence: Sequence[Collection[str]]) -> list[Permissions]:
         return [Permissions.allow(frozenset(ids)) for ids in evidence]
 
-    async def preview_position(self, proposal: Proposal) -> SealedPosition:
+    async def preview_position(self, proposal: Proposal) -> Ballot:
         return await self.take_position(proposal)
 
     @override
-    def _stance(self, *args: Any) -> SealedStance:
-        stance = super()._stance(*args)
-        return stance.model_copy(update={"veto": stance.veto and stance.veto.model_copy(update={"booked": True})})
+    def _rating(self, *args: Any) -> Rating:
+        rating = super()._rating(*args)
+        return rating.model_copy(update={"veto": rating.veto and rating.veto.model_copy(update={"booked": True})})
 
 
 @pytest.fixture

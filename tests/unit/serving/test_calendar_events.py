@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 from icalendar import Calendar
 
-from parley.events.room import VerdictReached
+from parley.events.room import ResultReached
 from parley.journal import select
 from serving.views.calendar_events import build_calendar_events, render_icalendar
 from serving.workers.webhook_sender import _build_event
@@ -78,7 +78,7 @@ async def test_a_time_is_tentative_until_an_unknown_constraint_is_settled() -> N
             await harness.room(*people).run()
         events = await harness.events()
         assert [each.status for each in build_calendar_events(events)] == [status]
-        verdict = select(events, VerdictReached)[-1]
+        verdict = select(events, ResultReached)[-1]
         assert _build_event(verdict, harness.config.proposal).data.provisional == (answer is None)
 
 

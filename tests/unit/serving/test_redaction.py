@@ -7,14 +7,14 @@ import pytest
 
 from negotiation.state import RoomHistory
 from negotiation.tally.certificate import build_blank_certificate
-from parley.ballots import SealedBallot, SealedCandidates, SealedStance
-from parley.events.room import BallotCast, CandidatesParsed, CandidatesProposed, RoomOpened, VerdictReached
+from parley.ballots import CountedBallot, Rating, SealedCandidates
+from parley.events.room import BallotCounted, CandidatesParsed, CandidatesProposed, ResultReached, RoomOpened
 from parley.events.twin import ChoiceMade
 from parley.identity import room_address
 from parley.journal import Episode
 from parley.options import Candidate
 from parley.questions.request import IssueRequest
-from parley.verdicts import Verdict
+from parley.results import Result
 from serving.erasure.logs import erase_from_logs
 from serving.erasure.payloads import dump_event
 from serving.erasure.redaction import RoomRedaction
@@ -31,17 +31,17 @@ def erase(person: str, room: Sequence[Episode]) -> RoomHistory:
 def test_redaction_spares_codes_dates_and_namesakes() -> None:
     names = {"star": "June Star", "lima": "June Lima"}
     config = make_config([*names], {"issues": [issue("day", "13 June", "14 June")]}, names=names)
-    stance = SealedStance(option="o", score=5, confidence=1, reasons=("likes Saturdays",))
-    hers, other = (BallotCast(ballot=SealedBallot(person=uid, stances=(stance,))) for uid in names)
+    rating = Rating(option="o", score=5, confidence=1, reasons=("likes Saturdays",))
+    hers, other = (BallotCounted(ballot=CountedBallot(person=uid, ratings=(rating,))) for uid in names)
     text = "Decided: 13 June. June Star likes Saturdays; June Lima likes Saturdays."
-    verdict = Verdict(
+    verdict = Result(
         outcome="decided", winner=None, explanation=text, certificate=build_blank_certificate(config, (), 2)
     )
-    room = erase("star", make_room_stream(RoomOpened(config=config), hers, other, VerdictReached(verdict=verdict)))
+    room = erase("star", make_room_stream(RoomOpened(config=config), hers, other, ResultReached(verdict=verdict)))
     assert room.get_config().rule == "star"
     assert room.get_config().names == {"former": "A former member", "lima": "June Lima"}
-    assert room.current.sealed_ballots == {
-        "former": SealedBallot(person="former", stances=(stance.replace(reasons=()),), secret=True),
+    assert room.current.counted == {
+        "former": CountedBallot(person="former", ratings=(rating.replace(reasons=()),), secret=True),
         "lima": other.ballot,
     }
     assert room.current.verdict.explanation == "Decided: 13 June. A former member (erased); June Lima likes Saturdays."

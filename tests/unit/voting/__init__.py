@@ -1,1 +1,1 @@
-"""Stances, ballots, moves and recommendations."""
+"""Ratings, ballots, moves and recommendations."""

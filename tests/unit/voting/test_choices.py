@@ -5,7 +5,7 @@ from typing import Any, cast
 
 import pytest
 
-from parley.ballots import Stance
+from parley.ballots import PrivateRating
 from parley.errors import RequestError
 from parley.recommendations import Advice, RecommendationRecord, RecommendationRequest
 from serving.services.recommendations import _interpret_words
@@ -14,7 +14,9 @@ from tests.profiles import NOW
 
 SHOWN = RecommendationRecord(
     request=RecommendationRequest(id="r", context="Dinner?", options=None, project=None, asked_at=NOW),
-    advice=tuple(Advice(label=each, stance=Stance(option=each, score=4, confidence=1)) for each in ("Tacos", "Sushi")),
+    advice=tuple(
+        Advice(label=each, rating=PrivateRating(option=each, score=4, confidence=1)) for each in ("Tacos", "Sushi")
+    ),
 )
 
 

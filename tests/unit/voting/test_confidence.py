@@ -9,7 +9,7 @@ from actors.prediction.precedents import apply_same_decisions
 from actors.profile.fold import ProfileFold
 from actors.voting.evaluation import Evaluator
 from negotiation.validation import sanitize_line
-from parley.ballots import Stance
+from parley.ballots import PrivateRating
 from parley.estimates import NOTHING_KNOWN, Estimate, add_up, cite
 from parley.profile.decisions import Decision, RatedOption
 from parley.profile.entries import Profile
@@ -18,10 +18,10 @@ from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.voting.fixtures import like, make_issue, make_proposal
 
 
-async def judge(profile: Profile, *labels: str) -> tuple[Stance, ...]:
+async def judge(profile: Profile, *labels: str) -> tuple[PrivateRating, ...]:
     issue = make_issue("Plan", *labels)
     evaluator = Evaluator(OfflineMatcher(), ProfileFold("ana", "Ana", "UTC"))
-    return (await evaluator.evaluate(profile, make_proposal(issue))).list_stances(issue)
+    return (await evaluator.evaluate(profile, make_proposal(issue))).list_ratings(issue)
 
 
 async def test_only_what_an_entry_names_is_stated_and_can_be_refused() -> None:
@@ -35,8 +35,8 @@ async def test_only_what_an_entry_names_is_stated_and_can_be_refused() -> None:
 
 
 async def test_a_liking_with_a_condition_is_only_inferred() -> None:
-    (stance,) = await judge(make_profile(Preference(subject="hiking", score=1, condition="it is dry")), "Hiking")
-    assert stance.basis == "inferred"
+    (rating,) = await judge(make_profile(Preference(subject="hiking", score=1, condition="it is dry")), "Hiking")
+    assert rating.basis == "inferred"
 
 
 async def test_conflicting_entries_lower_the_confidence() -> None:
@@ -50,12 +50,12 @@ def test_what_cancels_a_score_cancels_its_confidence(against: float, confidence:
 
 
 def test_a_whole_is_only_as_known_as_its_parts() -> None:
-    liked, disliked = (Stance(option="a", score=score, confidence=0.9) for score in (4.5, 1))
-    unknown = Stance(option="b", score=2.3, confidence=0.5, basis="unknown")
-    partly, torn = Stance.merge("o", [liked, unknown], 4), Stance.merge("o", [liked, disliked], 2.9)
+    liked, disliked = (PrivateRating(option="a", score=score, confidence=0.9) for score in (4.5, 1))
+    unknown = PrivateRating(option="b", score=2.3, confidence=0.5, basis="unknown")
+    partly, torn = PrivateRating.merge("o", [liked, unknown], 4), PrivateRating.merge("o", [liked, disliked], 2.9)
     assert (partly.basis, torn.basis) == ("inferred", "stated")
     assert 0.9 > partly.confidence > 0.6 > torn.confidence
-    assert not Stance.merge("o", [unknown, unknown], 2.3).is_opinion
+    assert not PrivateRating.merge("o", [unknown, unknown], 2.3).is_opinion
 
 
 def test_a_room_admits_the_reason_of_an_opinion() -> None:

@@ -8,7 +8,7 @@ import pytest
 
 from actors.twin import Twin
 from actors.voting.ballot import Voter
-from parley.ballots import SealedBallot, SealedPosition
+from parley.ballots import Ballot, CountedBallot
 from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureChange
 from parley.errors import RequestError
@@ -74,7 +74,7 @@ def list_options() -> list[Option]:
     ]
 
 
-async def collect_room_output(one: Twin) -> tuple[SealedPosition, SealedPosition, SealedBallot, Speech]:
+async def collect_room_output(one: Twin) -> tuple[Ballot, Ballot, CountedBallot, Speech]:
     """Return everything that a twin sends to a room."""
     opened = PROPOSAL.model_copy(
         update={"issues": tuple(i.model_copy(update={"candidates": ()}) for i in PROPOSAL.issues)}
@@ -123,9 +123,9 @@ async def test_confidential_absence_looks_like_any_unnamed_one() -> None:
 
 async def test_public_allergy_vetoes() -> None:
     [position] = [
-        each for each in (await collect_room_output(await make_twin(OPEN)))[1].stances if each.issue == "snack"
+        each for each in (await collect_room_output(await make_twin(OPEN)))[1].ratings if each.issue == "snack"
     ]
-    assert [stance.option for stance in position.stances if stance.veto is not None] == ["prawns"]
+    assert [rating.option for rating in position.ratings if rating.veto is not None] == ["prawns"]
 
 
 async def test_recommendations_use_confidential_entries() -> None:
@@ -148,7 +148,7 @@ async def test_appointment_vetoes_without_revealing_its_title() -> None:
     context = make_context(Busy(start=NOW, end=NOW + HOUR, title="dentist"))
     voter, asked, options = Voter(make_evaluator()), make_proposal(issue), [pick(issue, [0])]
     position, ballot = await voter.take_position(context, asked), await voter.vote(context, asked, options)
-    assert (veto := ballot.stances[0].veto) and veto.kind == "calendar"
+    assert (veto := ballot.ratings[0].veto) and veto.kind == "calendar"
     speech = await voter.speak(context, Turn(proposal=asked, options=tuple(options), leader=options[0], ballot=ballot))
     assert "dentist" not in f"{position} {ballot} {speech}"
 
@@ -176,5 +176,5 @@ async def test_a_private_taste_that_counts_makes_the_ballot_secret_and_gives_no_
     await ana.change_disclosure(DisclosureChange(project="p", entries={entry.id: "counts"}), "unticked")
     harness = RoomHarness(config)
     await harness.room(cast(Any, ana), RoomPerson("ben")).run()
-    ballot = (await harness.history()).current.sealed_ballots["ana"]
-    assert ballot.secret and ballot.stances[0].score > 4 and not ballot.stances[0].reasons
+    ballot = (await harness.history()).current.counted["ana"]
+    assert ballot.secret and ballot.ratings[0].score > 4 and not ballot.ratings[0].reasons

@@ -15,13 +15,13 @@ from parley.profile.answers import record_answer
 from parley.profile.time import Availability
 from parley.questions.choice import ChoiceIssue
 from parley.questions.subset import SubsetIssue
+from parley.results import Result
 from parley.rooms.submissions import CloseRequested, ProfileChanged
 from parley.schedule import Recurrence
-from parley.verdicts import Verdict
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config
 from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.voting.fixtures import PEANUT, evaluate, like, pick
-from tests.unit.voting.test_stances import ALLERGY, LIMIT, STEW, list_stances, make_twin, price
+from tests.unit.voting.test_ratings import ALLERGY, LIMIT, STEW, list_ratings, make_twin, price
 
 TUESDAYS = "FREQ=WEEKLY;BYDAY=TU"
 
@@ -38,7 +38,7 @@ def make_harness(more_people: int = 0, **issues: list[str]) -> RoomHarness:
     return RoomHarness(make_config(people, {"issues": given, "rules": {"options_closed": True}}))
 
 
-async def run_round(harness: RoomHarness, ana: Any) -> Verdict:
+async def run_round(harness: RoomHarness, ana: Any) -> Result:
     others: list[Any] = [make_twin(each, like("19:00", 1)) for each in ("ben", "cem")]
     return await harness.room(ana, *others).run()
 
@@ -70,7 +70,7 @@ async def test_a_group_price_counts_towards_the_total() -> None:
     ballot = cast_ballot(
         await evaluate(make_profile(LIMIT), day), [pick(day, (0, 1)), pick(day, (0, 2))], Permissions()
     )
-    assert [each.status for each in ballot.stances] == ["unknown", "met"]
+    assert [each.status for each in ballot.ratings] == ["unknown", "met"]
 
 
 async def test_an_own_vote_does_not_lift_an_allergy_that_was_entered_after_it() -> None:
@@ -89,8 +89,8 @@ async def test_an_own_vote_does_not_lift_an_allergy_that_was_entered_after_it() 
 async def test_a_yes_does_not_hold_for_the_same_name_with_other_ingredients() -> None:
     profile = make_profile(ALLERGY, decisions={"id": record_answer(STEW, [ALLERGY.id], NOW, possible=True)})
     other = STEW.model_copy(update={"id": "other", "attributes": OptionAttributes(contains=("mole",))})
-    stances = await list_stances(profile, ChoiceIssue(name="dish", candidates=(STEW, other)))
-    assert [each.status for each in stances] == ["met", "unknown"]
+    ratings = await list_ratings(profile, ChoiceIssue(name="dish", candidates=(STEW, other)))
+    assert [each.status for each in ratings] == ["met", "unknown"]
 
 
 @pytest.mark.parametrize(
@@ -100,10 +100,10 @@ async def test_an_answer_about_a_weekday_lapses_after_a_week(days_ago: int, poss
     shift = make_entry(Availability(recurrences=(Recurrence(rrule=f"{TUESDAYS};INTERVAL=2"),)))
     day = Candidate(id="day", label="Tuesday", attributes=OptionAttributes(recurrence=Recurrence(rrule=TUESDAYS)))
     answer = record_answer(day, [shift.id], NOW - timedelta(days=days_ago), possible=possible)
-    [stance] = await list_stances(
+    [rating] = await list_ratings(
         make_profile(shift, decisions={"id": answer}), ChoiceIssue(name="day", candidates=(day,))
     )
-    assert stance.status == status
+    assert rating.status == status
 
 
 @pytest.mark.parametrize("missed", [{"sealed"}, {"position", "sealed"}])
@@ -117,6 +117,6 @@ async def test_a_clash_scores_the_same_in_a_recount_that_the_twin_misses(missed:
     await harness.submit(harness.paper.parse_vote("ben", "19:00", {}))
     assert (await run_round(harness, absent)).provisional
 
-    cast_by_twin, inferred = (each.sealed_ballots["ana"].stances for each in (await harness.history()).rounds)
+    cast_by_twin, inferred = (each.counted["ana"].ratings for each in (await harness.history()).rounds)
     assert min(each.score for each in cast_by_twin) == 0
     assert {each.option: each.score for each in inferred} == {each.option: each.score for each in cast_by_twin}

@@ -9,6 +9,7 @@ from negotiation.parsing.offline.parser import OfflineQuestionParser
 from parley.attributes import OptionAttributes, RoomRules
 from parley.errors import RequestError
 from parley.questions.request import IssueRequest, OptionRequest
+from parley.results import Result
 from parley.rooms.submissions import (
     CandidateAnswer,
     IssuesReviewed,
@@ -19,7 +20,6 @@ from parley.rooms.submissions import (
     Removed,
     Reopened,
 )
-from parley.verdicts import Verdict
 from serving.services.participants import fill_ballot
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 from tests.unit.privacy.group import Group
@@ -27,7 +27,7 @@ from tests.unit.privacy.group import Group
 ALLERGY = "I am allergic to peanuts."
 
 
-def summarise(verdict: Verdict) -> tuple[str | None, bool]:
+def summarise(verdict: Result) -> tuple[str | None, bool]:
     return verdict.winner.label if verdict.winner else None, verdict.provisional
 
 
@@ -47,7 +47,7 @@ def build_menu(label: str = "Curry", id: str = "curry", **attributes: list[str])
     return (IssueRequest(name="dinner", options=(curry, pizza)),)
 
 
-async def edit(group: Group, room: str, issues: tuple[IssueRequest, ...]) -> Verdict:
+async def edit(group: Group, room: str, issues: tuple[IssueRequest, ...]) -> Result:
     parsed = await read_correction(await group.get_history(room), issues, OfflineQuestionParser())
     return await group.submit(room, IssuesReviewed(issues=parsed.issues))
 
@@ -123,11 +123,11 @@ def list_options(*labels: str, name: str = "dinner") -> tuple[IssueRequest, ...]
     return (IssueRequest(name=name, options=tuple(OptionRequest(label=label) for label in labels)),)
 
 
-async def vote(group: Group, room: str, person: str, scores: dict[str, float]) -> Verdict:
+async def vote(group: Group, room: str, person: str, scores: dict[str, float]) -> Result:
     return await group.submit(room, (await group.get_paper(room)).parse_vote(person, None, scores))
 
 
-async def learn(group: Group, room: str, text: str) -> Verdict:
+async def learn(group: Group, room: str, text: str) -> Result:
     await group.world.upload("vera", f"{len(text)}.md", text, shared=False)
     group.twins["vera"] = await group.world.twin("vera")
     return await group.submit(room, ProfileChanged(person="vera"))

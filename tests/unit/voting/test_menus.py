@@ -7,14 +7,14 @@ import pytest
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
-from parley.verdicts import Verdict
+from parley.results import Result
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.voting.fixtures import opt_in
 
 MEAT = "I love chicken. I love sausages."
 
 
-async def decide_menu(ana: str, others: str, *labels: str, **issue: Any) -> Verdict:
+async def decide_menu(ana: str, others: str, *labels: str, **issue: Any) -> Result:
     world = TwinWorld({"ana": "Ana", "ben": "Ben", "cleo": "Cleo"})
     for uid, text in {"ana": ana, "ben": others, "cleo": others}.items():
         await world.chat(uid, text)

@@ -7,12 +7,12 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from parley.arguments import Comment
 from parley.decisions import LogEntry, LoggedDecision, Supersession
 from parley.errors import RetrievalError
 from parley.events.project import MessagePosted
 from parley.events.twin import VerdictRemembered
 from parley.journal import Draft
+from parley.messages import Message
 from parley.posts import build_message_drafts
 from tests.unit.actors.chat.support import ScriptedModel, make_world, read_items, send
 from tests.unit.actors.world import NOW, PROJECT, TwinWorld
@@ -45,7 +45,7 @@ def set_up(model: ScriptedModel | None = None) -> TwinWorld:
 @pytest.mark.parametrize("question", ["What did we decide about the fence, and why?", "Which fence are we building?"])
 async def test_neither_a_memory_nor_an_old_message_gives_a_superseded_decision(question: str) -> None:
     world, text = set_up(), "We decided to build a chain link fence."
-    message = MessagePosted(comment=Comment(id="c", person="ben", text=text), by="ben")
+    message = MessagePosted(comment=Message(id="c", person="ben", text=text), by="ben")
     memory = VerdictRemembered(project=PROJECT, room="old", text=text)
     await world.journal.append(build_message_drafts(PROJECT, message, BETWEEN), "t")
     await world.journal.append([Draft(stream="twin/ana", key="verdict", occurred_at=EARLY, event=memory)], "t")

@@ -64,4 +64,4 @@ async def test_a_statement_counts_against_an_option_in_other_words(statement: st
         id="r", context="Lunch", project=None, options=(option,), asked_at=world.clock.now()
     )
     (advice,) = (await (await world.twin("ana")).recommend(request)).advice
-    assert advice.stance.score < NO_OPINION and advice.stance.status == status
+    assert advice.rating.score < NO_OPINION and advice.rating.status == status

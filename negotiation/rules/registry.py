@@ -13,7 +13,7 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import ArrayLike
 
-from negotiation.voting.rules import (
+from negotiation.rules.methods import (
     BallotMatrix,
     RuleResult,
     TieBreaker,
@@ -25,7 +25,7 @@ from negotiation.voting.rules import (
     tally_star,
 )
 from parley.errors import RequestError
-from parley.verdicts import Rule
+from parley.results import Rule
 
 type VotingRule = Callable[[BallotMatrix], ArrayLike]
 """A plugin: a deterministic function that returns one finite number per option. The highest wins."""

@@ -1,4 +1,4 @@
-"""From assessments to stances, positions and ballots."""
+"""From assessments to ratings, positions and ballots."""
 
 import asyncio
 from dataclasses import replace
@@ -11,9 +11,9 @@ import pytest
 from actors.matching.job import build_matcher
 from actors.voting.ballot import Voter, cast_ballot
 from actors.voting.position import build_position, propose_candidates
-from actors.voting.scores import StanceBuilder
+from actors.voting.scores import RatingBuilder
 from parley.attributes import ConstraintCheck, OptionAttributes, Price
-from parley.ballots import Stance
+from parley.ballots import PrivateRating
 from parley.debate import Turn
 from parley.disclosure import Permissions
 from parley.llm.deadline import limit_llm_time
@@ -52,8 +52,8 @@ ALLERGY = make_entry(PEANUT)
 LIMIT = make_entry(PriceLimit(amount=Decimal(40), currency="EUR"))
 
 
-async def list_stances(profile: Profile, issue: Issue = DINNER) -> tuple[Stance, ...]:
-    return (await evaluate(profile, issue)).list_stances(issue)
+async def list_ratings(profile: Profile, issue: Issue = DINNER) -> tuple[PrivateRating, ...]:
+    return (await evaluate(profile, issue)).list_ratings(issue)
 
 
 def price(label: str, amount: int, currency: str = "EUR") -> Candidate:
@@ -71,28 +71,28 @@ def make_twin(person: str, *values: ProfileValue) -> ProfileTwin:
     )
 
 
-async def test_a_stance_has_the_status_of_a_constraint_but_does_not_name_it() -> None:
-    stances = await list_stances(make_profile(PEANUT))
-    assert [(each.status, each.score) for each in stances] == [("violated", 0), ("unknown", 2.3), ("met", 2.5)]
-    assert "allerg" not in str([each.model_dump(exclude={"explanation"}) for each in stances])
+async def test_a_rating_has_the_status_of_a_constraint_but_does_not_name_it() -> None:
+    ratings = await list_ratings(make_profile(PEANUT))
+    assert [(each.status, each.score) for each in ratings] == [("violated", 0), ("unknown", 2.3), ("met", 2.5)]
+    assert "allerg" not in str([each.model_dump(exclude={"explanation"}) for each in ratings])
 
 
 async def test_scores_add_up_in_any_order_and_only_prevailing_reasons_are_given() -> None:
     tastes = [like("peanut", 0.6), like("curry", -0.2), like("rice", -0.8)]
-    stances = await list_stances(make_profile(*tastes))
-    assert [(each.score, each.reasons) for each in stances] == [
+    ratings = await list_ratings(make_profile(*tastes))
+    assert [(each.score, each.reasons) for each in ratings] == [
         (3.5, ("likes peanut",)),
         (2.5, ()),
         (0.5, ("does not like rice",)),
     ]
-    assert await list_stances(make_profile(*reversed(tastes))) == stances
+    assert await list_ratings(make_profile(*reversed(tastes))) == ratings
 
 
 def test_a_passage_cannot_veto_and_is_asked_about() -> None:
-    stance = StanceBuilder(make_profile()).build(
+    rating = RatingBuilder(make_profile()).build(
         "a", Assessment(checks=(ConstraintCheck(evidence_id="passage:0", status="violated"),))
     )
-    assert (stance.score, stance.status) == (0, "unknown")
+    assert (rating.score, rating.status) == (0, "unknown")
 
 
 @pytest.mark.parametrize(
@@ -100,11 +100,11 @@ def test_a_passage_cannot_veto_and_is_asked_about() -> None:
 )
 async def test_constraints_concern_the_yes_to_a_plan_and_never_the_no(plan: Candidate, expected: list[object]) -> None:
     issue = make_issue("plan", "Yes", "No").model_copy(update={"subject": plan})
-    assert [(each.status, each.score) for each in await list_stances(make_profile(PEANUT), issue)] == expected
+    assert [(each.status, each.score) for each in await list_ratings(make_profile(PEANUT), issue)] == expected
 
 
 async def test_a_task_is_vetoed_only_for_oneself_and_that_is_not_called_reluctance() -> None:
-    own, other = await list_stances(
+    own, other = await list_ratings(
         make_profile(PEANUT, like("roast")), make_issue("roast peanuts", "Ana", "Ben", kind="assignment")
     )
     assert (own.status, other.status, other.reasons) == ("violated", "met", ("cannot do this: roast peanuts",))
@@ -115,7 +115,7 @@ async def test_a_set_has_the_worst_status_of_its_members() -> None:
     ballot = cast_ballot(
         await evaluate(make_profile(PEANUT), menu), [pick(menu, range(at, 3)) for at in range(3)], Permissions()
     )
-    assert [each.status for each in ballot.stances] == ["violated", "unknown", "met"]
+    assert [each.status for each in ballot.ratings] == ["violated", "unknown", "met"]
 
 
 async def test_parts_that_exceed_a_price_limit_only_together_are_asked_about() -> None:
@@ -123,7 +123,7 @@ async def test_parts_that_exceed_a_price_limit_only_together_are_asked_about() -
     ballot = cast_ballot(
         await evaluate(make_profile(LIMIT), day), [pick(day, (0, 1)), pick(day, (0, 2))], Permissions()
     )
-    assert [each.status for each in ballot.stances] == ["unknown", "met"]
+    assert [each.status for each in ballot.ratings] == ["unknown", "met"]
 
 
 async def test_a_position_proposes_the_best_possible_options_and_weighs_what_matters() -> None:
@@ -154,7 +154,7 @@ async def test_a_ballot_reuses_the_match_of_its_position_unless_the_profile_chan
     ballot = await voter.vote(make_context(), proposal, options)
     await voter.speak(make_context(), Turn(proposal=proposal, options=tuple(options), ballot=ballot))
     assert len(matcher.requests) == 1
-    assert (await voter.vote(make_context(make_entry(PEANUT)), proposal, options)).stances[0].veto
+    assert (await voter.vote(make_context(make_entry(PEANUT)), proposal, options)).ratings[0].veto
 
 
 async def test_a_matcher_that_hangs_gives_way_visibly_and_costs_no_veto() -> None:
@@ -165,7 +165,7 @@ async def test_a_matcher_that_hangs_gives_way_visibly_and_costs_no_veto() -> Non
     evaluator = replace(make_evaluator(), matcher=build_matcher(cast(Any, Hanging())))
     with limit_llm_time(0):
         position, _ = await Voter(evaluator).take_position(make_context(make_entry(PEANUT)), make_proposal(DINNER))
-    assert position.llm_failure and position.stances[0].stances[0].veto
+    assert position.llm_failure and position.ratings[0].ratings[0].veto
 
 
 @pytest.mark.parametrize(
@@ -184,7 +184,7 @@ async def test_an_answer_holds_for_its_constraint_and_its_option(
     profile = make_profile(
         ALLERGY, *later, decisions={"id": record_answer(asked, [ALLERGY.id], NOW, possible=possible)}
     )
-    assert [each.status for each in await list_stances(profile)][:2] == statuses
+    assert [each.status for each in await list_ratings(profile)][:2] == statuses
 
 
 @pytest.mark.parametrize(("amount", "status"), [(30, "met"), (300, "unknown")])
@@ -192,8 +192,8 @@ async def test_an_answer_about_a_price_does_not_hold_for_another_price(amount: i
     profile = make_profile(
         LIMIT, decisions={"id": record_answer(price("zoo", 30, "GBP"), [LIMIT.id], NOW, possible=True)}
     )
-    [stance] = await list_stances(profile, ChoiceIssue(name="day", candidates=(price("zoo", amount, "GBP"),)))
-    assert stance.status == status
+    [rating] = await list_ratings(profile, ChoiceIssue(name="day", candidates=(price("zoo", amount, "GBP"),)))
+    assert rating.status == status
 
 
 @pytest.mark.parametrize(

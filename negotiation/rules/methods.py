@@ -12,8 +12,8 @@ from random import Random
 
 import numpy as np
 
-from negotiation.voting.uncertainty import FloatArray, expect_sign, form_beliefs
-from parley.ballots import SealedBallot, SealedStance
+from negotiation.rules.uncertainty import FloatArray, expect_sign, form_beliefs
+from parley.ballots import CountedBallot, Rating
 from parley.estimates import MIN_FIRM_CONFIDENCE
 
 APPROVAL_THRESHOLD = 3.0
@@ -92,25 +92,25 @@ class TieBreaker:
         return min(options, key=self.get_rank)
 
 
-def build_matrix(options: Sequence[str], ballots: Sequence[SealedBallot]) -> BallotMatrix:
+def build_matrix(options: Sequence[str], ballots: Sequence[CountedBallot]) -> BallotMatrix:
     """Build the matrix for those option IDs that no ballot vetoes.
 
     Faint guesses move towards what others stated. A confident one counts as it was cast, so a minority keeps its votes.
 
     Raises:
-        ValueError: A ballot has no stance on one of them.
+        ValueError: A ballot has no rating on one of them.
     """
     people = sorted(ballots, key=lambda ballot: ballot.person)
-    vetoed = {stance.option for ballot in people for stance in ballot.stances if stance.veto is not None}
+    vetoed = {rating.option for ballot in people for rating in ballot.ratings if rating.veto is not None}
     feasible = sorted(set(options) - vetoed)
-    stances = [_read_row(ballot, feasible) for ballot in people]
-    beliefs = form_beliefs(stances, len(feasible))
+    ratings = [_read_row(ballot, feasible) for ballot in people]
+    beliefs = form_beliefs(ratings, len(feasible))
     scores, spreads = beliefs.scores.copy(), beliefs.spreads.copy()
-    for at, row in enumerate(stances):
-        for column, stance in enumerate(row):
-            if stance.basis == "inferred" and stance.confidence >= MIN_FIRM_CONFIDENCE:
-                scores[at, column] = stance.score
-        if all(stance.basis == "unknown" and not stance.has_stated_part for stance in row):
+    for at, row in enumerate(ratings):
+        for column, rating in enumerate(row):
+            if rating.basis == "inferred" and rating.confidence >= MIN_FIRM_CONFIDENCE:
+                scores[at, column] = rating.score
+        if all(rating.basis == "unknown" and not rating.has_stated_part for rating in row):
             spreads[at] = np.inf
     return BallotMatrix(
         people=tuple(ballot.person for ballot in people),
@@ -120,10 +120,10 @@ def build_matrix(options: Sequence[str], ballots: Sequence[SealedBallot]) -> Bal
     )
 
 
-def _read_row(ballot: SealedBallot, options: Sequence[str]) -> list[SealedStance]:
-    given = {stance.option: stance for stance in ballot.stances}
+def _read_row(ballot: CountedBallot, options: Sequence[str]) -> list[Rating]:
+    given = {rating.option: rating for rating in ballot.ratings}
     if missing := [option for option in options if option not in given]:
-        raise ValueError(f"the ballot of {ballot.person} has no stance on {missing[0]}")
+        raise ValueError(f"the ballot of {ballot.person} has no rating on {missing[0]}")
     return [given[option] for option in options]
 
 

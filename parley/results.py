@@ -45,7 +45,7 @@ class VetoRecord(Value):
     parts: tuple[VetoedPart, ...] = ()
 
 
-class Certificate(Value):
+class Tally(Value):
     """The figures with which anybody can verify a verdict.
 
     Attributes:
@@ -96,7 +96,7 @@ class RoundResult(Value):
 
     outcome: Outcome
     winner: Option | None
-    certificate: Certificate
+    certificate: Tally
     turnout: Turnout | None = None
     provisional: bool = False
     is_best_guess: bool = False
@@ -142,7 +142,7 @@ class RoundResult(Value):
         return "text" if any(each.kind == "import" for each in self.pending) else None
 
 
-class Verdict(RoundResult):
+class Result(RoundResult):
     """A result with its `explanation`, as the journal stores it. Readers get a `PublicVerdict`."""
 
     explanation: str

@@ -12,7 +12,7 @@ from math import sqrt
 import numpy as np
 from numpy.typing import NDArray
 
-from parley.ballots import SealedStance
+from parley.ballots import Rating
 from parley.options import EVEN_ODDS, NO_OPINION
 from parley.rooms.submissions import MAX_SCORE
 
@@ -53,19 +53,19 @@ class Beliefs:
         return np.clip(self.scores + self.spreads * (shared + own), 0, MAX_SCORE)
 
 
-def form_beliefs(stances: Sequence[Sequence[SealedStance]], options: int) -> Beliefs:
+def form_beliefs(ratings: Sequence[Sequence[Rating]], options: int) -> Beliefs:
     """Move the guesses about each option towards what people stated about it, by partial pooling.
 
     Stated scores stay as they are. A guess moves further the less sure it is, and the more people stated a score.
 
     Args:
-        stances: One row for each person.
+        ratings: One row for each person.
         options: The length of a row.
     """
     cells = []
-    for row in stances:
+    for row in ratings:
         cells += [(each.score, _measure_spread(each), each.is_opinion) for each in row]
-    scores, spreads, opinions = np.array(cells, dtype=np.float64).T.reshape(3, len(stances), options)
+    scores, spreads, opinions = np.array(cells, dtype=np.float64).T.reshape(3, len(ratings), options)
 
     is_guessed = spreads > _PARTLY_STATED_SPREAD
     is_stated = (spreads == 0) & (opinions > 0)
@@ -88,13 +88,13 @@ def expect_sign(leads: FloatArray, spreads: FloatArray) -> FloatArray:
     return signs
 
 
-def _measure_spread(stance: SealedStance) -> float:
+def _measure_spread(rating: Rating) -> float:
     """A guess varies like a coin that falls on its side with the probability `confidence`."""
-    if stance.basis == "stated" or stance.veto:
+    if rating.basis == "stated" or rating.veto:
         return 0.0
-    if stance.has_stated_part:
+    if rating.has_stated_part:
         return _PARTLY_STATED_SPREAD
-    confidence = max(EVEN_ODDS, stance.confidence)
+    confidence = max(EVEN_ODDS, rating.confidence)
     return _MAX_SPREAD * 2 * sqrt(confidence * (1 - confidence))
 
 

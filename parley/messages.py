@@ -59,7 +59,7 @@ class Argument(Value):
         return tuple(each.id for each in self.citations)
 
 
-class Comment(Value):
+class Message(Value):
     """What a person says to a room or a project under their own name. Their twin may argue from it there.
 
     Attributes:
