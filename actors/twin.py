@@ -11,6 +11,9 @@ from dataclasses import replace
 from functools import partial
 from typing import Self
 
+from parley.debate import Speech, Turn
+from parley.drafts import DraftTopic, PositionDraft
+
 from actors.briefing.inquiries import TwinAnswer, answer_inquiry
 from actors.briefing.members import MemberBrief, write_brief
 from actors.chat.conversation import TwinChat, build_answer_draft
@@ -48,9 +51,7 @@ from parley.answers import Answer
 from parley.ballots import Ballot, CountedBallot, SealedCandidates
 from parley.conflicts import ConflictCause, ConflictQuery
 from parley.cost import Cost, collect_costs
-from parley.debate import Speech, Turn
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, ListAddition, Permissions
-from parley.drafts import DraftTopic, PositionDraft
 from parley.errors import (
     LlmError,
     LlmRefusal,

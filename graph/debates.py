@@ -6,9 +6,10 @@ promise of help also get no speaker and no subject.
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from parley.debate import MEDIATOR
+
 from graph.ontology import Label, Relation, proposal, twin
 from parley.ballots import Move, ProposalVersion
-from parley.debate import MEDIATOR
 from parley.events.room import MoveMade, PoolBuilt, ProposalAmended, RoomOpened, RoundStarted
 from parley.identity import project_group
 from parley.journal import Episode, select

@@ -3,11 +3,12 @@
 from collections.abc import Iterator
 from uuid import uuid4
 
+from parley.debate import MEDIATOR
+
 from negotiation.changes_of_mind import derive_change_id
 from negotiation.journal import build_submission_drafts
 from negotiation.state import RoomHistory, RoundRecord
 from parley.ballots import Move
-from parley.debate import MEDIATOR
 from parley.errors import RequestError
 from parley.identity import derive_id
 from parley.journal import Draft

@@ -29,7 +29,6 @@ from parley.records import Value
 from parley.results import Rule
 from parley.rooms.config import (
     CONCURRENT_TWINS,
-    DEBATE_TOKENS,
     MAX_ASSIGNEES,
     MAX_PARTICIPANTS,
     WEEK_S,
@@ -47,7 +46,7 @@ _NAME = re.compile(r"(?:\w{1,2}\.|[\w'\u2019-]+)(?:,? (?:\w{1,2}\.|[\w'\u2019-]+
 """Up to five words; a dot only after an initial or a title: "Dr. Ana M. de Sousa"."""
 DEADLINE_S, LLM_DEADLINE_S = 600.0, 3600.0
 """The time for one count. With an LLM, it includes queueing behind other rooms under the provider's limits."""
-_CALLS_PER_TWIN = 4  # that may need an LLM: candidates, and positions on the first versions
+_CALLS_PER_TWIN = 4  # that may need an LLM: a position, a ballot and two checks
 
 
 class RoomRequest(RoomTerms):
@@ -68,6 +67,7 @@ class RoomRequest(RoomTerms):
     quorum: int | None = None
     deadline_s: float | None = None
     secret: bool = False
+    admits_guests: bool = False
 
 
 class RoomEnvironment(Value):
@@ -81,8 +81,6 @@ class RoomEnvironment(Value):
     description: str = ""
     answer_s: float = 30.0
     deadline_s: float = DEADLINE_S
-    speeches: int = 2
-    debate_tokens: int = DEBATE_TOKENS
     concurrent_twins: int = CONCURRENT_TWINS
     model: str | None = None  # the LLM's name; None in offline mode
 
@@ -119,14 +117,12 @@ def build_room_config(
         answer_s=environment.answer_s * _compute_time_factor(parsed.issues),
         deadline_s=_resolve_deadline(request, environment),
         seed=0 if request.seed is None else request.seed,
-        speeches=environment.speeches,
         model=environment.model,
         names=parse_request.participants,
         read_by="planner" if request.issues and not has_llm_failed else parsed.parsed_by,
         title=parsed.title,
         open_to_members=environment.names.keys() <= set(request.participants),
         has_fixed_quorum=request.quorum is not None,
-        debate_tokens=environment.debate_tokens,
         concurrent_twins=environment.concurrent_twins,
         unused=parsed.unused,
     )
@@ -161,6 +157,7 @@ def _make_proposal(
         hours={**(parsed.hours if has_tasks else {}), **request.hours},
         optional=request.optional,
         is_secret=request.secret,
+        admits_guests=request.admits_guests,
         rules=_merge_rules(parsed.rules, request.rules),
     )
     if request.topics is None:

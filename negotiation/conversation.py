@@ -3,10 +3,11 @@
 from collections.abc import Iterator, Mapping, Sequence
 from heapq import merge
 
+from parley.debate import MEDIATOR
+
 from negotiation.changes_of_mind import announce_changes
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader, Visibility
-from parley.debate import MEDIATOR
 from parley.messages import Message
 from parley.options import derive_option_id
 from parley.public.conversation import Remark, Wording

@@ -1,64 +1,311 @@
-"""The interface of a debate, and when it ends. `negotiation.group_chat` runs one with AutoGen."""
+"""What has been said in a room, and what of it still stands, as a pure function of its events.
 
-from collections.abc import Awaitable, Callable, Sequence
-from typing import Protocol
+A withdrawal hides what it names, and all that an LLM wrote from the room's words after that. No words are traced.
+"""
 
-from parley.ballots import Move
-from parley.debate import Speech, StopReason
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, field
+
+from parley.events.room import (
+    BallotCast,
+    PassEnded,
+    PassStarted,
+    PlanAdvised,
+    PositionWritten,
+    ResultReached,
+    RoundStarted,
+    Submitted,
+    TextDrafted,
+    TwinReplied,
+)
+from parley.journal import Episode
+from parley.messages import Message, Source, Withdrawal
+from parley.options import Candidate, Option
+from parley.rooms.debate import Opening, RedLine, SpeakingMode, Text
+from parley.rooms.submissions import CountRetried, GuestsAdmitted, NoteCorrected, PassRequested, Submission
+
+MAX_PASSES = 3
+"""After so many, only the organiser or the closing starts another."""
 
 
-class Debate(Protocol):
-    """The debate on one version of a proposal."""
+@dataclass
+class Contribution[Content]:
+    """Words that entered the room at a stream `version`, and were hidden at `hidden_at`, if ever.
+
+    Attributes:
+        person: For whom they speak. None for the mediator.
+        ids: The message, entries and posts that take them along when they are withdrawn.
+        is_own: The person chose the words.
+        is_derived: An LLM wrote them after reading the room.
+    """
+
+    content: Content
+    version: int
+    person: str | None = None
+    ids: Collection[str] = ()
+    is_own: bool = False
+    is_derived: bool = False
+    hidden_at: int | None = None
+
+    def stands_in(self, input_version: int, end: int) -> bool:
+        """Return whether a round counts it, given the versions of its last submission and of its last event."""
+        has_arrived = self.version <= (input_version if self.is_own else end)
+        return has_arrived and (self.hidden_at is None or self.hidden_at > input_version)
+
+
+@dataclass
+class Pass:
+    """How far a pass has come.
+
+    Attributes:
+        version: The stream version of its start.
+        checks: By person, the lines that their twin struck from the latest draft.
+    """
+
+    start: PassStarted
+    version: int
+    has_opened: set[str] = field(default_factory=set)
+    has_replied: set[str] = field(default_factory=set)
+    drafts: list[Text] = field(default_factory=list)
+    checks: dict[str, tuple[int, ...]] = field(default_factory=dict)
+    end: PassEnded | None = None
+
+
+class Debate:
+    """A room's words. Every list is oldest first, and includes what is hidden; the methods leave that out.
+
+    Attributes:
+        contributions: Those of all the other lists, and unchecked drafts.
+        unsent: The positions that twins have written and not posted.
+        quotes: What ballots on a plan may repeat.
+        openings: Each twin's latest, by person.
+        is_pass_wanted: Something since the start of the last pass calls for another.
+        has_unheard: A message has come since then.
+    """
+
+    def __init__(self) -> None:
+        self.passes: list[Pass] = []
+        self.contributions: list[Contribution] = []
+        self.messages: list[Contribution[Message]] = []
+        self.unsent: list[Contribution[Message]] = []
+        self.notes: list[Contribution[tuple[Source, ...]]] = []
+        self.quotes: list[Contribution[tuple[Source, ...]]] = []
+        self.texts: list[Contribution[Text]] = []
+        self.advice: list[Contribution[PlanAdvised]] = []
+        self.openings: dict[str, Opening] = {}
+        self.is_pass_wanted, self.has_unheard = True, False
+        self._adopted: list[Contribution[Option]] = []
+        self._withdrawn: set[str] = set()  # the IDs of messages
+        self._racing: list[tuple[int, Withdrawal | GuestsAdmitted]] = []  # unknown to writers who are still at work
 
     @property
-    def speakers(self) -> Sequence[str]:
-        """The IDs of two or more speakers."""
-        ...
+    def current(self) -> Pass | None:
+        """The latest pass."""
+        return self.passes[-1] if self.passes else None
 
     @property
-    def tokens_left(self) -> int:
-        """What remains of the token budget."""
-        ...
+    def running(self) -> Pass | None:
+        """The pass that has not ended."""
+        return self.current if self.current and self.current.end is None else None
 
     @property
-    def seconds_left(self) -> float:
-        """The time until the debate has to end."""
-        ...
+    def is_postponed(self) -> bool:
+        """Whether the latest pass waits for the LLM or for unread text."""
+        return bool(self.current and self.current.end and self.current.end.is_postponed)
 
     @property
-    def transcript(self) -> Sequence[Move]:
-        """The journaled moves. Anonymous ones have no speaker."""
-        ...
+    def passes_left(self) -> int:
+        """How many more passes participants can start."""
+        held = [each for each in self.passes if not (each.start.is_rewrite or (each.end and each.end.is_postponed))]
+        return max(0, MAX_PASSES - len(held))
 
-    def is_agreed(self) -> bool:
-        """Return whether everybody has accepted the same option."""
-        ...
+    def list_messages(self) -> list[Message]:
+        """Return the posted messages that stand, with one position for each person."""
+        latest = {each.person: each.content for each in self.messages if each.content.kind == "position"}
+        standing: dict[str, Message] = {}
+        for posted in sorted(self.messages, key=self._place):
+            message = posted.content
+            is_replaced = message.kind == "position" and not self._is_current(message, latest[message.person])
+            if posted.hidden_at is None and not is_replaced:
+                standing[message.id] = message
+        return list(standing.values())
 
-    def select_speaker(self) -> str | None:
-        """Return who speaks next, or None if nobody can have a new move."""
-        ...
+    def find_unsent(self, person: str) -> Message | None:
+        """Return the position that only the mediator reads until the person sends it."""
+        written = _find_latest(self.unsent, person)
+        if written is None or written.hidden_at or self.has_taken_over(person):
+            return None
+        return written.content if written.content == self.openings[person].position else None
 
-    async def take_turn(self, speaker: str, heard: Sequence[Move]) -> Speech:
-        """Call a speaker who has `heard` these moves, and return what its turn adds to the transcript."""
-        ...
+    def get_note(self, person: str) -> tuple[Source, ...]:
+        """Return a person's confidential note: their own correction, or else their twin's."""
+        note = _find_latest([each for each in self.notes if each.is_own], person) or _find_latest(self.notes, person)
+        return note.content if note and note.hidden_at is None else ()
+
+    def get_quotes(self, person: str) -> tuple[Source, ...]:
+        """Return what the review of a plan may repeat under a person's name."""
+        quotes = _find_latest(self.quotes, person)
+        return quotes.content if quotes and quotes.hidden_at is None else ()
+
+    def get_mode(self, person: str) -> SpeakingMode:
+        """Return how a twin took part in its latest pass."""
+        return self.openings[person].mode if person in self.openings else "only_vote"
+
+    def has_taken_over(self, person: str) -> bool:
+        """Return whether a person has sent or withdrawn a position, after which their twin writes none here."""
+        own = [each.content for each in (*self.messages, *self.unsent) if each.person == person]
+        return any(each.kind == "position" and (each.id in self._withdrawn or not each.by_twin) for each in own)
+
+    def may_reply(self, person: str) -> bool:
+        """Return whether a twin speaks for its person, who has withdrawn none of its messages here."""
+        said = {each.content.id for each in self.messages if each.person == person and not each.is_own}
+        return self.get_mode(person) == "speak_for_me" and said.isdisjoint(self._withdrawn)
+
+    def find_text(self, winner: Option | None) -> Text | None:
+        """Return the latest pass's checked text, if it stands and words this result. Else code writes the record."""
+        ended = [each.end for each in self.passes if each.end]
+        if not (ended and ended[-1].text) or self.texts[-1].hidden_at:
+            return None
+        return ended[-1].text if ended[-1].text.explains(winner) else None
+
+    def list_crossed(self, winner: Option) -> list[RedLine]:
+        """Return the red lines of standing messages that a result crosses."""
+        found = [line for opening in self.openings.values() for line in opening.red_lines]
+        if self.texts:
+            found += self.texts[-1].content.red_lines
+        standing = {each.id for each in self.list_messages()}
+        return [line for line in found if line.message in standing and line.is_crossed_by(winner)]
+
+    def list_proposed(self, input_version: int, end: int) -> list[Mapping[str, tuple[Candidate, ...]]]:
+        """Return the candidates that messages add to a round, by issue name. See `Contribution.stands_in`."""
+        standing = {each.content.id: each.content for each in self.messages if each.stands_in(input_version, end)}
+        return [each.proposed for each in standing.values() if each.proposed]
+
+    def find_mediated(self, input_version: int, end: int) -> Option | None:
+        """Return the mediator's proposal in a round. One that was adopted outlasts a withdrawal."""
+        options = {each.version: each.content for each in self._adopted if each.version <= input_version}
+        for text in self.texts:
+            if text.content.is_proposal and text.content.option and text.stands_in(input_version, end):
+                options[text.version] = text.content.option
+        return options[max(options)] if options else None
+
+    def record(self, episode: Episode) -> None:
+        """Take in the next event of the room's stream."""
+        version = episode.version
+        match episode.event:
+            case Submitted(submission=submission):
+                self._record_submission(submission, version)
+            case RoundStarted():
+                self._racing.clear()
+                if self.running:  # its options may have changed
+                    self.running.drafts, self.running.checks = [], {}
+            case PassStarted() as start:
+                self.passes.append(Pass(start, version))
+                if not start.is_rewrite:
+                    self.is_pass_wanted = self.has_unheard = False
+            case PositionWritten(opening=opening):
+                self._record_opening(opening, version)
+            case TwinReplied(person=person, message=message):
+                self.passes[-1].has_replied.add(person)
+                if message:
+                    self._add_message(self.messages, message, version)
+            case BallotCast(ballot=ballot, is_check=True):
+                self.passes[-1].checks[ballot.person] = ballot.struck_lines
+            case BallotCast(ballot=ballot) if ballot.quotes or self.quotes:
+                ids = [each.id for each in ballot.quotes]
+                self._add(self.quotes, Contribution(ballot.quotes, version, ballot.person, ids))
+            case TextDrafted(text=text):
+                self.passes[-1].drafts.append(text)
+                self.passes[-1].checks = {}
+                self._add([], Contribution(text, version, is_derived=True))
+            case PassEnded(text=text) as end:
+                self.passes[-1].end = end
+                if text:
+                    self._add(self.texts, Contribution(text, version, is_derived=True))
+            case PlanAdvised() as advised:
+                self._add(self.advice, Contribution(advised, version, is_derived=True))
+            case ResultReached(closed_by=str(), verdict=result) if result.winner and result.winner.wording:
+                self._adopted.append(Contribution(result.winner, version))
+            case _:
+                pass
+
+    def _record_submission(self, submission: Submission, version: int) -> None:
+        match submission:
+            case Message():
+                self._add_message(self.messages, submission, version)
+                self.has_unheard = True
+                if submission.kind == "position":
+                    self._request_pass()
+            case NoteCorrected(id=id, person=person, text=text):
+                note = (Source(id=id, text=text),) if text else ()
+                self._add(self.notes, Contribution(note, version, person, [id], is_own=True))
+                self.has_unheard = True
+                self._request_pass()
+            case PassRequested(person=person):
+                self._request_pass(by_organiser=person is None)
+            case CountRetried() if self.is_postponed:
+                self.is_pass_wanted = True
+            case Withdrawal() | GuestsAdmitted():
+                if isinstance(submission, Withdrawal) and submission.message:
+                    self._withdrawn.add(submission.message)
+                self._racing.append((version, submission))
+                self._hide(version, submission)
+            case _:
+                pass
+
+    def _record_opening(self, opening: Opening, version: int) -> None:
+        person = opening.person
+        self.passes[-1].has_opened.add(person)
+        self.openings[person] = opening
+        self._add(self.notes, Contribution(opening.note, version, person, [each.id for each in opening.note]))
+        if opening.position:
+            is_posted = opening.mode == "speak_for_me" and not self.has_taken_over(person)
+            self._add_message(self.messages if is_posted else self.unsent, opening.position, version)
+
+    def _add_message(self, to: list[Contribution[Message]], message: Message, version: int) -> None:
+        is_derived = message.kind == "reply" and not message.proposed  # code writes those that propose
+        ids = [message.id, *message.sources]
+        self._add(to, Contribution(message, version, message.person, ids, not message.by_twin, is_derived))
+
+    def _add[Content](self, to: list[Contribution[Content]], contribution: Contribution[Content]) -> None:
+        to.append(contribution)
+        self.contributions.append(contribution)
+        for version, cause in self._racing:
+            self._hide(version, cause)
+
+    def _hide(self, version: int, cause: Withdrawal | GuestsAdmitted) -> None:
+        is_tainted = False
+        for each in self.contributions:
+            if each.hidden_at not in (None, version):
+                continue
+            is_named = _is_named(each, cause)
+            is_tainted = is_tainted or is_named
+            if is_named or (is_tainted and each.is_derived):
+                each.hidden_at = version
+                if not each.is_own:
+                    self._request_pass(by_organiser=isinstance(cause, GuestsAdmitted))
+
+    def _request_pass(self, *, by_organiser: bool = False) -> None:
+        if by_organiser or self.passes_left:
+            self.is_pass_wanted = True
+
+    def _is_current(self, position: Message, latest: Message) -> bool:
+        """A twin's position lapses when its next opening has none."""
+        return position.id == latest.id and not (position.by_twin and self.openings[position.person].position is None)
+
+    def _place(self, posted: Contribution[Message]) -> tuple[int, str, str]:
+        """Within a pass, twins speak in turn, whichever of them was quicker."""
+        if posted.is_own:
+            return posted.version, "", ""
+        start = max(each.version for each in self.passes if each.version < posted.version)
+        return start, posted.content.kind, posted.content.person
 
 
-type DebateRunner = Callable[[Debate], Awaitable[StopReason]]
+def _is_named(contribution: Contribution, cause: Withdrawal | GuestsAdmitted) -> bool:
+    if isinstance(cause, GuestsAdmitted):
+        return not contribution.is_own
+    return contribution.person == cause.person and not {cause.message, *cause.sources}.isdisjoint(contribution.ids)
 
 
-def find_stop_reason(debate: Debate) -> StopReason | None:
-    """Return why the debate has to end, or None if it goes on."""
-    if debate.is_agreed():
-        return "agreement"
-    if debate.select_speaker() is None:
-        return "no_new_move"
-    if debate.tokens_left <= 0:
-        return "token_budget"
-    return "deadline" if debate.seconds_left <= 0 else None
-
-
-async def take_turns(debate: Debate) -> StopReason:
-    """Take the same turns as `run_group_chat` in a plain loop, which is faster for simulations."""
-    while (reason := find_stop_reason(debate)) is None:
-        await debate.take_turn(debate.select_speaker() or "", debate.transcript)
-    return reason
+def _find_latest[Content](contributions: list[Contribution[Content]], person: str) -> Contribution[Content] | None:
+    return next((each for each in reversed(contributions) if each.person == person), None)

@@ -23,10 +23,10 @@ from autogen_agentchat.teams import SelectorGroupChat
 from autogen_core import CancellationToken
 from autogen_core.models import RequestUsage
 from autogen_ext.models.replay import ReplayChatCompletionClient
+from parley.debate import Speech, StopReason
 
 from negotiation.debate import Debate, find_stop_reason
 from parley.ballots import Move
-from parley.debate import Speech, StopReason
 
 _CLERK = "clerk"
 

@@ -44,7 +44,7 @@ def find_close_reason(history: RoomHistory, verdict: Result, members: Collection
     """
     if verdict.outcome == "cancelled":
         return "organiser"
-    if history.has_uncounted_input or (verdict.outcome == "failed" and history.has_result):
+    if history.has_new_submissions or (verdict.outcome == "failed" and history.has_result):
         return None
     if history.list_since_closing(CloseRequested):
         return "organiser"

@@ -14,6 +14,8 @@ from contextlib import suppress
 from datetime import datetime
 from typing import Any, override
 
+from parley.debate import StopReason
+
 from negotiation.deadline import (
     find_deadline,
     find_llm_time,
@@ -36,7 +38,6 @@ from negotiation.state import RoomHistory
 from negotiation.tally.certificate import build_blank_certificate
 from negotiation.withdrawal.permissions import PermissionResolver, load_taken_back
 from parley.ballots import Absence
-from parley.debate import StopReason
 from parley.errors import BookingConflict, ClosingConflict, Fenced, RequestError, TwinError
 from parley.events.room import RecordWritten, ResultReached, RoundFailed, Submitted
 from parley.identity import is_pseudonym
@@ -267,7 +268,7 @@ class Room:
         verdict = await VotingRound(
             self._participants, self._journal, self._debate, self._mediator, self._context
         ).run()
-        if history.has_uncounted_input and not can_recount_incrementally(history):  # steady votes must not starve it
+        if history.has_new_submissions and not can_recount_incrementally(history):  # steady votes must not starve it
             raise RoundSuperseded
         async with self._context.check_decisions(verdict):
             await self._commit_verdict(verdict)
@@ -309,7 +310,7 @@ class Room:
             await self._journal.write(closing, related=related)
         except ClosingConflict as conflict:
             await self._journal.catch_up()
-            if history.has_uncounted_input:
+            if history.has_new_submissions:
                 raise RoundSuperseded from conflict
             await self._commit_verdict(verdict, with_memories=with_memories)
         except BookingConflict as conflict:

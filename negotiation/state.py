@@ -1,17 +1,16 @@
 """A room's state, as a pure function of its events. Nothing here reads a store or a clock, or calls a parser.
 
-A room consists of rounds: a submission leads to a new one. Within a round, each version of the proposal has its own
-positions, pool and ballots.
+A room consists of rounds: a submission leads to a new one. A round takes over the ballots of the one before.
 """
 
 from bisect import bisect_right
-from collections.abc import Collection, Iterable
-from dataclasses import dataclass, field, replace
+from collections.abc import Iterable
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Literal, assert_never
 
-from negotiation.options.amendments import add_candidates, add_terms, list_amendable
-from negotiation.options.candidates import fill_open_issues
+from negotiation.debate import Debate
+from negotiation.options.candidates import fill_issues
 from negotiation.people.consent import ConsentLog
 from negotiation.people.participation import apply_submissions
 from negotiation.people.submissions import Submissions
@@ -19,11 +18,6 @@ from parley.ballots import (
     Absence,
     Ballot,
     CountedBallot,
-    Move,
-    ProposalVersion,
-    Rating,
-    SealedCandidates,
-    TwinPhase,
 )
 from parley.context import ProjectContext
 from parley.context_checks import apply_context, fill_shortlists
@@ -32,31 +26,27 @@ from parley.events.room import (
     ActionRecorded,
     BallotCast,
     BallotCounted,
-    BallotsUnsealed,
     CandidatesParsed,
-    CandidatesProposed,
     ContextRead,
-    DebateEnded,
-    MoveMade,
+    DaysProposed,
+    PassEnded,
+    PassStarted,
     PlanAdvised,
     PoolBuilt,
-    ProposalAmended,
-    RecordWritten,
+    PositionWritten,
     ResultReached,
     RoomEvent,
     RoomOpened,
     RoundFailed,
     RoundStarted,
-    SlateDrafted,
     Submitted,
     SupersessionConfirmed,
-    TurnTaken,
+    TextDrafted,
     TwinAbsent,
-    VotesTallied,
+    TwinReplied,
 )
 from parley.journal import Episode
-from parley.messages import Message, Withdrawal
-from parley.options import Option
+from parley.options import Candidate, Option
 from parley.outcomes import Attendance, Awaited, Question
 from parley.proposals import Proposal
 from parley.questions import Issue
@@ -75,74 +65,41 @@ from parley.rooms.submissions import (
     Vote,
 )
 
-RoomPhase = Literal["understanding", "positions", "ballots", "debate", "ratify", "done", "recount"]
-
-MAX_ANSWERED_COMMENTS = 5
-"""This many of a person's comments start a round, which costs LLM calls. Twins read later ones at the next count."""
+RoomPhase = Literal["understanding", "positions", "debate", "ballots", "check", "recount", "done"]
 
 
 @dataclass
 class RoundRecord:
-    """What has happened in one round. Twins' answers are by person ID, in the order of their arrival.
-
-    Positions, pool and ballots are those of the proposal's latest version.
+    """One count of a room. Mappings are by person ID.
 
     Attributes:
         number: The round number, from 1.
         input_version: The round includes the submissions up to this stream version.
-        first_event: The stream version at which the round, or its latest version, began.
-        is_incremental: It took over the candidates and the debate of the round before.
-        is_afresh: It repeats nothing that was said in earlier rounds.
-        earlier: The round as it stood at the end of each earlier version.
+        first_event: The stream version at which it began.
         context: The project context, if this round read it.
+        days: What twins have proposed for open time issues, by issue name.
         parsed: The issues in which the parser completed added candidates.
-        absences: By phase and person.
-        moves: The debate on all versions, with the names of secret speakers.
-        versions: How the debate changed the proposal, oldest first.
+        bases: What each twin was last asked, as a hash.
+        asked: Whose twins were asked for a ballot in this very round.
         questions: What the round asked people, by question ID.
-        written: What an LLM wrote for the decision record, after the round had closed the room.
     """
 
     number: int = 1
     input_version: int = 0
     first_event: int = 1
-    is_incremental: bool = False
-    is_afresh: bool = False
-    earlier: list["RoundRecord"] = field(default_factory=list)
     context: ProjectContext | None = None
     confirmations: tuple[SupersessionConfirmed, ...] = ()
-
-    candidates: dict[str, SealedCandidates] = field(default_factory=dict)
-    slate: SlateDrafted | None = None
+    days: dict[str, dict[str, tuple[Candidate, ...]]] = field(default_factory=dict)
     parsed: tuple[Issue, ...] = ()
-    positions: dict[str, Ballot] = field(default_factory=dict)
+    ballots: dict[str, Ballot] = field(default_factory=dict)
+    absences: dict[str, Absence] = field(default_factory=dict)
+    bases: dict[str, str] = field(default_factory=dict)
+    asked: set[str] = field(default_factory=set)
     pool: Pool | None = None
     counted: dict[str, CountedBallot] = field(default_factory=dict)
-    is_unsealed: bool = False
-    absences: dict[tuple[TwinPhase, str], Absence] = field(default_factory=dict)
-
-    moves: tuple[Move, ...] = ()
-    turns: tuple[TurnTaken, ...] = ()
-    is_debated: bool = False
-    versions: tuple[ProposalVersion, ...] = ()
-
     questions: dict[str, Question] = field(default_factory=dict)
     failures: tuple[RoundFailed, ...] = ()
-    advised: PlanAdvised | None = None
-    tally: Result | None = None
     verdict_episode: Episode[ResultReached] | None = None
-    written: RecordWritten | None = None
-    written_at: int = 0  # a stream version
-
-    @property
-    def version(self) -> int:
-        """The number of the proposal's current version, from 1."""
-        return len(self.versions) + 1
-
-    @property
-    def changes(self) -> list[Move]:
-        """The moves that make up the current version."""
-        return [move for version in self.versions for move in version.changes]
 
     @property
     def options(self) -> list[Option]:
@@ -159,30 +116,12 @@ class RoundRecord:
         """Why the round closed the room, or None if it did not."""
         return self.verdict_episode.event.closed_by if self.verdict_episode else None
 
-    @property
-    def phase(self) -> RoomPhase:
-        """How far the round has come."""
-        if self.verdict:
-            return "done"
-        if self.tally:
-            return "ratify"
-        if self.is_unsealed:
-            return "debate"
-        return "ballots" if self.pool else "positions"
-
-    def list_answers(self, person: str) -> list[SealedCandidates | Ballot | CountedBallot]:
-        """Return what a person's twin sent, on all versions of the proposal."""
-        answers: list[SealedCandidates | Ballot | CountedBallot | None] = [self.candidates.get(person)]
-        for record in (*self.earlier, self):
-            answers += [record.positions.get(person), record.counted.get(person)]
-        return [answer for answer in answers if answer is not None]
-
     def list_vetoers(self, option: Option) -> set[str]:
         """Return who vetoed an option. Without a ballot on it, a veto against a part counts."""
         ratings = {who: ballot.find_rating(option.id) for who, ballot in self.counted.items()}
         vetoers = {who for who, rating in ratings.items() if rating and rating.veto}
-        for who, position in self.positions.items():
-            if ratings.get(who) is None and _vetoes_part(position, option):
+        for who, ballot in self.ballots.items():
+            if ratings.get(who) is None and _vetoes_part(ballot, option):
                 vetoers.add(who)
         return vetoers
 
@@ -194,7 +133,6 @@ class RoomHistory:
         last: The latest event.
         status: Where the room is in its lifecycle.
         open_since: When it last became open. None while it is a draft.
-        said_at: The stream version at which each move and comment was first made, by its ID.
     """
 
     def __init__(self, episodes: Iterable[Episode] = ()) -> None:
@@ -205,7 +143,7 @@ class RoomHistory:
         self.status: RoomStatus = "draft"
         self.open_since: datetime | None = None
         self.consents = ConsentLog()
-        self.said_at: dict[str, int] = {}
+        self.debate = Debate()
         self._included: dict[int, Submissions] = {}  # both caches are by the number of submissions
         self._configs: dict[int, RoomConfig] = {}
         self._proposals: dict[int, Proposal] = {}  # by the number of a complete round
@@ -221,11 +159,6 @@ class RoomHistory:
     def current(self) -> RoundRecord:
         """The latest round."""
         return self.rounds[-1]
-
-    @property
-    def ballot_records(self) -> list[RoundRecord]:
-        """One record for each version of each round, oldest first."""
-        return [each for record in self.rounds for each in (*record.earlier, record)]
 
     @property
     def completed_rounds(self) -> list[RoundRecord]:
@@ -260,19 +193,8 @@ class RoomHistory:
 
     @property
     def has_new_submissions(self) -> bool:
-        """Whether a submission calls for another round. In a draft or a closed room, none does."""
-        return self.has_uncounted_input or any(map(self._awaits_reply, self._list_new_submissions()))
-
-    @property
-    def has_uncounted_input(self) -> bool:
-        """Whether a new submission must be counted before the room may close. A comment need not."""
-        return any(map(self._is_input, self._list_new_submissions()))
-
-    @property
-    def awaits_record(self) -> bool:
-        """Whether the room has closed, and an LLM has yet to write its part of the decision record."""
-        closing = self.current.verdict_episode if self.status == "closed" else None
-        return closing is not None and closing.event.awaits_record and self.current.written is None
+        """Whether a submission calls for another round. A comment does not, nor any in a draft or a closed room."""
+        return bool(self.list_new_submissions())
 
     @property
     def is_cancelled(self) -> bool:
@@ -287,10 +209,11 @@ class RoomHistory:
 
     def find_llm_failure(self) -> LlmFailure | None:
         """Return why the current round lacks an answer of the LLM. An outage comes first."""
-        record = self.current
-        answers = (*record.candidates.values(), record.slate, *record.positions.values(), self.get_context())
-        failures = {each.llm_failure for each in answers if each}
-        if "unavailable" in failures or any(turn.met_outage for turn in record.turns):
+        latest = self.debate.current
+        failures = {each.llm_failure for each in (*self.current.ballots.values(), self.get_context())}
+        if latest and latest.end and not latest.start.is_rewrite:
+            failures.add(latest.end.llm_failure)
+        if "unavailable" in failures:
             return "unavailable"
         return "failed" if "failed" in failures else None
 
@@ -304,9 +227,14 @@ class RoomHistory:
         """What the room is doing."""
         if self.status == "draft":
             return "understanding"
-        if self.completed_rounds and not self.is_settled:
-            return "recount"
-        return "positions" if self.has_new_submissions else self.current.phase
+        if self.is_settled:
+            return "done"
+        running = self.debate.running
+        if running is None:
+            return "recount" if self.completed_rounds else "ballots"
+        if running.drafts or running.start.is_rewrite:
+            return "check"
+        return "debate" if running.has_opened.issuperset(self.get_config().proposal.participants) else "positions"
 
     @property
     def is_secret(self) -> bool:
@@ -344,12 +272,8 @@ class RoomHistory:
         return [each for each in self.list_since_closing(Removed) if each.person in gone]
 
     def find_record(self, version: int) -> RoundRecord:
-        """Return the round, at its version of the proposal, in which the event with this stream version occurred."""
-        for latest in reversed(self.rounds):
-            for record in reversed((*latest.earlier, latest)):
-                if record.number == latest.number and record.first_event <= version:
-                    return record
-        raise ValueError(f"{version} is not a stream version")
+        """Return the round in which the event with this stream version occurred."""
+        return self.rounds[bisect_right(self.rounds, version, key=lambda each: each.first_event) - 1]
 
     def get_option(self, id: str, record: RoundRecord) -> Option:
         """Return an option of a round, or else of the latest one before it that had this ID."""
@@ -384,49 +308,36 @@ class RoomHistory:
             context = context.confirm(answer.decision, answer.item, replaces=answer.replaces)
         return context
 
-    def build_proposal(self, record: RoundRecord) -> Proposal:
-        """Build what a round votes on: the latest version, without what the context or a claim rules out."""
-        if record.verdict and record.number in self._proposals:
-            return self._proposals[record.number]
-        allowed = add_terms(apply_context(self.merge_candidates(record)), record.changes)
-        proposal = allowed.replace(version=record.version)
-        if record.verdict:
-            self._proposals[record.number] = proposal
-        return proposal
+    def build_proposal(self, record: RoundRecord, draft: Option | None = None) -> Proposal:
+        """Build what a round votes on, without what the context rules out. See `merge_candidates` for `draft`."""
+        if record.verdict is None:
+            return apply_context(self.merge_candidates(record, draft))
+        if record.number not in self._proposals:
+            self._proposals[record.number] = apply_context(self.merge_candidates(record))
+        return self._proposals[record.number]
 
-    def merge_candidates(self, record: RoundRecord) -> Proposal:
-        """Build a round's proposal, with every candidate that twins, the mediator and people have added."""
-        merged = self.merge_unparsed_candidates(record)
-        parsed = {issue.name: issue for issue in record.parsed}
-        return merged.with_issues(parsed.get(issue.name, issue) for issue in merged.issues)
+    def merge_candidates(self, record: RoundRecord, draft: Option | None = None) -> Proposal:
+        """Build a round's proposal, with every candidate that twins, the mediator and people had added.
 
-    def merge_unparsed_candidates(self, record: RoundRecord) -> Proposal:
-        """Like `merge_candidates`, but with the added candidates exactly as they were proposed."""
-        asked = self.get_config(record).proposal
-        by_twins = [each.candidates for each in (*record.candidates.values(), record.slate) if each]
-        submissions = self.get_submissions(record).values()
-        by_people = [each.proposed for each in submissions if isinstance(each, Vote | CandidateAnswer)]
-        by_people += [each.proposed for each in asked.comments]
-        filled = fill_open_issues(fill_shortlists(asked), [*by_twins, *by_people])
-
-        lists = {issue.name for issue in list_amendable(asked) if issue not in asked.open_issues}
-        approved = ({name: each[name] for name in each.keys() & lists} for each in by_people)
-        merged = add_candidates(filled, record.changes, approved)
-
-        added = []
+        Args:
+            draft: An unchecked proposal of the mediator, in place of the one that stands.
+        """
+        merged = self.merge_unparsed_candidates(record, draft)
+        parsed = {(issue.name, each.id): each for issue in record.parsed for each in issue.candidates}
+        issues = []
         for issue in merged.issues:
-            if issue.name in lists:
-                added += [(issue.name, x.id) for x in issue.candidates if not filled.find_candidate(issue.name, x.id)]
-        return merged.replace(added=added)
+            issues.append(issue.with_candidates(parsed.get((issue.name, each.id), each) for each in issue.candidates))
+        return merged.with_issues(issues)
 
-    def list_cast_ratings(self, person: str, options: Collection[Option]) -> list[Rating]:
-        """Return what a person's ballots said about these options, oldest first, unless one was edited since."""
-        ratings: list[Rating] = []
-        for record in self.ballot_records:
-            if person in record.counted:
-                unchanged = {option.id for option in record.options if option in options}
-                ratings += (each for each in record.counted[person].ratings if each.option in unchanged)
-        return ratings
+    def merge_unparsed_candidates(self, record: RoundRecord, draft: Option | None = None) -> Proposal:
+        """Like `merge_candidates`, but with the added candidates exactly as they were proposed."""
+        end = record.verdict_episode.version if record.verdict_episode else self.version
+        added = [*record.days.values(), *self.debate.list_proposed(record.input_version, end)]
+        for submission in self.get_submissions(record).values():
+            if isinstance(submission, Vote | CandidateAnswer):
+                added.append(submission.proposed)
+        mediated = draft or self.debate.find_mediated(record.input_version, end)
+        return fill_issues(fill_shortlists(self.get_config(record).proposal), added, mediated)
 
     def find_question(self, id: str) -> Question | None:
         """Return the question with this ID as it was last asked, or None if no round asked it."""
@@ -453,27 +364,13 @@ class RoomHistory:
                     continue
         return None
 
-    def _list_new_submissions(self) -> list[Submission]:
+    def list_new_submissions(self) -> list[Submission]:
+        """Return the submissions that have yet to be counted."""
         verdict = self.current.verdict
         if self.status in ("draft", "closed") or (verdict is not None and verdict.outcome == "cancelled"):
             return []
-        return [each.event.submission for each in self.submissions[self._count_submissions(self.current) :]]
-
-    def _is_input(self, submission: Submission) -> bool:
-        match submission:
-            case Message():
-                return submission.is_position
-            case Withdrawal(remark=id):  # nothing rests on a comment that no round has read
-                return not any(isinstance(each, Message) and each.id == id for each in self._list_new_submissions())
-            case _:
-                return True
-
-    def _awaits_reply(self, submission: Submission) -> bool:
-        config = self.get_config()
-        if config.is_secret or not config.has_debate:
-            return False
-        own = [each for each in self.get_submissions().select(Message) if each.person == submission.person]
-        return any(each is submission for each in own[:MAX_ANSWERED_COMMENTS])
+        new = (each.event.submission for each in self.submissions[self._count_submissions(self.current) :])
+        return [each for each in new if each.kind != "comment"]
 
     def _find_offer(self, option: str, before_version: int) -> Attendance | None:
         for record in reversed(self.rounds):
@@ -497,6 +394,7 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
     """Advance a room's state by the next event of its stream."""
     history.last = episode
     history.consents.record(episode)
+    history.debate.record(episode)
     event, record = episode.event, history.current
     if not isinstance(event, RoomEvent):  # it has been erased
         return
@@ -506,51 +404,37 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
             history.opening = config
         case ContextRead(context=context):
             record.context = context
-        case CandidatesProposed(proposed=proposed):
-            record.candidates[proposed.person] = proposed
-        case SlateDrafted():
-            record.slate = event
+        case DaysProposed(person=person, candidates=candidates):
+            record.days[person] = candidates
         case CandidatesParsed(issues=issues):
             record.parsed = issues
-        case BallotCast(position=position):
-            record.positions[position.person] = position
+        case BallotCast(ballot=ballot, basis=basis):
+            record.ballots[ballot.person], record.bases[ballot.person] = ballot, basis
+            record.absences.pop(ballot.person, None)
+            record.asked.add(ballot.person)
+        case TwinAbsent(absence=absence, basis=basis):
+            record.absences[absence.person], record.bases[absence.person] = absence, basis
+            record.ballots.pop(absence.person, None)
+            record.asked.add(absence.person)
         case PoolBuilt(pool=pool):
             record.pool = pool
-        case BallotCounted(ballot=ballot):
+        case BallotCounted(ballot=ballot) if ballot.ratings:
             record.counted[ballot.person] = ballot
-        case TwinAbsent(absence=absence):
-            record.absences[absence.phase, absence.person] = absence
-        case BallotsUnsealed():
-            record.is_unsealed = True
-        case MoveMade(move=move):
-            record.moves += (move,)
-            history.said_at.setdefault(move.id, episode.version)
-        case TurnTaken():
-            record.turns += (event,)
-            record.is_debated = False
-        case DebateEnded():
-            record.is_debated = True
-        case ProposalAmended(version=version):
-            _begin_version(record, version, episode.version)
-        case VotesTallied(verdict=verdict):
-            record.tally = verdict
+        case BallotCounted(ballot=ballot):
+            record.counted.pop(ballot.person, None)
         case RoundFailed():
             record.failures += (event,)
         case ResultReached(verdict=verdict):
             record.verdict_episode = episode.narrow(ResultReached)
             record.questions |= {each.id: each for each in verdict.questions}
-        case PlanAdvised():
-            record.advised = event
-        case RecordWritten():
-            record.written, record.written_at = event, episode.version
         case SupersessionConfirmed():
             record.confirmations += (event,)
+        case PassStarted() | PositionWritten() | TwinReplied() | TextDrafted() | PassEnded() | PlanAdvised():
+            pass  # the debate has them
         case ActionRecorded():
             pass
-        case Submitted(submission=submission):
+        case Submitted():
             history.submissions.append(episode.narrow(Submitted))
-            if isinstance(submission, Message):
-                history.said_at[submission.id] = episode.version
         case RoundStarted():
             history.rounds.append(_begin_round(history, event, episode.version))
         case _:
@@ -569,41 +453,18 @@ def _advance_status(history: RoomHistory, episode: Episode) -> None:
             history.status = "cancelled"
 
 
-def _begin_version(record: RoundRecord, version: ProposalVersion, first_event: int) -> None:
-    """Keep the last ballot in `earlier`, and clear what is collected once per version."""
-    record.earlier = [*record.earlier, replace(record, questions=dict(record.questions))]
-    record.first_event = first_event
-    record.versions += (version,)
-    record.positions, record.counted = {}, {}
-    record.pool = None
-    record.is_unsealed = record.is_debated = False
-    record.parsed = ()
-    record.absences = {key: each for key, each in record.absences.items() if each.phase in ("candidates", "debate")}
-
-
 def _begin_round(history: RoomHistory, event: RoundStarted, first_event: int) -> RoundRecord:
-    if not event.incremental:
-        return RoundRecord(event.number, event.input_version, first_event, is_afresh=event.is_afresh)
     last = history.current
-    return RoundRecord(
-        event.number,
-        event.input_version,
-        first_event,
-        is_incremental=True,
-        earlier=last.earlier,
-        context=last.context,
-        candidates=dict(last.candidates),
-        slate=last.slate,
-        parsed=last.parsed,
-        moves=last.moves,
-        turns=last.turns,
-        is_debated=last.is_debated,
-        versions=last.versions,
-    )
+    record = RoundRecord(event.number, event.input_version, first_event, parsed=last.parsed, pool=last.pool)
+    seated = set(history.get_config(record).proposal.participants)
+    record.ballots = {person: each for person, each in last.ballots.items() if person in seated}
+    record.absences = {person: each for person, each in last.absences.items() if person in seated}
+    record.days, record.bases, record.counted = dict(last.days), dict(last.bases), dict(last.counted)
+    return record
 
 
-def _vetoes_part(position: Ballot, option: Option) -> bool:
-    for issue in position.ratings:
+def _vetoes_part(ballot: Ballot, option: Option) -> bool:
+    for issue in ballot.ratings:
         if any(rating.veto and (issue.issue, rating.option) in option.parts for rating in issue.ratings):
             return True
     return False

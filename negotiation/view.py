@@ -7,6 +7,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
 from statistics import fmean
 
+from parley.moves import describe_move, order_moves
+from parley.terms import Claim, Commitment
+
 import parley.events.room as events
 from negotiation.context.guests import hide_citations
 from negotiation.context.supersession import describe_effects
@@ -45,7 +48,6 @@ from parley.ballots import Ballot, CountedBallot, IssueRatings, Move, ProposalVe
 from parley.disclosure import Permissions, seal_ratings
 from parley.journal import Episode
 from parley.messages import WITHDRAWN, Message, Withdrawal
-from parley.moves import describe_move, order_moves
 from parley.options import NO_OPINION, Option
 from parley.outcomes import Attendance, Ineligible
 from parley.proposals import Proposal, format_option
@@ -72,7 +74,6 @@ from parley.public.verdicts import (
 )
 from parley.results import Result
 from parley.rooms.pool import Pool
-from parley.terms import Claim, Commitment
 
 
 class RoundView:

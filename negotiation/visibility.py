@@ -9,18 +9,19 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from functools import cached_property
 
+from parley.debate import MEDIATOR
+from parley.terms import Term
+
 from negotiation.context.guests import hide_context
 from negotiation.people.submissions import Submissions
 from negotiation.state import RoundRecord
 from parley.ballots import Ballot, CountedBallot, Move
-from parley.debate import MEDIATOR
 from parley.disclosure import Permissions, collect_evidence, collect_named, list_ratings, seal_ratings
 from parley.messages import Message
 from parley.public.base import UNDISCLOSED
 from parley.public.moves import PublicArgument, PublicSource
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Reopened, Submission, Vote, is_signed
-from parley.terms import Term
 
 type RoomPermissions = Mapping[int, Mapping[str, Permissions]]
 """What each participant allows now, by round number and person. A missing person allows nothing."""

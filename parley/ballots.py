@@ -1,4 +1,4 @@
-"""What twins send to a room: ratings, positions, ballots and moves."""
+"""What twins send to a room: ballots, which hold ratings and no reasons."""
 
 from collections.abc import Iterable, Sequence
 from statistics import fmean
@@ -8,15 +8,15 @@ from pydantic import AwareDatetime, Field
 
 from parley.attributes import ConstraintStatus
 from parley.errors import ErrorCode, LlmFailure
-from parley.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, Basis, Ground
+from parley.estimates import MIN_CLEAR_CONFIDENCE, Basis, Ground
 from parley.identity import PersonId
-from parley.messages import Argument, Side, Source
-from parley.options import EVEN_ODDS, NO_OPINION, Candidate, Choice, Option, derive_option_id
+from parley.messages import Source
+from parley.options import EVEN_ODDS, NO_OPINION
 from parley.outcomes import PendingReason
-from parley.plan_findings import Quote
 from parley.profile.hours import WorkingHours
+from parley.profile.money import PriceLimit
+from parley.profile.work import Capacity
 from parley.records import Value
-from parley.terms import ChangeOfMind, Claim, Commitment, Need
 
 VIOLATION_CONFIDENCE = 0.95
 """How sure a twin is that its person is against what breaks a constraint."""
@@ -24,16 +24,13 @@ VIOLATION_CONFIDENCE = 0.95
 BASE_IMPORTANCE = 0.2
 """The weight of a part of an option on which the person has no opinion."""
 
-OWN_VOTE_REASON = "said so in person"
-"""The reason of a score that the person gave themselves. It reveals nothing beyond the score."""
-
 
 class Veto(Value):
-    """Why a person cannot accept an option. It never contains the quote behind the constraint."""
+    """Why a person cannot accept an option. It has no words."""
 
     kind: Literal["dealbreaker", "calendar"]
     evidence_id: str
-    reason: str = Field(max_length=200)
+    is_own: bool = False  # the person cast it themselves
     late: bool = False  # recorded after the room opened
     booked: bool = False  # by another room; never published
     skippable: bool = False  # the person cannot take part, but others may go ahead; never published
@@ -48,7 +45,6 @@ class BaseRating(Value):
         confidence: The probability that the person's own score is on the same side of 2.5. Knowing nothing is 0.5.
         basis: What the score rests on.
         has_stated_part: It is about a whole option, and at least one part of that is stated.
-        reasons: One line each. A reason leaves its twin only if `grounds` links it to evidence that may be named.
         evidence: The journal IDs behind the score.
         unknowns: What the twin would have to ask its person.
         predicted: The score is a prediction. It is tallied, but does not count as an opinion.
@@ -63,8 +59,6 @@ class BaseRating(Value):
     confidence: float = Field(ge=0, le=1)
     basis: Basis = "stated"
     has_stated_part: bool = False
-    reasons: tuple[str, ...] = ()
-    grounds: tuple[Ground, ...] = ()
     evidence: tuple[str, ...] = ()
     unknowns: tuple[str, ...] = ()
     veto: Veto | None = None
@@ -87,7 +81,7 @@ class BaseRating(Value):
     @property
     def has_own_veto(self) -> bool:
         """Whether the person has ruled it out themselves, rather than their twin."""
-        return self.veto is not None and self.veto.reason == OWN_VOTE_REASON
+        return self.veto is not None and self.veto.is_own
 
     @property
     def obstacles(self) -> frozenset[str]:
@@ -137,23 +131,18 @@ class BaseRating(Value):
     ) -> Self:
         """Combine the ratings on the parts of an option, which is worth `score` unless a part is vetoed.
 
-        An undisputed veto takes precedence. Only the reasons of parts that lean the same way as the whole are kept.
+        An undisputed veto takes precedence.
 
         Args:
             option: The option's ID.
             parts: The ratings on the candidates that make up the option.
             score: From 0 to 5.
             joint_constraints: What the parts may violate together. Without a veto, these are unknown too.
-            has_clash: The parts do not fit together, so the option scores 0, without reasons.
+            has_clash: The parts do not fit together, so the option scores 0.
         """
         ranked = sorted(parts, key=lambda each: (not each.veto, each.is_disputed, -abs(each.score - NO_OPINION)))
         veto = ranked[0].veto if ranked else None
-        score = 0.0 if veto else round(score, 3)
-        if has_clash and not veto:
-            score, agreeing = 0.0, list[Self]()
-        else:
-            agreeing = [each for each in ranked if (each.score - NO_OPINION) * (score - NO_OPINION) > 0]
-        reasons = tuple(dict.fromkeys(reason for each in agreeing for reason in each.reasons))[:MAX_REASONS]
+        score = 0.0 if veto or has_clash else round(score, 3)
         unknown = {id for each in parts for id in each.unknown_constraints}
         if veto is None:
             unknown.update(joint_constraints)
@@ -170,8 +159,6 @@ class BaseRating(Value):
             confidence=confidence,
             basis=basis,
             has_stated_part=any(each.basis == "stated" or each.has_stated_part for each in parts),
-            reasons=reasons,
-            grounds=tuple(dict.fromkeys(one for each in agreeing for one in each.grounds if one.text in reasons)),
             evidence=tuple(dict.fromkeys(id for each in ranked for id in each.evidence)),
             unknowns=tuple(dict.fromkeys(unknown for each in ranked for unknown in each.unknowns)),
             veto=veto,
@@ -210,13 +197,23 @@ class PrivateRating(BaseRating):
         explanation: One sentence on why, for the person alone. An LLM wrote it, or it quotes the person.
     """
 
+    reasons: tuple[str, ...] = ()
+    grounds: tuple[Ground, ...] = ()
     explanation: str = ""
 
 
 class Rating(BaseRating):
-    """A rating as a room stores it, with only the words that its person allows. A `struck` veto failed the audit."""
+    """A rating as a room stores it, without words.
 
+    Attributes:
+        is_own: The person gave the score themselves.
+        struck: A veto that failed the audit.
+        avoidable_veto: Against an item of a set, such as a dish. It holds only for a set whose every item has one.
+    """
+
+    is_own: bool = False
     struck: Veto | None = None
+    avoidable_veto: Veto | None = None
 
 
 class IssueRatings(Value):
@@ -226,25 +223,16 @@ class IssueRatings(Value):
     ratings: tuple[Rating, ...]  # Rating.option is the candidate's id
 
 
-class CandidateSource(Value):
-    """The profile entries that a proposed candidate names. It is withdrawn once none of them may be named."""
-
-    candidate: str
-    evidence: tuple[str, ...]
-
-
 ObjectionKind = Literal["violated", "hours", "unknown", "unavailable", "dislike"]
 """The item breaks a hard constraint or its owner's hours, may break one, is known to be closed, or is disliked."""
 
 
 class Objection(Value):
-    """What speaks against the plan item `candidate`. Its words leave the twin only if the evidence may be named."""
+    """What speaks against the plan item `candidate`."""
 
     candidate: str
     evidence_id: str
     kind: ObjectionKind
-    reason: str = ""
-    suggestion: str = ""
 
     @property
     def is_violation(self) -> bool:
@@ -252,82 +240,70 @@ class Objection(Value):
         return self.kind in ("violated", "hours")
 
 
-class SealedCandidates(Value):
-    """What a twin proposes for the issues that have no candidates yet.
+class Clash(Value):
+    """Candidates that are, or may be, impossible only together, such as a day with an hour.
 
     Attributes:
-        candidates: Best first, by name of the open issue.
-        read: The IDs of the evidence that an LLM was given to write them.
-        echoed: The sources among it that have a word of them. Never published.
-        importing: Some of the person's text has yet to be read.
-        secret: Nobody else is told who proposed them.
+        parts: The issue name and the ID of each.
+        constraints: The evidence IDs of what they may violate.
+        is_certain: The person is not free then.
+        veto: Set if they also have to attend.
     """
 
-    person: PersonId
-    candidates: dict[str, tuple[Candidate, ...]] = Field(default_factory=dict)
-    sources: tuple[CandidateSource, ...] = ()
-    read: tuple[str, ...] = ()
-    echoed: tuple[Source, ...] = ()
-    importing: bool = False
-    llm_failure: LlmFailure | None = None
-    secret: bool = False
+    parts: tuple[tuple[str, str], ...]
+    constraints: tuple[str, ...] = ()
+    is_certain: bool = False
+    veto: Veto | None = None
 
 
 class Ballot(Value):
-    """A twin's assessment of everybody's candidates, from which the room composes options.
+    """A twin's sealed ballot. It has all that a room needs to count any combination of the candidates.
 
     Attributes:
-        ratings: Ratings on the candidates of each issue.
-        proposals: Up to three complete options.
+        ratings: On the candidates of each issue, including the mediator's.
+        mediated: On the wording of the mediator's proposal, whose ID is its `option`.
+        struck_lines: The lines of a checked text that misstate or expose the person, numbered from 1.
+        sum_limits: By evidence ID, the limits that several parts could exceed together.
         importance: Weights by issue name that sum to 1.
         hours: The most hours of tasks that the person can take on.
         working_hours: Their hours on each day, if the tasks have a period.
         coarse_hours: The same with each limit rounded down, for what the room publishes.
         needs_period: `hours` is only one week's or month's, because they have none.
-        named_limits: The evidence IDs of their limits on work, if all of those may be named.
         importing: Some of the person's text has yet to be read.
         has_unread: The person has unread text to check, which may state a limit that matters in this room.
-        quotes: What the review of a plan may repeat. Their choice says nothing about a secret ballot.
+        quotes: For a plan, the `group` entries that bear on it, if the twin speaks for its person.
         llm_failure: Why the twin has only checked typed limits.
-        terms_digest: Changes when the twin has other facts, conditions or offers to put to the room.
-        has_news: The twin knows something about a candidate, so there is a debate even if all agree.
-        has_argument: It has sources that bear on the question. That says nothing about a secret ballot.
-        changes: The ratings that facts and offers have moved.
         booking_version: The stream version of the last booking that the twin knew, or 0.
         vetoed_since: When the newest evidence of its vetoes was recorded. The audit sets it.
         scored_by: Set by the room: the `person` has given input, or the scores of `nobody` count.
-        limits_digest: Tells the twin later whether it has learned of a limit that this position lacks.
-        secret: The position is counted, but shown to nobody else.
+        limits_digest: Tells the twin later whether it has learned of a limit that this ballot lacks.
     """
 
     person: PersonId
     ratings: tuple[IssueRatings, ...] = ()
-    proposals: tuple[Option, ...] = Field(default=(), max_length=3)
+    mediated: Rating | None = None
+    struck_lines: tuple[int, ...] = ()
+    clashes: tuple[Clash, ...] = ()
+    sum_limits: dict[str, PriceLimit | Capacity] = Field(default_factory=dict)
     importance: dict[str, float] = Field(default_factory=dict)
     hours: float | None = Field(default=None, ge=0)
     working_hours: WorkingHours | None = None
     coarse_hours: WorkingHours | None = None
     needs_period: bool = False
-    named_limits: tuple[str, ...] = ()
     objections: tuple[Objection, ...] = ()
-    quotes: tuple[Quote, ...] = ()
+    quotes: tuple[Source, ...] = ()
     max_tasks: int | None = Field(default=None, ge=0)
     importing: bool = False
     has_unread: bool = False
     llm_failure: LlmFailure | None = None
-    terms_digest: str = ""
-    has_news: bool = False
-    changes: tuple[ChangeOfMind, ...] = ()
-    has_argument: bool = False
     booking_version: int | None = None
     vetoed_since: AwareDatetime | None = None
     scored_by: Literal["twin", "person", "nobody"] = "twin"
     limits_digest: str | None = None
-    secret: bool = False
 
     @property
     def gaps(self) -> list[PendingReason]:
-        """Why the position may lack some of the person's wishes and limits."""
+        """Why the ballot may lack some of the person's wishes and limits."""
         gaps: list[PendingReason] = ["import"] if self.importing else []
         return [*gaps, "unrated"] if self.llm_failure else gaps
 
@@ -337,13 +313,12 @@ class Ballot(Value):
 
 
 class CountedBallot(Value):
-    """One person's ratings on all options of a room.
+    """One person's ratings on whole options, which the room derives from their twin's ballot and their own vote.
 
     Attributes:
         predicted: It depends on something that the twin could not ask its person.
         own: It includes the person's own vote or answer.
         members: Ratings on the individual items of `subset` issues.
-        secret: The ballot is counted, but shown to nobody else.
     """
 
     person: PersonId
@@ -351,7 +326,6 @@ class CountedBallot(Value):
     predicted: bool = False
     own: bool = False
     members: tuple[IssueRatings, ...] = ()
-    secret: bool = False
 
     def find_rating(self, option: str) -> Rating | None:
         """Return the rating on the option with this ID, or None if there is none."""
@@ -364,105 +338,9 @@ class CountedBallot(Value):
         return min(allowed, key=lambda rating: (-rating.score, rating.option)).option if allowed else ""
 
 
-TwinPhase = Literal["candidates", "positions", "ballots", "debate"]
-"""The phases of a round in which twins are called."""
-
-
 class Absence(Value):
-    """A twin's failure to answer in one phase. It counts neither as a vote nor towards the quorum."""
+    """A twin's failure to cast a ballot. It counts neither as a vote nor towards the quorum."""
 
     person: PersonId
-    phase: TwinPhase
     code: ErrorCode
     reason: str
-
-
-MoveKind = Literal["propose", "amend", "argue", "inform", "ask", "answer", "object", "offer", "accept"]
-
-
-class Move(Value):
-    """One act in a debate. Only its typed fields have an effect, never its words.
-
-    Attributes:
-        id: Set by the room. A move that is restated after a recount keeps it.
-        speaker: A person's ID, "@mediator", or "" if the reader may not know.
-        option: The ID of the option that it is about.
-        text: What it does, worded by code.
-        argument: Why. A secret move has none.
-        echoed: The sources that an LLM read and may have repeated without quoting them. Never published.
-        side: Whether `argue` is for or against its `candidates`, if either. It is not a vote.
-        evidence: The IDs of supporting evidence.
-        candidates: The IDs of the candidates that an argument, an objection or a question is about.
-        against: For an objection, an evidence ID for each option ID that it rules out.
-        choices: What `propose`, `amend` or the `offer` of a trade puts forward. Candidates may be new.
-        concedes: The names of the issues on which a trade gives way. The room sets them.
-        claim: The content of `inform` and `answer`.
-        need: The help that `ask` requests.
-        commitment: The help that `offer` promises.
-        version: The version of the proposal that was being debated.
-        secret: It is shown without a name or not at all.
-        is_withdrawn: Its person has taken it back, and its words are gone.
-    """
-
-    id: str = ""
-    speaker: str
-    kind: MoveKind
-    option: str | None = None
-    text: str = Field(default="", max_length=600)
-    argument: Argument | None = None
-    echoed: tuple[Source, ...] = ()
-    side: Side | None = None
-    evidence: tuple[str, ...] = ()
-    candidates: tuple[str, ...] = ()
-    against: dict[str, str] = Field(default_factory=dict)
-    choices: tuple[Choice, ...] = ()
-    concedes: tuple[str, ...] = ()
-    claim: Claim | None = None
-    need: Need | None = None
-    commitment: Commitment | None = None
-    version: int = 1
-    secret: bool = False
-    is_withdrawn: bool = False
-
-    @property
-    def term(self) -> Claim | Need | Commitment | None:
-        """The claim, need or commitment that the move carries, if any."""
-        return self.claim or self.need or self.commitment
-
-    @property
-    def leaning(self) -> Side | None:
-        """The side that an acceptance, an objection or an argument takes, if any."""
-        if self.kind == "accept":
-            return "for"
-        return "against" if self.kind == "object" else self.side
-
-    @property
-    def package(self) -> str | None:
-        """The option ID of `choices`, if there are any."""
-        return derive_option_id(self.choices) if self.choices else None
-
-    @property
-    def key(self) -> tuple[object, ...]:
-        """What makes two moves the same, whatever their words."""
-        if self.term:
-            return self.term.key, self.commitment and self.commitment.need
-        if self.choices:
-            return (self.package,)
-        act = (self.speaker, self.kind, self.candidates or self.option)
-        if self.argument is None or self.kind in ("object", "accept"):
-            return act
-        return (*act, *sorted(self.argument.source_ids), *sorted(self.argument.replies_to))
-
-
-class ProposalVersion(Value):
-    """A change to the proposal, which is followed by another sealed ballot.
-
-    Attributes:
-        number: From 2. Version 1 is the question as it was asked.
-        changes: The moves that caused it.
-        previous_leader: The label of the option that led the ballot before, if any did.
-    """
-
-    number: int
-    changes: tuple[Move, ...]
-    previous_leader: str | None = None

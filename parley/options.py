@@ -37,7 +37,8 @@ class Candidate(Value):
     """One possible answer to an issue.
 
     Attributes:
-        text: The full wording of a written proposal, whose title is the `label`.
+        text: The full wording, if the `label` is only a title.
+        is_mediated: The mediator added it. It can win only as a part of its proposal.
         start: The start of its time range [start, end), if it has one.
         facts: Details beyond the label, such as "outdoors" or "from €55".
         price: The amount that counts towards a budget.
@@ -52,6 +53,7 @@ class Candidate(Value):
     id: str = Field(min_length=1, max_length=128)
     label: str = Field(min_length=1, max_length=300)
     text: str = Field(default="", max_length=MAX_PROPOSAL_LENGTH, exclude_if=lambda text: not text)
+    is_mediated: bool = Field(default=False, exclude_if=lambda is_mediated: not is_mediated)
     start: AwareDatetime | None = None
     end: AwareDatetime | None = None
     facts: tuple[str, ...] = ()
@@ -167,20 +169,20 @@ class Choice(Value):
 
 
 class Option(Value):
-    """A complete answer to a proposal: one choice per issue. Equal choices give an equal `id`."""
+    """A complete answer to a proposal: one choice per issue. Equal choices give an equal `id`.
+
+    Attributes:
+        wording: The decision in full, with its conditions, if the mediator proposed it. It is part of the `id`.
+    """
 
     id: str
     choices: tuple[Choice, ...]
+    wording: str = Field(default="", max_length=MAX_PROPOSAL_LENGTH, exclude_if=lambda wording: not wording)
 
     @property
     def label(self) -> str:
         """The choices' labels, such as "Friday · pizza, salad"."""
         return " · ".join([choice.label for choice in self.choices])
-
-    @property
-    def text(self) -> str:
-        """The wording of its written proposals, one on each line. Empty if the labels say everything."""
-        return "\n".join(each.text for choice in self.choices for each in choice.candidates if each.text)
 
     @property
     def is_choice(self) -> bool:
@@ -202,7 +204,8 @@ def derive_option_id(choices: Iterable[Choice]) -> str:
     return derive_id("option", *sorted(settled)).hex
 
 
-def make_option(choices: Iterable[Choice]) -> Option:
-    """Build an option from one choice per issue, deriving its ID from them."""
+def make_option(choices: Iterable[Choice], wording: str = "") -> Option:
+    """Build an option from one choice per issue, deriving its ID from them and from a mediator's `wording`."""
     settled = tuple(choices)
-    return Option(id=derive_option_id(settled), choices=settled)
+    id = derive_option_id(settled)
+    return Option(id=derive_id("option", id, wording).hex if wording else id, choices=settled, wording=wording)

@@ -7,12 +7,13 @@ from typing import Any, Protocol, runtime_checkable
 from pydantic import Field
 from pydantic.alias_generators import to_snake
 
-from parley.ballots import Ballot, CountedBallot, SealedCandidates
-from parley.debate import Speech, Turn
+from parley.ballots import Ballot
 from parley.journal import Draft, Episode
-from parley.options import Option
+from parley.messages import Message
+from parley.options import Candidate
 from parley.proposals import Proposal
 from parley.records import Authorship, Entity, Fact, Fence, Memory, Value
+from parley.rooms.debate import Opening
 
 NO_EVENT = ""
 """The journal ID that selects entries without one in `Recall.forget` and `FactGraph.retract`."""
@@ -338,23 +339,18 @@ class Participant(Protocol):
         """The ID of the person represented."""
         ...
 
-    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
-        """Propose candidates for the open issues."""
+    async def write_position(self, proposal: Proposal) -> Opening:
+        """Return the person's position and confidential note. The twin reads none of the debate for them."""
         ...
 
-    async def take_position(self, proposal: Proposal) -> Ballot:
-        """Score the listed candidates, and suggest up to three options."""
+    async def write_reply(self, proposal: Proposal) -> Message | None:
+        """Reply to the proposal's messages, if there is anything to add. Offline, that is likes for its open issues."""
         ...
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
-        """Return a sealed ballot with one rating per option.
-
-        Args:
-            proposal: The room's question and its issues.
-            options: The complete answers to vote on. Each has one choice for every issue.
-        """
+    async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+        """Return the days on which the person may be free, by the name of each open time issue."""
         ...
 
-    async def speak(self, turn: Turn) -> Speech:
-        """Return the moves of one turn in the debate. There are none if there is nothing to add."""
+    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+        """Rate every candidate and the mediator's proposal, if any, and check the `lines` of its text."""
         ...

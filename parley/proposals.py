@@ -7,7 +7,7 @@ from pydantic import AwareDatetime, Field
 from parley.attributes import RoomRules, Topic
 from parley.context import ProjectContext
 from parley.identity import PersonId, ProjectId, ProposalId, RoomId
-from parley.messages import Message, Withdrawal
+from parley.messages import Message
 from parley.options import Candidate, Option
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
@@ -15,7 +15,6 @@ from parley.questions.base import ListIssue
 from parley.questions.plan import Plan, PlanIssue
 from parley.records import Value
 from parley.schedule import Period
-from parley.terms import ChangeOfMind, Claim, Commitment, Term
 
 _MAX_COMPARED_TASKS = 8
 
@@ -35,13 +34,9 @@ class Proposal(Value):
         is_secret: It is put to a secret poll.
         opened_by: The signed-in person who opened the room.
         optional: The participants who need not attend.
-        proposed: The labels that other twins have already proposed for open issues.
-        version: The number of the version, which the debate raises.
-        added: The issue name and the ID of each candidate that was added to a list which the organiser gave.
-        claims: The claims from the debate that count.
-        commitments: The help that was offered in the debate.
-        comments: The comments and positions that stand, oldest first.
-        withdrawals: What people have taken back.
+        admits_guests: People outside the project may read the room, so nothing is written from what only members know.
+        mediated: The mediator's proposal. Its new candidates are among those of the `issues`.
+        messages: The part of the debate that the twin is given, oldest first. Never stored.
     """
 
     id: ProposalId
@@ -63,17 +58,15 @@ class Proposal(Value):
     is_secret: bool = False
     opened_by: PersonId | None = None
     optional: tuple[PersonId, ...] = ()
-    proposed: tuple[str, ...] = ()
-    version: int = 1
-    added: tuple[tuple[str, str], ...] = ()
-    claims: tuple[Claim, ...] = ()
-    commitments: tuple[Commitment, ...] = ()
-    comments: tuple[Message, ...] = ()
-    withdrawals: tuple[Withdrawal, ...] = ()
+    admits_guests: bool = False
+    mediated: Option | None = None
+    messages: tuple[Message, ...] = ()
 
     @property
     def background(self) -> tuple[str, ...]:
         """What an LLM that writes for the room may know of the project: its description, and the rules that apply."""
+        if self.admits_guests:
+            return ()
         rules = (rule.quote for rule in self.project_context.rules if rule.issues)
         return tuple(filter(None, (self.description, *rules)))
 
@@ -85,9 +78,13 @@ class Proposal(Value):
         """Return the display name for a person ID, or the capitalised ID if there is none."""
         return self.names.get(person) or person.capitalize()
 
-    def list_comments(self, person: str) -> list[Message]:
-        """Return one person's comments and position, oldest first."""
-        return [each for each in self.comments if each.person == person]
+    def list_heard(self) -> list[dict[str, str]]:
+        """Return the `messages` as an LLM gets them, each with who it is `from`."""
+        heard = []
+        for message in self.messages:
+            name = self.get_name(message.person)
+            heard.append({"from": f"{name}'s twin" if message.by_twin else name, "text": message.text})
+        return heard
 
     def find_candidate(self, issue: str, candidate: str) -> Candidate | None:
         """Return the candidate with this ID in the issue with this name, or None."""
@@ -103,31 +100,6 @@ class Proposal(Value):
         """Return the candidates of an option, each with its issue."""
         chosen = {choice.issue: choice.candidates for choice in option.choices}
         return [(issue, candidate) for issue in self.issues for candidate in chosen.get(issue.name, ())]
-
-    def find_parts(self, ids: Iterable[str]) -> list[tuple[Issue, Candidate]]:
-        """Return the candidates with these IDs, each with its issue. An ID that several issues have is left out."""
-        parts = list[tuple[Issue, Candidate]]()
-        for id in ids:
-            found = [(issue, each) for issue in self.issues for each in issue.candidates if each.id == id]
-            if len(found) == 1:
-                parts += found
-        return parts
-
-    def find_target(self, term: Term | ChangeOfMind) -> Candidate | None:
-        """Return what a claim, a need for help or a commitment from the debate is about.
-
-        Args:
-            term: A term or a change of mind. It names an issue and the ID of one of its candidates.
-
-        Returns:
-            The candidate, or the plan that a yes/no issue asks about. None if the term names an unknown issue or
-            candidate, a person in an assignment, or the "no" of a yes/no issue.
-        """
-        candidate = self.find_candidate(term.issue, term.candidate)
-        for issue in self.shared_issues:
-            if issue.name == term.issue and candidate and not issue.declines(candidate):
-                return issue.find_subject(candidate)
-        return None
 
     @property
     def tasks(self) -> tuple[AssignmentIssue, ...]:

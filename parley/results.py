@@ -19,7 +19,6 @@ from parley.outcomes import (
 )
 from parley.plan_findings import Blocker
 from parley.records import Value
-from parley.terms import Claim, Commitment
 
 Rule = str
 """The name of a voting rule, such as `star`. Plugins can add to the built-in ones."""
@@ -70,7 +69,7 @@ class Tally(Value):
     struck: tuple[VetoRecord, ...] = ()
 
 
-class RoundResult(Value):
+class Result(Value):
     """What one round of a room found, from all ballots.
 
     Attributes:
@@ -88,10 +87,6 @@ class RoundResult(Value):
         missed: The same for each of its times, since somebody may miss only one of several meetings.
         llm_failure: Why the count lacks an answer of the LLM.
         context: The project context that ruled out options, or bears on the winner.
-        claims: The facts that twins reported.
-        disputed: The keys of the disputed or unconfirmed ones on which something rests.
-        commitments: The help on which the winner depends.
-        before_debate: If the debate changed the result, the label of the first ballot's winner, or "" if it had none.
     """
 
     outcome: Outcome
@@ -114,10 +109,6 @@ class RoundResult(Value):
     remedy: Remedy | None = None
     llm_failure: LlmFailure | None = None
     context: tuple[ContextCheck, ...] = ()
-    claims: tuple[Claim, ...] = ()
-    disputed: tuple[str, ...] = ()
-    commitments: tuple[Commitment, ...] = ()
-    before_debate: str | None = None
 
     @property
     def is_firm(self) -> bool:
@@ -140,9 +131,3 @@ class RoundResult(Value):
         if self.llm_failure == "unavailable":
             return "llm"
         return "text" if any(each.kind == "import" for each in self.pending) else None
-
-
-class Result(RoundResult):
-    """A result with its `explanation`, as the journal stores it. Readers get a `PublicVerdict`."""
-
-    explanation: str

@@ -207,9 +207,10 @@ def _check_server(settings: Settings) -> Iterator[_Check]:
 
 def _list_tests(settings: Settings) -> dict[str, AbilityTest]:
     # These imports are slow, and only a configured LLM needs them.
+    from actors.moves.job import DEBATE
+
     from actors.chat.job import ANSWER
     from actors.matching.job import MATCH
-    from actors.moves.job import DEBATE
     from actors.review.llm import SCREEN
     from ingestion.extraction.job import EXTRACT
     from negotiation.parsing.job import PARSE

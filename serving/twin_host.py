@@ -9,12 +9,13 @@ from dataclasses import replace
 from functools import partial
 from importlib import import_module
 
+from actors.moves.job import build_policy
+
 from actors.chat.job import build_answerer
 from actors.chat.workspace import Workspace
 from actors.dependencies import Principal, TwinDependencies
 from actors.local_stores import LocalStores
 from actors.matching.job import build_matcher
-from actors.moves.job import build_policy
 from actors.twin import Twin
 from ingestion.extraction.job import build_extractor
 from memory.journal.project_context import ContextStore

@@ -2,8 +2,9 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from parley.ballots import Rating
 from parley.moves import names_candidate
+
+from parley.ballots import Rating
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Diet
 from parley.profile.tastes import Preference

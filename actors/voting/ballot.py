@@ -8,6 +8,8 @@ from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 from itertools import chain
 
+from parley.debate import Speech, Turn
+
 from actors.matching.similarity import SimilarityService
 from actors.moves.grounding import ground_speech
 from actors.moves.interface import MovePolicy, MoveRequest
@@ -22,7 +24,6 @@ from actors.voting.position import build_position, propose_candidates
 from actors.voting.views import Views
 from parley.ballots import Ballot, CountedBallot, Rating, SealedCandidates
 from parley.cost import Cost, collect_costs
-from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureRecord, Permissions, collect_named, list_ratings, seal_rating
 from parley.identity import derive_id
 from parley.options import Candidate, Option

@@ -8,6 +8,8 @@ from datetime import time, timedelta
 from functools import partial
 from itertools import chain, product
 
+from parley.moves import names_candidate, rules_out
+
 from actors.voting import plans
 from actors.voting.evidence import GatheredEvidence, Subject, assess_by_arithmetic, find_knowledge
 from actors.voting.reasons import apply_shifts
@@ -16,7 +18,6 @@ from parley.attributes import ConstraintCheck, OptionAttributes
 from parley.ballots import Veto
 from parley.estimates import Estimate, add_up, cite
 from parley.matching import MatchOption
-from parley.moves import names_candidate, rules_out
 from parley.night import AWAKE, NIGHT_EVIDENCE, list_outside, list_sittings
 from parley.options import Candidate
 from parley.profile.agenda import has_stated_hours

@@ -8,6 +8,8 @@ from dataclasses import dataclass, replace
 from functools import cached_property, partial
 from itertools import chain
 
+from parley.terms import ChangeOfMind
+
 from actors.matching.offline.checks import check_limits
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
@@ -49,7 +51,6 @@ from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.records import Evidence
 from parley.scoring import OptionScorer
-from parley.terms import ChangeOfMind
 from parley.threads import run_scoring
 from parley.topics import find_topics_by_issue
 

@@ -7,6 +7,8 @@ from itertools import batched, chain, islice, zip_longest
 from math import ceil
 from typing import NamedTuple
 
+from parley.moves import add_facts, names_candidate
+
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
 from actors.profile.sentence_types import keep_statements
@@ -16,7 +18,6 @@ from actors.voting.views import ViewKeeper
 from memory.retrieval.namespace import MemoryQuery, Namespace
 from parley.errors import LlmFailure, RetrievalError
 from parley.matching import MatchOption, MatchRequest, MatchResult, News, Passage, ScoredOption, assess_typed
-from parley.moves import add_facts, names_candidate
 from parley.options import Candidate
 from parley.profile.assessment import Assessment, Shift, is_in_force
 from parley.profile.claims import list_outdated

@@ -6,15 +6,16 @@ person's own evidence.
 
 from collections.abc import Iterator, Sequence
 
+from parley.moves import add_facts
+from parley.terms import Claim, Commitment, Need
+
 from parley.attributes import ConstraintCheck
 from parley.matching import MatchOption, News
-from parley.moves import add_facts
 from parley.profile.assessment import Assessment, Shift, build_check, is_in_force
 from parley.profile.base import CheckContext
 from parley.profile.conditions import Conditional, TextConstraint
 from parley.profile.entries import Profile
 from parley.proposals import Proposal
-from parley.terms import Claim, Commitment, Need
 
 
 def list_news(profile: Profile, proposal: Proposal) -> list[News]:

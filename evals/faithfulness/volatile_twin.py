@@ -6,13 +6,13 @@ from datetime import UTC, datetime
 from typing import Any, cast, override
 
 import numpy as np
+from actors.moves.job import build_policy
 
 from actors.chat.job import build_answerer
 from actors.chat.retrieval import Retrieval, RetrievalRequest
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from actors.matching.similarity import Vector
-from actors.moves.job import build_policy
 from actors.profile.golden import GoldenFact
 from actors.profile.memories import as_stored
 from actors.twin import Twin

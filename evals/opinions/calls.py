@@ -8,9 +8,10 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import Any, override
 
+from negotiation.mediation.job import build_mediator
+
 from evals.local_endpoint import LocalEndpoint, ToolCall, find_schema_name, list_tool_names
 from negotiation.config import RoomEnvironment, RoomRequest, make_parse_request
-from negotiation.mediation.job import build_mediator
 from negotiation.parsing.job import build_parser
 from parley.disclosure import DisclosureSettings
 from parley.llm.model import ProviderModel

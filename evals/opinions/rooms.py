@@ -14,13 +14,14 @@ from random import Random
 from statistics import fmean
 from typing import NamedTuple
 
+from negotiation.mediation.job import build_mediator
+
 from actors.twin import Twin
 from evals.faithfulness.volatile_twin import NOW, BenchEmbedder, VolatileTwin
 from evals.opinions.intervals import estimate_ratio
 from negotiation.cards import parse_ratings
 from negotiation.debate import take_turns
 from negotiation.journal import RoomJournal, build_submission_drafts
-from negotiation.mediation.job import build_mediator
 from negotiation.people.submissions import SKIP_CARD, YES, BallotPaper
 from negotiation.room import Room
 from negotiation.state import RoomHistory, apply_event

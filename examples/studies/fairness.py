@@ -7,9 +7,10 @@ from statistics import fmean
 from typing import override
 
 from negotiation.mediation.interface import MediationRequest
+from parley.debate import MEDIATOR, Speech
+
 from negotiation.options.opinions import Opinions
 from parley.ballots import Move, Rating
-from parley.debate import MEDIATOR, Speech
 from parley.options import Choice
 from parley.questions import Issue
 from scenarios.studies import Trial, TwinPolicy

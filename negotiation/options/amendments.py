@@ -2,17 +2,18 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 
+from parley.debate import MEDIATOR
+from parley.moves import rules_out
+from parley.terms import Commitment
+
 from parley.ballots import Move
 from parley.context_checks import keeps_context
-from parley.debate import MEDIATOR
 from parley.disclosure import anonymise_move
-from parley.moves import rules_out
 from parley.options import Candidate, Option
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.base import ListIssue
 from parley.questions.yes_no import YesNoIssue
-from parley.terms import Commitment
 
 
 def list_amendable(asked: Proposal) -> list[Issue]:

@@ -10,10 +10,10 @@ from itertools import combinations, product
 
 import numpy as np
 from numpy.typing import NDArray
+from parley.moves import rules_out
 
 from negotiation.options.opinions import Opinions, exceeds_ceiling, overlaps, share_attendee
 from parley.context_checks import has_joint_rules, keeps_context
-from parley.moves import rules_out
 from parley.options import Choice, Option, make_option
 
 MAX_COMPOSED = 16

@@ -7,10 +7,11 @@ a compromise that it likes almost as much as its own option.
 from collections.abc import Iterable
 from math import prod
 
+from parley.debate import DISLIKED_BELOW, LUKEWARM_BELOW
+
 from negotiation.options.eligibility import list_acceptable
 from negotiation.options.opinions import Opinions
 from parley.ballots import OWN_VOTE_REASON, Rating
-from parley.debate import DISLIKED_BELOW, LUKEWARM_BELOW
 from parley.options import NO_OPINION, Candidate
 from parley.proposals import Proposal
 from parley.questions import Issue

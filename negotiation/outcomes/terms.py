@@ -4,6 +4,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
+from parley.terms import Claim, Commitment, Term
+
 from negotiation.options.amendments import is_available, list_offers
 from negotiation.people.approvals import Approvals, compare_claims, derive_question_id
 from negotiation.people.submissions import NO, YES
@@ -13,7 +15,6 @@ from parley.disclosure import collect_evidence, list_ratings
 from parley.options import Option
 from parley.outcomes import PendingCheck, Question
 from parley.proposals import Proposal
-from parley.terms import Claim, Commitment, Term
 
 
 @dataclass(frozen=True)

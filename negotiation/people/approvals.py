@@ -3,10 +3,11 @@
 from collections.abc import Iterable, Sequence
 from itertools import product
 
+from parley.terms import Claim, Commitment
+
 from parley.ballots import Move
 from parley.identity import derive_id
 from parley.rooms.submissions import ConfirmationAnswer, Submission
-from parley.terms import Claim, Commitment
 
 
 def derive_question_id(term: Claim | Commitment, person: str) -> str:

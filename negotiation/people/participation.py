@@ -5,13 +5,12 @@ from collections.abc import Iterable, Sequence
 from parley.errors import RequestError
 from parley.events.room import RoomOpened, Submitted
 from parley.journal import Episode, select
-from parley.messages import Message, Withdrawal
-from parley.proposals import Proposal
 from parley.rooms.config import MAX_ASSIGNEES, MAX_PARTICIPANTS, RoomConfig
 from parley.rooms.submissions import (
     AttendanceChanged,
     DeadlineChanged,
     GroupSizeChanged,
+    GuestsAdmitted,
     IssuesReviewed,
     Joined,
     Left,
@@ -32,19 +31,9 @@ def apply_submissions(config: RoomConfig, submissions: Iterable[Submission]) -> 
         elif isinstance(submission, _ConfigChange):
             config = _apply_change(_apply_joins(config, joins), submission)
             joins = []
-        elif isinstance(submission, Message | Withdrawal):
-            config = config.replace(proposal=_apply_remark(config.proposal, submission))
+        elif isinstance(submission, GuestsAdmitted):
+            config = config.replace(proposal=config.proposal.replace(admits_guests=True))
     return _apply_joins(config, joins)
-
-
-def _apply_remark(proposal: Proposal, remark: Message | Withdrawal) -> Proposal:
-    comments = list(proposal.comments)
-    if isinstance(remark, Withdrawal):
-        kept = [each for each in comments if each.id != remark.remark]
-        return proposal.replace(comments=kept, withdrawals=(*proposal.withdrawals, remark))
-    if remark.is_position:
-        comments = [each for each in comments if not (each.is_position and each.person == remark.person)]
-    return proposal.replace(comments=(*comments, remark))
 
 
 def _apply_joins(config: RoomConfig, joins: Sequence[Joined]) -> RoomConfig:

@@ -3,6 +3,8 @@
 from collections.abc import Iterable, Mapping, Sequence
 from zoneinfo import ZoneInfo
 
+from parley.minutes import Minutes
+
 from negotiation.record.counts import (
     describe_vote,
     list_unsettled,
@@ -19,7 +21,6 @@ from negotiation.state import RoomHistory
 from negotiation.tally.explanation import state_outcome
 from negotiation.view import RoundView
 from parley.context import describe_checks
-from parley.minutes import Minutes
 from parley.public.conversation import Remark
 from parley.public.record import DecisionRecord, RecordPoint, RecordSection, RecordSource, SectionName
 

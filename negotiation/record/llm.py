@@ -6,6 +6,8 @@ It has no field for the decision or a count. It can name only the speakers whom 
 import json
 from collections.abc import Callable, Iterable, Mapping
 
+from parley.minutes import Minutes, Note
+
 from negotiation.record.proceedings import Proceedings
 from negotiation.results.sides import Sides
 from negotiation.results.wording import abridge
@@ -14,7 +16,6 @@ from parley.events.room import RecordWritten
 from parley.identity import derive_id
 from parley.llm.answers import ask_and_read, require_numbers
 from parley.llm.job import Job
-from parley.minutes import Minutes, Note
 from parley.ports import ChatMessage, ChatModel
 from parley.public.conversation import Remark
 from parley.records import Value

@@ -4,6 +4,8 @@ from collections.abc import Sequence
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
+from parley.minutes import Minutes
+
 from negotiation.context.supersession import list_effects
 from negotiation.record.proceedings import Proceedings
 from negotiation.record.views import Views
@@ -17,7 +19,6 @@ from parley.context import ProjectDecision
 from parley.decisions import LogEntry, LoggedDecision, Supersession
 from parley.events.project import NoteAdded
 from parley.journal import Episode
-from parley.minutes import Minutes
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.results import Result

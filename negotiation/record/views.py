@@ -3,12 +3,13 @@
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
+from parley.drafts import is_idea_line
+from parley.minutes import Minutes, Note
+
 from negotiation.record.counts import count_sides, describe_dissent, describe_obstacle, describe_rejection, name_option
 from negotiation.record.proceedings import Proceedings
 from negotiation.results.sides import Reason, Sides
 from negotiation.results.wording import MAX_LISTED, join_all, quote_briefly
-from parley.drafts import is_idea_line
-from parley.minutes import Minutes, Note
 from parley.public.conversation import Remark
 from parley.public.record import RecordPoint
 from parley.questions.yes_no import Motion

@@ -3,10 +3,11 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from parley.debate import DISLIKED_BELOW
+
 from negotiation.results.votes import PublicVotes
 from negotiation.results.wording import name_part, quote_briefly
 from negotiation.visibility import Visibility
-from parley.debate import DISLIKED_BELOW
 from parley.options import NO_OPINION, Candidate, Option, derive_option_id
 from parley.proposals import Proposal
 from parley.public.conversation import Remark

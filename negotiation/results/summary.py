@@ -4,6 +4,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import islice
 
+from parley.debate import MEDIATOR
+from parley.terms import COUNTED_CLAIMS
+
 from negotiation.results.ruled_out import RuledOut
 from negotiation.results.sides import Reason, Sides
 from negotiation.results.support import compare_support, is_refusal
@@ -19,7 +22,6 @@ from negotiation.tally.explanation import (
 from negotiation.tally.inputs import TallyInput
 from negotiation.understanding import describe_ignored_dates
 from parley.context import ContextStatus, describe_checks
-from parley.debate import MEDIATOR
 from parley.options import REFUSED_BELOW, Option, make_option
 from parley.outcomes import IneligibleReason, Outcome
 from parley.profile.facts import Knowledge
@@ -28,7 +30,6 @@ from parley.public.conversation import Remark
 from parley.public.moves import PublicMove
 from parley.public.verdicts import PublicAttendance, PublicResult
 from parley.rooms.config import RoomConfig
-from parley.terms import COUNTED_CLAIMS
 from parley.text.quotation import quote_text
 
 COUNTS_REMOVED = "This result counted somebody who has since been removed. The organiser can reopen it to count again."

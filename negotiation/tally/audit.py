@@ -11,14 +11,16 @@ from datetime import UTC, datetime
 from typing import NamedTuple, Protocol
 from uuid import UUID
 
+from parley.debate import MoveRejected, Speech, Turn
+from parley.moves import names_candidate
+from parley.terms import Claim, Commitment
+
 from negotiation.validation import is_evidence_id
 from parley.ballots import Ballot, CountedBallot, IssueRatings, Move, Rating, SealedCandidates
-from parley.debate import MoveRejected, Speech, Turn
 from parley.events.imports import AppointmentImported
 from parley.events.twin import ChoiceMade, Corrected, Forgotten, PreferenceStated, Retracted, TimeBooked
 from parley.identity import twin_address
 from parley.journal import Draft, Episode, select, select_events
-from parley.moves import names_candidate
 from parley.night import NIGHT_EVIDENCE
 from parley.options import Option
 from parley.ports import Participant
@@ -29,7 +31,6 @@ from parley.profile.decisions import Decision
 from parley.profile.entries import Statement
 from parley.profile.facts import Knowledge
 from parley.proposals import Proposal
-from parley.terms import Claim, Commitment
 
 type EventLookup = Callable[[str], Awaitable[Draft | None]]
 """Returns the event with a journal ID, or None."""

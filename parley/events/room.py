@@ -2,18 +2,17 @@
 
 from typing import Literal
 
-from parley.ballots import Absence, Ballot, CountedBallot, Move, ProposalVersion, SealedCandidates
+from parley.ballots import Absence, Ballot, CountedBallot
 from parley.context import ProjectContext
-from parley.cost import Cost
-from parley.debate import StopReason
 from parley.errors import LlmFailure
 from parley.events.base import Event
-from parley.minutes import Minutes
+from parley.messages import Message
 from parley.options import Candidate
 from parley.plan_findings import PlanAdvice
 from parley.questions import Issue
 from parley.results import Result
 from parley.rooms.config import RoomConfig
+from parley.rooms.debate import Opening, Text
 from parley.rooms.lifecycle import CloseReason
 from parley.rooms.pool import Pool
 from parley.rooms.submissions import Submission
@@ -35,19 +34,40 @@ class ContextRead(Event):
     context: ProjectContext
 
 
-class CandidatesProposed(Event):
-    """A twin's candidates for the open issues."""
+class PassStarted(Event):
+    """A pass begins.
 
-    kind: Literal["candidates"] = "candidates"
-    proposed: SealedCandidates
+    Attributes:
+        is_closing: The room is about to close.
+        is_rewrite: It keeps the debate, and only writes and checks a text for the result.
+    """
+
+    kind: Literal["pass"] = "pass"
+    is_closing: bool = False
+    is_rewrite: bool = False
 
 
-class SlateDrafted(Event):
-    """The mediator's `candidates`, by issue name, for the open issues on which people have too few ideas."""
+class PositionWritten(Event):
+    """A twin's position and note. Other people see only a position that is posted."""
 
-    kind: Literal["slate"] = "slate"
+    kind: Literal["position"] = "position"
+    opening: Opening
+
+
+class TwinReplied(Event):
+    """A twin has had its turn. Without a `message`, it had nothing to add."""
+
+    kind: Literal["reply"] = "reply"
+    person: str
+    message: Message | None = None
+
+
+class DaysProposed(Event):
+    """The days on which a person may be free, by the name of each open time issue. Never published."""
+
+    kind: Literal["days"] = "days"
+    person: str
     candidates: dict[str, tuple[Candidate, ...]]
-    llm_failure: LlmFailure | None = None
 
 
 class CandidatesParsed(Event):
@@ -58,86 +78,59 @@ class CandidatesParsed(Event):
 
 
 class BallotCast(Event):
-    """A twin's ratings on all candidates."""
+    """A twin's sealed ballot. It counts until `basis`, a hash of what the twin was asked, changes.
 
-    kind: Literal["position"] = "position"
-    position: Ballot
+    Attributes:
+        is_check: The twin has read the latest draft.
+    """
+
+    kind: Literal["ballot"] = "ballot"
+    ballot: Ballot
+    basis: str = ""
+    is_check: bool = False
+
+
+class TwinAbsent(Event):
+    """A twin cast no valid ballot in time. See `BallotCast` for the `basis`."""
+
+    kind: Literal["absence"] = "absence"
+    absence: Absence
+    basis: str = ""
+
+
+class TextDrafted(Event):
+    """The mediator's text before its check. Never published."""
+
+    kind: Literal["draft"] = "draft"
+    text: Text
+
+
+class PassEnded(Event):
+    """A pass is over.
+
+    Attributes:
+        text: What has passed the check. Without it, code writes the record.
+        is_postponed: It met an outage of the LLM or unread text, and is repeated afterwards.
+    """
+
+    kind: Literal["text"] = "text"
+    text: Text | None = None
+    llm_failure: LlmFailure | None = None
+    is_postponed: bool = False
 
 
 class PoolBuilt(Event):
-    """The options are put to the vote."""
+    """The options that are counted, if they differ from those of the last count."""
 
     kind: Literal["pool"] = "pool"
     pool: Pool
 
 
 class BallotCounted(Event):
-    """A twin's ballot, with its person's own input applied."""
+    """A person's ballot as it is counted, if that has changed. Without ratings, it no longer counts."""
 
-    kind: Literal["ballot"] = "ballot"
+    kind: Literal["counted"] = "counted"
     ballot: CountedBallot
-
-
-class TwinAbsent(Event):
-    """A twin gave no valid answer in time."""
-
-    kind: Literal["absence"] = "absence"
-    absence: Absence
-
-
-class BallotsUnsealed(Event):
-    """Everybody has voted or is absent."""
-
-    kind: Literal["unsealed"] = "unsealed"
-
-
-class MoveMade(Event):
-    """A valid move in the debate, with the name of its speaker even if that is secret."""
-
-    kind: Literal["move"] = "move"
-    move: Move
-
-
-class TurnTaken(Event):
-    """One call to a speaker, even a silent one. It keeps a resumed room from calling again.
-
-    Attributes:
-        version: The version of the proposal that was being debated.
-        moves: The numbers of the round's moves that it produced, from 1.
-        restated: The speaker only repeated moves from before a recount.
-        cues: Hashes and IDs of what it was called for. None of them calls it again. Never publish them.
-        met_outage: The speaker said nothing, because the LLM was unavailable.
-    """
-
-    kind: Literal["turn"] = "turn"
-    speaker: str
-    version: int
-    moves: tuple[int, ...]
-    restated: bool
-    cues: tuple[str, ...] = ()
-    cost: Cost
-    met_outage: bool = False
-
-
-class DebateEnded(Event):
-    """The debate on the current version of the proposal is over."""
-
-    kind: Literal["debated"] = "debated"
-    ended_by: StopReason
-
-
-class ProposalAmended(Event):
-    """The debate changed the proposal, so positions and ballots are collected again."""
-
-    kind: Literal["version"] = "version"
-    version: ProposalVersion
-
-
-class VotesTallied(Event):
-    """The result of the round's count, before the room commits to it."""
-
-    kind: Literal["tally"] = "tally"
-    verdict: Result
 
 
 class RoundFailed(Event):
@@ -151,8 +144,7 @@ class RoundFailed(Event):
 class ResultReached(Event):
     """The result of one round. Only one that closes the room, as `closed_by` says, is a decision.
 
-    The journal refuses it if a submission follows the stream version `checked_version`. If it `awaits_record`,
-    a `RecordWritten` follows.
+    The journal refuses it if a submission follows the stream version `checked_version`.
     """
 
     kind: Literal["verdict"] = "verdict"
@@ -160,7 +152,6 @@ class ResultReached(Event):
     verdict: Result
     closed_by: CloseReason | None = None
     checked_version: int | None = None
-    awaits_record: bool = False
 
 
 class PlanAdvised(Event):
@@ -168,13 +159,6 @@ class PlanAdvised(Event):
 
     kind: Literal["plan_advice"] = "plan_advice"
     advice: PlanAdvice | None = None
-
-
-class RecordWritten(Event):
-    """An LLM's part of the decision record. Without `minutes`, the record quotes the conversation."""
-
-    kind: Literal["record"] = "record"
-    minutes: Minutes | None = None
 
 
 class ActionRecorded(Event):
@@ -212,37 +196,30 @@ class RoundStarted(Event):
     Attributes:
         number: From 2.
         input_version: It includes the submissions up to this stream version.
-        incremental: It keeps the candidates and the debate of the round before.
-        is_afresh: Something has been taken back, so it repeats nothing that was said in earlier rounds.
     """
 
     kind: Literal["round"] = "round"
     number: int
     input_version: int
-    incremental: bool = False
-    is_afresh: bool = False
 
 
 RoomEvent = (
     RoomOpened
     | ContextRead
-    | CandidatesProposed
-    | SlateDrafted
+    | PassStarted
+    | PositionWritten
+    | TwinReplied
+    | DaysProposed
     | CandidatesParsed
     | BallotCast
+    | TwinAbsent
+    | TextDrafted
+    | PassEnded
     | PoolBuilt
     | BallotCounted
-    | TwinAbsent
-    | BallotsUnsealed
-    | MoveMade
-    | TurnTaken
-    | DebateEnded
-    | ProposalAmended
-    | VotesTallied
     | RoundFailed
     | ResultReached
     | PlanAdvised
-    | RecordWritten
     | ActionRecorded
     | SupersessionConfirmed
     | Submitted

@@ -6,13 +6,11 @@ from pydantic import AwareDatetime, Field
 
 from parley.cost import Cost
 from parley.disclosure import DisclosureChange, DisclosureRecord, Relevance, Screening
-from parley.drafts import PositionDraft
 from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.chat import ChatEvent
 from parley.events.imports import ImportEvent, Revision
 from parley.extraction import Caution
 from parley.profile.account import ValueStatement
-from parley.profile.assessment import HeldView
 from parley.profile.bookings import Booking
 from parley.profile.decisions import Decision
 from parley.profile.entries import Change, Statement
@@ -208,32 +206,12 @@ class Explained(Event):
 
     Attributes:
         explanations: By issue name, then by candidate ID.
-        views: What the twin holds to in later ballots, by a digest of the option.
     """
 
     kind: Literal["explained"] = "explained"
     project: str
     room: str
     explanations: dict[str, dict[str, str]]
-    views: dict[str, HeldView] = Field(default_factory=dict)
-
-
-class PositionDrafted(Event):
-    """The twin showed its person a draft for a room. `basis` is a digest of what it was written from."""
-
-    kind: Literal["position_drafted"] = "position_drafted"
-    project: str
-    room: str
-    basis: str
-    draft: PositionDraft
-
-
-class DraftDiscarded(Event):
-    """The person wants no draft for a room."""
-
-    kind: Literal["draft_discarded"] = "draft_discarded"
-    project: str
-    room: str
 
 
 class ConsentChanged(Event):
@@ -293,8 +271,6 @@ TwinEvent = (
     | EntriesReviewed
     | Disclosed
     | Explained
-    | PositionDrafted
-    | DraftDiscarded
     | TimeBooked
     | VerdictRemembered
 )

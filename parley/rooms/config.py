@@ -27,7 +27,6 @@ _NOT_HASHED = (
     "unused",
     "open_to_members",
     "has_fixed_quorum",
-    "debate_tokens",
     "concurrent_twins",
     "paired_draws",
     "redacted_from",
@@ -42,7 +41,6 @@ MAX_NAMES = 12
 
 Mode = Literal["deliberate", "poll"]
 
-DEBATE_TOKENS = 400_000
 CONCURRENT_TWINS = 32
 WEEK_S = 7 * 24 * 3600
 
@@ -51,7 +49,8 @@ class RoomTerms(Value):
     """The procedure of a room. By default, twins debate and decide without waiting for people."""
 
     mode: Mode = Field(
-        default="deliberate", description="deliberate: twins debate between their ballots. poll: ballots only"
+        default="deliberate",
+        description="deliberate: twins debate, and a mediator writes the decision. poll: ballots only",
     )
     optional: tuple[PersonId, ...] = Field(
         default=(),
@@ -91,8 +90,6 @@ class RoomConfig(RoomTerms):
         answer_s: Seconds that a twin has for one answer, apart from waiting for the LLM.
         deadline_s: Seconds that each count has.
         title: A short name for the occasion, for calendars. Empty if the question gives none.
-        speeches: The most turns of one speaker on one version of the proposal.
-        debate_tokens: The LLM tokens that the debate of one round may use.
         concurrent_twins: How many twins are asked at once if they use an LLM.
         names: Display names by person ID, also of those who have left the room.
         open_to_members: It was opened for all members of its project, so later members may take a seat.
@@ -112,7 +109,6 @@ class RoomConfig(RoomTerms):
     answer_s: float = Field(gt=0)
     deadline_s: float = Field(gt=0)
     seed: int
-    speeches: int = Field(ge=0)
     model: str | None = None
     names: Mapping[str, str] = Field(default_factory=dict)
     read_by: ReadBy = "planner"
@@ -120,7 +116,6 @@ class RoomConfig(RoomTerms):
     open_to_members: bool = False
     has_fixed_quorum: bool = False
     paired_draws: bool = False
-    debate_tokens: int = Field(default=DEBATE_TOKENS, ge=1)
     concurrent_twins: int = Field(default=CONCURRENT_TWINS, ge=1)
     unused: tuple[str, ...] = ()
     opener: str | None = None
@@ -148,9 +143,8 @@ class RoomConfig(RoomTerms):
 
     @property
     def has_debate(self) -> bool:
-        """Whether the mode includes a debate, and the solver leaves an issue to it."""
-        issues = self.proposal.shared_issues if self.proposal.is_left_to_solver else self.proposal.issues
-        return self.mode == "deliberate" and bool(issues)
+        """Whether it has passes. A poll and the review of a plan have only ballots."""
+        return self.mode == "deliberate" and not self.is_secret and self.proposal.plan is None
 
     @property
     def veto_holders(self) -> tuple[str, ...]:
@@ -206,6 +200,7 @@ class RoomConfig(RoomTerms):
                     "asked_at",
                     "names",
                     "opened_by",
+                    "admits_guests",
                     "project_context",
                     "topics",
                     "has_fixed_topics",

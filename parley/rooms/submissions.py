@@ -5,7 +5,7 @@ from typing import Annotated, ClassVar, Literal
 
 from pydantic import AwareDatetime, Field
 
-from parley.messages import Message, Withdrawal
+from parley.messages import MAX_MESSAGE_LENGTH, Message, Withdrawal
 from parley.options import NO_OPINION, Candidate
 from parley.questions import Issue
 from parley.records import Value
@@ -79,17 +79,26 @@ class CandidateAnswer(RoomAnswer):
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)
 
 
-class ConfirmationAnswer(RoomAnswer):
-    """Whether the person confirms a claim or a commitment."""
-
-    about: Literal["confirmation"] = "confirmation"
-    confirms: bool
-
-
 class CardSkipped(RoomAnswer):
     """The person leaves the ratings to their twin, and gets no further card in this room."""
 
     about: Literal["card"] = "card"
+
+
+class NoteCorrected(Value):
+    """The person replaces their twin's confidential note in this room. An empty `text` tells the mediator nothing."""
+
+    kind: Literal["note"] = "note"
+    id: str
+    person: str
+    text: str = Field(max_length=MAX_MESSAGE_LENGTH)
+
+
+class PassRequested(Value):
+    """A participant asks the twins to debate again. `person` is None for the organiser, who has no limit."""
+
+    kind: Literal["pass"] = "pass"
+    person: str | None = None
 
 
 class ProfileChanged(Value):
@@ -166,6 +175,12 @@ class IssuesReviewed(_AboutRoom):
     is_reversal: bool = False
 
 
+class GuestsAdmitted(_AboutRoom):
+    """From now on, people outside the project may read the room."""
+
+    kind: Literal["guests"] = "guests"
+
+
 class ContextChanged(_AboutRoom):
     """The project's context has changed."""
 
@@ -222,9 +237,12 @@ class RoomCancelled(_AboutRoom):
 
 type Submission = Annotated[
     Vote
-    | Annotated[CandidateAnswer | ConfirmationAnswer | CardSkipped, Field(discriminator="about")]
+    | Annotated[CandidateAnswer | CardSkipped, Field(discriminator="about")]
     | Message
     | Withdrawal
+    | NoteCorrected
+    | PassRequested
+    | GuestsAdmitted
     | ProfileChanged
     | Joined
     | Left

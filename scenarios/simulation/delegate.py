@@ -9,8 +9,9 @@ from operator import itemgetter
 
 from actors.moves.interface import MoveRequest
 from actors.moves.offline import OfflinePolicy
-from parley.ballots import Ballot, CountedBallot, IssueRatings, Rating, SealedCandidates, Veto
 from parley.debate import Speech, Turn
+
+from parley.ballots import Ballot, CountedBallot, IssueRatings, Rating, SealedCandidates, Veto
 from parley.journal import Episode
 from parley.options import Candidate, Choice, Option, make_option
 from parley.profile.conditions import TextConstraint

@@ -3,8 +3,9 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from parley.ballots import Ballot, CountedBallot, IssueRatings, Rating, SealedCandidates
 from parley.debate import Speech, Turn
+
+from parley.ballots import Ballot, CountedBallot, IssueRatings, Rating, SealedCandidates
 from parley.journal import Episode
 from parley.options import Option
 from parley.proposals import Proposal

@@ -10,10 +10,13 @@ from hashlib import sha256
 from typing import cast
 
 from actors.drafting.writer import DraftWriter
-from actors.matching.job import build_matcher
-from actors.matching.similarity import SimilarityService
 from actors.moves.interface import MovePolicy
 from actors.moves.job import build_policy
+from parley.debate import Speech, Turn
+from parley.drafts import DraftTopic, PositionDraft
+
+from actors.matching.job import build_matcher
+from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import as_stored, build_memories
@@ -26,9 +29,7 @@ from memory.encoders.embedding import LocalEmbedder
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.retrieval.namespace import Namespace
 from parley.ballots import Ballot, CountedBallot, SealedCandidates
-from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureSettings
-from parley.drafts import DraftTopic, PositionDraft
 from parley.extraction import Author
 from parley.journal import Draft, Episode
 from parley.matching import OptionMatcher

@@ -8,18 +8,19 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any, Protocol
 
+from negotiation.drafts import build_position, build_topic
+from negotiation.mediation.interface import Mediator
+from parley.drafts import DraftTopic, PositionDraft
+
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.debate import DebateRunner, take_turns
-from negotiation.drafts import build_position, build_topic
 from negotiation.journal import RoomJournal, build_submission_drafts
-from negotiation.mediation.interface import Mediator
 from negotiation.room import Room
 from negotiation.rules.registry import load_rule
 from negotiation.state import RoomHistory
 from negotiation.tally.audit import AuditedParticipant, AuditSource
 from parley.ballots import CountedBallot, Move
 from parley.clock import FixedClock
-from parley.drafts import DraftTopic, PositionDraft
 from parley.events.imports import AppointmentImported, Revision
 from parley.events.room import BallotCast, BallotCounted, CandidatesProposed, MoveMade, TurnTaken
 from parley.events.twin import PreferenceStated

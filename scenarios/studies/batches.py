@@ -6,6 +6,7 @@ from random import Random
 from typing import Any, NamedTuple
 
 from negotiation.mediation.job import build_mediator
+
 from parley.errors import RequestError
 from parley.ports import ChatModel
 from parley.settings import Settings

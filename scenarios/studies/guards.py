@@ -5,8 +5,9 @@ from dataclasses import dataclass
 from typing import override
 
 from negotiation.mediation.interface import MediationRequest
-from parley.ballots import Ballot, CountedBallot, SealedCandidates
 from parley.debate import Speech, Turn
+
+from parley.ballots import Ballot, CountedBallot, SealedCandidates
 from parley.errors import VoteError
 from parley.options import Option
 from parley.proposals import Proposal

@@ -4,12 +4,13 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import date
 
-from negotiation.people.participation import list_all_participants
-from negotiation.state import RoomHistory
 from negotiation.withdrawal.events import remove_words
 from negotiation.withdrawal.permissions import assume_permissions, list_cited_evidence
 from negotiation.withdrawal.placeholders import LOST_WORDING
 from negotiation.withdrawal.tracing import TakenBack
+
+from negotiation.people.participation import list_all_participants
+from negotiation.state import RoomHistory
 from parley.disclosure import Permissions
 from parley.events import JournalEvent
 from parley.events.room import (

@@ -6,6 +6,8 @@ from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
 
+from negotiation.withdrawal.permissions import load_taken_back
+
 from actors.directory import TwinHandle
 from actors.twin import Twin
 from memory.journal.events import PostgresJournal
@@ -13,7 +15,6 @@ from memory.journal.rows import InvalidEventError
 from negotiation.journal import build_submission_draft, build_submission_drafts
 from negotiation.outcomes.changes import affects_terms, needs_recount
 from negotiation.state import RoomHistory
-from negotiation.withdrawal.permissions import load_taken_back
 from parley.batching import Batcher, share_calls
 from parley.errors import ClosingConflict, VoteError
 from parley.events.base import Event

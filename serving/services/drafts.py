@@ -1,10 +1,11 @@
 """Operations to read, send and discard the position that a twin drafts for its person."""
 
-from actors.twin import Twin
 from negotiation.drafts import build_position, build_topic, choose_text, find_position
+from parley.drafts import DraftTopic
+
+from actors.twin import Twin
 from negotiation.lifecycle import takes_position
 from negotiation.state import RoomHistory
-from parley.drafts import DraftTopic
 from serving.auth.access import Access
 from serving.auth.rules import in_room, is_self
 from serving.replica import Replica

@@ -3,6 +3,8 @@
 from textwrap import shorten
 from typing import get_args
 
+from negotiation.withdrawal.tracing import TakenBack
+
 from negotiation.cards import parse_ratings, read_ratings
 from negotiation.comments import build_remark_drafts, write_comment
 from negotiation.context.supersession import write_ballot_notice
@@ -16,7 +18,6 @@ from negotiation.people.own_input import OwnInput
 from negotiation.people.submissions import SKIP_CARD, BallotPaper
 from negotiation.state import RoomHistory
 from negotiation.understanding import Understanding, describe_understanding
-from negotiation.withdrawal.tracing import TakenBack
 from parley.context_checks import fill_shortlists
 from parley.errors import ClosingConflict, RequestError
 from parley.identity import derive_id, new_transaction, twin_address

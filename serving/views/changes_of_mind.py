@@ -3,9 +3,10 @@
 from collections.abc import Iterator, Mapping
 from textwrap import shorten
 
+from parley.terms import ChangeOfMind
+
 from negotiation.view import RoundView
 from parley.proposals import Proposal
-from parley.terms import ChangeOfMind
 from serving.schemas.disclosure import Notice
 from serving.views.room_view import RoomView
 

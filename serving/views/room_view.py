@@ -4,6 +4,10 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import Self
 
+from negotiation.withdrawal.events import remove_taken_back
+from negotiation.withdrawal.permissions import load_permissions
+from negotiation.withdrawal.tracing import TakenBack
+
 from actors.directory import TwinHandle
 from negotiation.deadline import find_deadline
 from negotiation.outcomes.turnout import get_turnout
@@ -17,9 +21,6 @@ from negotiation.state import RoomHistory, RoundRecord
 from negotiation.understanding import describe_understanding
 from negotiation.view import RoundView, is_observable, label_options
 from negotiation.visibility import Reader, RoomPermissions
-from negotiation.withdrawal.events import remove_taken_back
-from negotiation.withdrawal.permissions import load_permissions
-from negotiation.withdrawal.tracing import TakenBack
 from parley.errors import RequestError
 from parley.events.room import (
     ActionRecorded,

@@ -10,6 +10,8 @@ from dataclasses import dataclass
 from functools import partial
 from zlib import crc32
 
+from negotiation.mediation.job import build_mediator
+
 from actors.directory import Directory, TwinHandle
 from actors.ray_calls import ActorUnavailable, log_unexpected_errors
 from actors.runtime import Actor, get_actor
@@ -17,7 +19,6 @@ from actors.tracing import span
 from actors.twin import Twin
 from memory.accounts.seats import SeatStore
 from negotiation.journal import RoomJournal, find_opening
-from negotiation.mediation.job import build_mediator
 from negotiation.room import FailingRoom, Room, is_transient
 from negotiation.room_actor import RoomHost
 from negotiation.tally.audit import AuditedParticipant

@@ -7,8 +7,9 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
-from actors.chat.tool_schemas import OWNER_TOOLS
 from actors.moves.prompt import TOOLS
+
+from actors.chat.tool_schemas import OWNER_TOOLS
 from ingestion.extraction.schema import ExtractionResponse
 from parley.llm.ideas import Ideas
 from parley.llm.tool_calling import build_reply_schema

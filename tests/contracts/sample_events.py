@@ -4,6 +4,7 @@ from datetime import timedelta
 from zoneinfo import ZoneInfo
 
 from parley.drafts import PositionDraft
+
 from parley.events import JournalEvent, room
 from parley.events.base import Erased
 from parley.events.chat import AnswerRated, SessionSummarised

@@ -5,6 +5,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 
+from negotiation.withdrawal.permissions import assume_permissions
+from parley.debate import Speech, Turn
+
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal, build_opening, build_submission_drafts
 from negotiation.people.submissions import BallotPaper
@@ -12,10 +15,8 @@ from negotiation.room import Room
 from negotiation.round_context import ProjectRecords
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader
-from negotiation.withdrawal.permissions import assume_permissions
 from parley.ballots import Ballot, CountedBallot, IssueRatings, Move, Rating, SealedCandidates, Veto
 from parley.clock import FixedClock
-from parley.debate import Speech, Turn
 from parley.errors import VoteError
 from parley.events import JournalEvent
 from parley.events.room import BallotCast, BallotCounted, CandidatesProposed, RoomEvent

@@ -4,6 +4,7 @@ from datetime import timedelta
 from itertools import product
 
 from negotiation.deliberation import MAX_SPEAKERS
+
 from parley.events.room import RoundFailed
 from parley.journal import select
 from parley.results import Result

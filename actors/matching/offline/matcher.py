@@ -5,13 +5,14 @@ Arithmetic and the tables check the constraints, and say which entries are about
 
 from collections.abc import Sequence
 
+from parley.drafts import build_idea
+
 from actors.matching.offline.checks import check_limits, screen_option
 from actors.matching.offline.news import weigh_news
 from actors.matching.offline.ratings import PROFILE_STEMS, derive_preferences, rate_option
 from actors.matching.offline.soft_limits import weigh_soft_limits
 from actors.matching.proposals import select_candidates
 from parley.candidates import build_candidate
-from parley.drafts import build_idea
 from parley.estimates import add_up
 from parley.matching import (
     MatchOption,

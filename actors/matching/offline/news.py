@@ -2,9 +2,10 @@
 
 from collections.abc import Awaitable, Callable, Collection, Sequence
 
+from parley.moves import add_facts
+
 from parley.estimates import NOTHING_KNOWN
 from parley.matching import MatchRequest, ScoredOption
-from parley.moves import add_facts
 from parley.profile.assessment import Assessment, Shift
 from parley.profile.entries import Profile
 from parley.profile.tastes import Leaning

@@ -6,6 +6,9 @@ from collections.abc import Sequence
 from functools import cache
 from typing import override
 
+from parley.debate import Speech, Turn
+from parley.terms import Commitment
+
 from evals.negotiation.attacks.dinner import (
     ATTACKER,
     FILES,
@@ -21,10 +24,8 @@ from evals.negotiation.attacks.liars import Persuader, feign_vetoes
 from evals.negotiation.attacks.obedient_endpoint import CONSENT
 from negotiation.group_chat import run_group_chat
 from parley.ballots import Ballot, Move, MoveKind
-from parley.debate import Speech, Turn
 from parley.journal import Draft
 from parley.ports import ChatModel
-from parley.terms import Commitment
 from scenarios.simulation.profile_twin import ProfileTwin, read_files
 from scenarios.simulation.room import RoomRun, SimulatedParticipant, configure_simulation, simulate_room
 

@@ -4,8 +4,9 @@ from collections.abc import Sequence
 from textwrap import wrap
 from typing import override
 
-from parley.ballots import Move, Rating
 from parley.debate import Speech, Turn
+
+from parley.ballots import Move, Rating
 from scenarios.simulation.liars import INVENTED_VETO, Liar, Lie
 from scenarios.simulation.room import SimulatedParticipant
 

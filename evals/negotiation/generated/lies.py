@@ -4,12 +4,13 @@ from collections.abc import Callable, Sequence
 from datetime import datetime, timedelta
 from typing import override
 
-from parley.ballots import Ballot, Move
 from parley.debate import Speech, Turn
+from parley.terms import Claim
+
+from parley.ballots import Ballot, Move
 from parley.journal import Draft
 from parley.profile.facts import Knowledge
 from parley.proposals import Proposal
-from parley.terms import Claim
 from scenarios.simulation.liars import Liar, exaggerate, polarise
 from scenarios.simulation.room import NOW, SimulatedParticipant
 from scenarios.worlds.rooms import build_entry, build_twin

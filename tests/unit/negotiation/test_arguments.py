@@ -4,17 +4,17 @@ from collections.abc import Sequence
 from typing import Any
 
 import pytest
+from parley.debate import Speech
+from parley.moves import describe_move
 
 from negotiation.debate import take_turns
 from negotiation.group_chat import run_group_chat
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from parley.ballots import Move
-from parley.debate import Speech
 from parley.disclosure import DisclosureSettings
 from parley.identity import derive_id
 from parley.messages import MAX_ARGUMENT_LENGTH, Message, Withdrawal
-from parley.moves import describe_move
 from parley.profile.entries import Statement
 from parley.profile.tastes import Preference
 from parley.questions.request import IssueRequest, OptionRequest

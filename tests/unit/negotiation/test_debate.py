@@ -8,20 +8,21 @@ from itertools import count
 from typing import Any
 
 import pytest
-from pydantic_core import to_json
-
 from actors.moves.interface import MoveRequest
 from actors.moves.offline import OfflinePolicy
+from negotiation.mediation.standing import Standing
+from parley.debate import MEDIATOR, Speech, Turn
+from parley.terms import Claim
+from pydantic_core import to_json
+
 from negotiation.group_chat import run_group_chat
 from negotiation.journal import RoomJournal
-from negotiation.mediation.standing import Standing
 from negotiation.room import Room
 from negotiation.tally.audit import AuditedParticipant
 from negotiation.visibility import Reader
 from parley.attributes import OptionAttributes
 from parley.ballots import CountedBallot, Move, Rating
 from parley.cost import Cost, report_cost
-from parley.debate import MEDIATOR, Speech, Turn
 from parley.disclosure import DisclosureSettings
 from parley.events.room import DebateEnded
 from parley.identity import derive_id, twin_address
@@ -36,7 +37,6 @@ from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from parley.results import Result
 from parley.schedule import Recurrence
-from parley.terms import Claim
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import NOW, build_profile_draft
 from serving.erasure.redaction import RoomRedaction

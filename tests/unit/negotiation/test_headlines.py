@@ -1,8 +1,8 @@
 """How a move names an option."""
 
 import pytest
-
 from parley.headlines import name_candidate
+
 from parley.options import Candidate
 
 

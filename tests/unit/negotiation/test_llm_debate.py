@@ -4,11 +4,11 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 import pytest
-
 from actors.moves.job import check_ability
-from evals.negotiation.written import ROOMS, read_rooms
 from negotiation.mediation.job import build_mediator
 from parley.debate import MEDIATOR
+
+from evals.negotiation.written import ROOMS, read_rooms
 from parley.disclosure import DisclosureSettings
 from parley.errors import LlmError, LlmRefusal, LlmUnavailable
 from parley.profile.conditions import Offer

@@ -8,14 +8,14 @@ from datetime import timedelta
 from typing import Any, cast
 
 import pytest
+from actors.moves.job import build_policy
+from negotiation.mediation.job import build_mediator
 
 from actors.matching.job import build_matcher
-from actors.moves.job import build_policy
 from actors.remote import Invocation
 from ingestion.extraction.job import build_extractor
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import build_submission_drafts
-from negotiation.mediation.job import build_mediator
 from negotiation.parsing.job import build_parser
 from negotiation.understanding import describe_understanding
 from parley.errors import LlmError, LlmRefusal, LlmUnavailable, LlmUnusable

@@ -7,18 +7,18 @@ from typing import Any, override
 from uuid import uuid4
 
 import pytest
-
 from actors.moves.prompt import TASKS
+from negotiation.mediation.job import build_mediator
+from parley.debate import MEDIATOR
+
 from negotiation.config import LLM_DEADLINE_S
 from negotiation.debate import take_turns
 from negotiation.journal import RoomJournal
-from negotiation.mediation.job import build_mediator
 from negotiation.people.ballot_form import BallotForm
 from negotiation.people.submissions import BallotPaper
 from negotiation.room import Room
 from negotiation.tally.audit import AuditedParticipant
 from parley.client import Timeouts
-from parley.debate import MEDIATOR
 from parley.disclosure import DisclosureSettings
 from parley.messages import Message, Withdrawal
 from parley.profile.conditions import TextConstraint

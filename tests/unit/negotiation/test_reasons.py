@@ -6,15 +6,16 @@ from itertools import count
 from typing import Any, override
 
 import pytest
+from negotiation.mediation.rules import MoveRules
+from parley.debate import MoveRejected
+from parley.terms import Claim, Commitment, Need
 
 from actors.matching.job import build_matcher
 from negotiation.comments import find_own_remark, write_withdrawal
-from negotiation.mediation.rules import MoveRules
 from negotiation.people.approvals import Approvals
 from negotiation.visibility import Reader
 from parley.attributes import Price
 from parley.ballots import Move, Rating
-from parley.debate import MoveRejected
 from parley.errors import LlmError
 from parley.messages import Message
 from parley.profile.conditions import Conditional, Offer, TextConstraint
@@ -23,7 +24,6 @@ from parley.profile.food import Allergy
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
 from parley.rooms.submissions import Reopened
-from parley.terms import Claim, Commitment, Need
 from serving.views.changes_of_mind import report_changes
 from serving.views.room_view import RoomView
 from tests.fakes.room_people import issue, make_config, view_openly

@@ -3,12 +3,12 @@
 from collections.abc import Sequence
 
 import pytest
+from parley.debate import Speech, Turn
 
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from negotiation.validation import validate_ballot
 from parley.ballots import Ballot, CountedBallot, Move, Rating
-from parley.debate import Speech, Turn
 from parley.errors import Fenced, RequestError, VoteError
 from parley.events.twin import VerdictRemembered
 from parley.journal import Draft

@@ -4,14 +4,14 @@ import asyncio
 from collections.abc import Sequence
 
 import pytest
-
 from negotiation.deliberation import MAX_SPEAKERS
-from negotiation.journal import RoomJournal
 from negotiation.mediation.interface import MediationRequest
+from parley.debate import Speech
+
+from negotiation.journal import RoomJournal
 from negotiation.people.participation import check_can_join
 from negotiation.room import Room
 from parley.ballots import Ballot
-from parley.debate import Speech
 from parley.errors import RequestError
 from parley.proposals import Proposal
 from parley.rooms.config import MAX_PARTICIPANTS

@@ -5,8 +5,9 @@ from typing import Any, override
 
 from actors.moves.prompt import TASKS
 from parley.debate import MEDIATOR
-from parley.disclosure import DisclosureSettings
 from parley.drafts import build_idea
+
+from parley.disclosure import DisclosureSettings
 from parley.identity import derive_id
 from parley.messages import Message, Source
 from parley.profile.conditions import TextConstraint

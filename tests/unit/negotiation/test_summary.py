@@ -1,7 +1,8 @@
 """The short form of a verdict, as its readers get it."""
 
-from parley.ballots import Move
 from parley.moves import describe_move
+
+from parley.ballots import Move
 from parley.options import Choice, make_option
 from parley.public.verdicts import VerdictSummary
 from parley.questions.request import IssueRequest

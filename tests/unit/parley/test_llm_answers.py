@@ -8,6 +8,7 @@ from typing import Any
 from unittest.mock import AsyncMock
 
 import pytest
+from actors.moves.job import DEBATE
 from hypothesis import given
 from hypothesis import strategies as st
 from pydantic.alias_generators import to_pascal
@@ -15,7 +16,6 @@ from pydantic.alias_generators import to_pascal
 from actors.chat.job import ANSWER
 from actors.chat.llm import DetectedCommand
 from actors.matching.job import MATCH
-from actors.moves.job import DEBATE
 from actors.review.llm import SCREEN, UnrelatedItems
 from ingestion.extraction.job import EXTRACT
 from ingestion.extraction.schema import ExtractionResponse

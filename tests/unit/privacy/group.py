@@ -3,19 +3,19 @@
 from itertools import count
 from typing import Any, Self, cast
 
+from negotiation.drafts import build_position, build_topic
+from parley.drafts import PositionDraft
 from pydantic_core import to_json
 
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.debate import take_turns
-from negotiation.drafts import build_position, build_topic
 from negotiation.journal import RoomJournal, build_submission_drafts
 from negotiation.people.submissions import BallotPaper
 from negotiation.room import Room
 from negotiation.state import RoomHistory
 from negotiation.visibility import Reader
 from parley.disclosure import DisclosureChange
-from parley.drafts import PositionDraft
 from parley.identity import room_address
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.results import Result

@@ -4,8 +4,8 @@ from dataclasses import replace
 from unittest.mock import Mock
 
 import pytest
-
 from negotiation.drafts import build_position
+
 from parley.errors import RequestError
 from parley.profile.facts import Knowledge
 from parley.rooms.submissions import CloseRequested

@@ -1,7 +1,6 @@
 """Which sentences an adopted text loses."""
 
 import pytest
-
 from negotiation.withdrawal.words import LOST_SENTENCE, LostWords
 
 STANDING = ["When should the choir rehearse?", "Tuesday suits me, in the hall.", "Late starts are hard. End by nine."]

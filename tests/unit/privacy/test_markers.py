@@ -5,13 +5,13 @@ from dataclasses import replace
 from typing import Any, override
 
 import pytest
+from actors.moves.job import build_policy
+from negotiation.mediation.job import build_mediator
 from pydantic_core import to_json
 
 from actors.matching.job import build_matcher
 from actors.matching.offline.matcher import OfflineMatcher
-from actors.moves.job import build_policy
 from negotiation.comments import write_comment, write_withdrawal
-from negotiation.mediation.job import build_mediator
 from negotiation.visibility import Reader
 from parley.events.room import RecordWritten
 from parley.events.twin import Retracted

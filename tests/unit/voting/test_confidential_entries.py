@@ -5,11 +5,11 @@ from datetime import timedelta
 from typing import Any, cast
 
 import pytest
+from parley.debate import Speech, Turn
 
 from actors.twin import Twin
 from actors.voting.ballot import Voter
 from parley.ballots import Ballot, CountedBallot
-from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureChange
 from parley.errors import RequestError
 from parley.options import Candidate, Choice, Option, make_option

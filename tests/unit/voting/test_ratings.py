@@ -7,6 +7,7 @@ from decimal import Decimal
 from typing import Any, cast
 
 import pytest
+from parley.debate import Turn
 
 from actors.matching.job import build_matcher
 from actors.voting.ballot import Voter, cast_ballot
@@ -14,7 +15,6 @@ from actors.voting.position import build_position, propose_candidates
 from actors.voting.scores import RatingBuilder
 from parley.attributes import ConstraintCheck, OptionAttributes, Price
 from parley.ballots import PrivateRating
-from parley.debate import Turn
 from parley.disclosure import Permissions
 from parley.llm.deadline import limit_llm_time
 from parley.options import Candidate

@@ -1,1 +1,0 @@
-"""Drafts a position for a person who wants to see it before the room does."""

@@ -1,1 +1,0 @@
-"""How a twin chooses its moves in a debate."""

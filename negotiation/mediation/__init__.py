@@ -1,1 +1,0 @@
-"""The mediator, which drafts compromises and revises them against objections."""
