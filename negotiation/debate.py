@@ -70,6 +70,11 @@ class Pass:
     checks: dict[str, tuple[int, ...]] = field(default_factory=dict)
     end: PassEnded | None = None
 
+    @property
+    def has_failed(self) -> bool:
+        """Whether it ended before every twin had checked a text."""
+        return bool(self.end and self.end.llm_failure) or not self.checks.keys() >= self.has_opened
+
 
 class Debate:
     """A room's words. Every list is oldest first, and includes what is hidden; the methods leave that out.

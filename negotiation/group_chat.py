@@ -1,118 +1,91 @@
-"""Run a debate as an AutoGen team: one agent per twin, one for the mediator, and a clerk.
+"""The debate as an AutoGen team: an agent for each twin, all at once, and then the mediator.
 
-An agent knows the moves that the group chat has delivered to it. Each turn is journaled before it is posted, and a new
-team gets the journaled moves as its task, so it continues where a killed one stopped. A message names its sender, so
-the clerk posts the anonymous moves.
+An agent knows the debate only through the messages that the team delivers to it. Notes, ballots and the mediator's
+draft are confidential, so they go to the room's journal and are never posted.
 """
 
 import asyncio
-from collections.abc import Awaitable, Callable, Sequence
-from functools import partial
+from collections.abc import Mapping, Sequence
 from typing import override
 
 from autogen_agentchat.agents import BaseChatAgent
 from autogen_agentchat.base import Response
-from autogen_agentchat.conditions import (
-    ExternalTermination,
-    FunctionalTermination,
-    TimeoutTermination,
-    TokenUsageTermination,
-)
-from autogen_agentchat.messages import BaseChatMessage, StructuredMessage
-from autogen_agentchat.teams import SelectorGroupChat
+from autogen_agentchat.messages import BaseChatMessage, StructuredMessage, TextMessage
+from autogen_agentchat.teams import DiGraphBuilder, GraphFlow
 from autogen_core import CancellationToken
-from autogen_core.models import RequestUsage
-from autogen_ext.models.replay import ReplayChatCompletionClient
-from parley.debate import Speech, StopReason
 
-from negotiation.debate import Debate, find_stop_reason
-from parley.ballots import Move
+from negotiation.turns import Turn
+from parley.messages import Message
 
-_CLERK = "clerk"
-
-type _Speak = Callable[[str, Sequence[Move]], Awaitable[Speech]]
+_Post = StructuredMessage[Message]
+_ROOM = "room"
 
 
-async def run_group_chat(debate: Debate) -> StopReason:
-    """Run the team until a termination condition holds, and return which. Raises what `take_turn` raises."""
-    if reason := find_stop_reason(debate):
-        return reason
-    abort, turns = ExternalTermination(), list[asyncio.Task[Speech]]()
-    is_cancelled = False
-
-    async def speak(speaker: str, heard: Sequence[Move]) -> Speech:
-        """AutoGen would turn an exception into a RuntimeError, so stop the team and raise it afterwards."""
-        if not is_cancelled:
-            turns.append(turn := asyncio.create_task(debate.take_turn(speaker, heard)))
-            await asyncio.wait([turn])
-            if not (turn.cancelled() or turn.exception()):
-                return turn.result()
-        abort.set()
-        return Speech()
-
-    opening = StructuredMessage[Speech](content=Speech(moves=tuple(debate.transcript)), source=_CLERK)
-    run = asyncio.create_task(_build_team(debate, speak, abort).run(task=opening))
+async def run_team(opening: Sequence[Message], twins: Mapping[str, Turn], mediator: Turn) -> None:
+    """Post the `opening` messages, and run the team to its end. Raises what a turn raises."""
+    turns, graph = _Turns(), DiGraphBuilder()
+    last = _Agent("mediator", mediator, turns)
+    graph.add_node(last)
+    for number, turn in enumerate(twins.values()):
+        twin = _Agent(f"twin_{number:02}", turn, turns)
+        graph.add_node(twin).add_edge(twin, last)
+    team = GraphFlow(graph.get_participants(), graph.build(), custom_message_types=[_Post])
+    run = asyncio.create_task(team.run(task=[_Post(content=each, source=_ROOM) for each in opening] or None))
     try:
         await asyncio.shield(run)
-    except asyncio.CancelledError:  # A cancelled `team.run` would let the agents talk on to the end.
-        is_cancelled = True
-        for turn in turns:
-            turn.cancel()
+    except asyncio.CancelledError as cancelled:  # A cancelled `team.run` would let the agents talk on to the end.
+        turns.stop(cancelled)
         await asyncio.wait([run])
         raise
-    await asyncio.gather(*turns)
-    return find_stop_reason(debate) or "deadline"
+    if turns.error:
+        raise turns.error
 
 
-def _build_team(debate: Debate, speak: _Speak, abort: ExternalTermination) -> SelectorGroupChat:
-    anonymous = list[Move]()
+class _Turns:
+    """Keeps the first exception of a turn and stops the others, because AutoGen would turn it into a RuntimeError."""
 
-    async def post_signed(speaker: str, heard: Sequence[Move]) -> Speech:
-        speech = await speak(speaker, heard)
-        anonymous.extend(move for move in speech.moves if move.secret)
-        return Speech(moves=tuple(move for move in speech.moves if not move.secret), cost=speech.cost)
+    def __init__(self) -> None:
+        self.error: BaseException | None = None
+        self._tasks: list[asyncio.Task[Message | None]] = []
 
-    async def post_anonymous(_: Sequence[Move]) -> Speech:
-        speech = Speech(moves=tuple(anonymous))
-        anonymous.clear()
-        return speech
+    async def take(self, turn: Turn, heard: Sequence[Message]) -> Message | None:
+        if self.error:
+            return None
+        self._tasks.append(task := asyncio.create_task(turn(heard)))
+        [outcome] = await asyncio.gather(task, return_exceptions=True)
+        if isinstance(outcome, BaseException):
+            self.stop(outcome)
+            return None
+        return outcome
 
-    agents = {each: _Agent(f"speaker_{at}", partial(post_signed, each)) for at, each in enumerate(debate.speakers)}
-    return SelectorGroupChat(
-        [*agents.values(), _Agent(_CLERK, post_anonymous)],
-        model_client=ReplayChatCompletionClient([]),  # required, but never asked if `selector_func` answers
-        selector_func=lambda _: _CLERK if anonymous else agents[debate.select_speaker() or ""].name,
-        termination_condition=FunctionalTermination(lambda _: debate.is_agreed())
-        | FunctionalTermination(lambda _: debate.select_speaker() is None)
-        | TokenUsageTermination(max_total_token=debate.tokens_left)
-        | TimeoutTermination(debate.seconds_left)
-        | abort,
-        custom_message_types=[StructuredMessage[Speech]],
-    )
+    def stop(self, error: BaseException) -> None:
+        self.error = self.error or error
+        for task in self._tasks:
+            task.cancel()
 
 
 class _Agent(BaseChatAgent):
-    """Remembers the moves in the chat, and responds to them."""
+    """A twin or the mediator, with one turn."""
 
-    def __init__(self, name: str, respond: Callable[[Sequence[Move]], Awaitable[Speech]]) -> None:
+    def __init__(self, name: str, turn: Turn, turns: _Turns) -> None:
         super().__init__(name, description="takes part in the debate")
-        self._respond, self._heard = respond, list[Move]()
+        self._turn, self._turns = turn, turns
 
     @property
     @override
     def produced_message_types(self) -> Sequence[type[BaseChatMessage]]:
-        return (StructuredMessage[Speech],)
+        return _Post, TextMessage
 
     @override
     async def on_messages(self, messages: Sequence[BaseChatMessage], cancellation_token: CancellationToken) -> Response:
-        for message in messages:  # those since its last turn, without its own
-            if isinstance(message, StructuredMessage):
-                self._heard += message.content.moves
-        speech = await self._respond(tuple(self._heard))
-        self._heard += speech.moves
-        usage = RequestUsage(prompt_tokens=speech.cost.tokens_read, completion_tokens=speech.cost.tokens_written)
-        return Response(chat_message=StructuredMessage[Speech](content=speech, source=self.name, models_usage=usage))
+        in_turn = sorted(messages, key=lambda each: (each.source != _ROOM, each.source))
+        said = await self._turns.take(
+            self._turn, [each.content for each in in_turn if isinstance(each, StructuredMessage)]
+        )
+        if said is None:
+            return Response(chat_message=TextMessage(content="", source=self.name))
+        return Response(chat_message=_Post(content=said, source=self.name))
 
     @override
     async def on_reset(self, cancellation_token: CancellationToken) -> None:
-        self._heard.clear()
+        """It keeps nothing between turns."""

@@ -10,11 +10,12 @@ from negotiation.lifecycle import admit_submission
 from negotiation.outcomes.bookings import release_booking
 from negotiation.state import RoomHistory, apply_event
 from parley.clock import next_timestamp
-from parley.errors import Fenced, SyncError
+from parley.errors import Fenced, SyncError, TwinError
 from parley.events.room import RoomEvent, RoomOpened, RoundStarted, Submitted
 from parley.identity import new_transaction, room_address
 from parley.journal import Draft, Episode, select
 from parley.ports import Clock, Journal, Leases
+from parley.processes import ServerFailed
 from parley.records import Fence
 from parley.resilience.backoff import Backoff
 from parley.rooms.config import RoomConfig
@@ -33,6 +34,11 @@ class RoundSuperseded(Exception):
 
 class RoomSuspended(Exception):
     """The room is a draft, so it has no verdict. It has released its lease, and its confirmation resumes it."""
+
+
+def is_transient(error: Exception) -> bool:
+    """Return whether an error is an outage or a lost lease, which does not count against the room."""
+    return isinstance(error, (Fenced, ServerFailed)) or (isinstance(error, TwinError) and error.retryable)
 
 
 def build_opening(config: RoomConfig) -> Draft:
@@ -142,14 +148,9 @@ class RoomJournal:
         if self.history.last is None:
             await self._apply((await self._append([build_opening(config)]))[0])
 
-    async def begin_round(self, *, incremental: bool = False, is_afresh: bool = False) -> None:
-        """Start a new round that includes all submissions so far. `RoundStarted` explains the flags."""
-        number = self.history.current.number + 1
-        await self.write(
-            RoundStarted(
-                number=number, input_version=self.history.version, incremental=incremental, is_afresh=is_afresh
-            )
-        )
+    async def begin_round(self) -> None:
+        """Start a new round that includes all submissions so far."""
+        await self.write(RoundStarted(number=self.history.current.number + 1, input_version=self.history.version))
 
     async def set_alarm(self, due: datetime, in_s: float | None = None) -> bool:
         """Have the room woken at `due`, and return whether that has come. `in_s` puts off an alarm that has rung."""

@@ -24,8 +24,11 @@ from parley.rooms.submissions import (
     CloseRequested,
     ContextChanged,
     DeadlineChanged,
+    GuestsAdmitted,
     IssuesReviewed,
     Left,
+    NoteCorrected,
+    PassRequested,
     ProfileChanged,
     Removed,
     Reopened,
@@ -88,13 +91,15 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
     Raises:
         RequestError: The room does not accept it in its present state (409).
     """
-    if isinstance(submission, Withdrawal):
+    if isinstance(submission, Withdrawal | GuestsAdmitted):
         return [submission]
     if isinstance(submission, ProfileChanged | ContextChanged) and history.status != "open":
         return []
     if isinstance(submission, CloseRequested) and submission.accept is not None:
         _check_acceptable(history, submission.accept)
-    if isinstance(submission, Message) and submission.is_position:
+    if isinstance(submission, PassRequested):
+        _check_pass(history, submission)
+    if isinstance(submission, NoteCorrected) or (isinstance(submission, Message) and submission.kind == "position"):
         return _admit_position(history, submission, now)
     match history.status:
         case "draft":
@@ -109,12 +114,21 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
             raise RequestError("The room was cancelled.", 409, "Open a new one.")
 
 
-def _admit_position(history: RoomHistory, position: Message, now: datetime) -> list[Submission]:
+def _admit_position(history: RoomHistory, position: Message | NoteCorrected, now: datetime) -> list[Submission]:
     if not takes_position(history, position.person, now):
         raise RequestError("The room takes no position from you now.", 409, "Send it while the room is open.")
     if history.status == "closed":
         return [Reopened(person=position.person), position]
     return [position]
+
+
+def _check_pass(history: RoomHistory, request: PassRequested) -> None:
+    if not history.get_config().has_debate:
+        raise RequestError("A poll or a plan has no debate.", 409, "Vote, or write a comment.")
+    if history.status != "open":
+        raise RequestError("The twins debate only while the room is open.", 409, "Confirm or reopen it first.")
+    if request.person and not history.debate.passes_left:
+        raise RequestError("The twins have debated three times.", 409, "Ask the organiser to start another debate.")
 
 
 def _check_acceptable(history: RoomHistory, option: str) -> None:

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import AsyncGenerator, Sequence
 from contextlib import asynccontextmanager
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Protocol
 from weakref import WeakValueDictionary
 
@@ -11,10 +11,10 @@ from negotiation.advice.editor import advise_planner
 from negotiation.context.plans import read_plan_context
 from negotiation.context.reader import ContextReader, compute_digest, list_decision_ids
 from negotiation.journal import RoomJournal, RoundSuperseded
-from negotiation.tally.inputs import TallyInput
+from negotiation.tally import Count
 from parley.context import UNCHECKED_DECISIONS, ContextSource, DecisionSource, Precedent, ProjectContext
-from parley.context_checks import list_violations
 from parley.events.room import ContextRead, Submitted
+from parley.options import Option
 from parley.proposals import Proposal
 from parley.results import Result
 from parley.rooms.config import RoomConfig
@@ -53,7 +53,7 @@ class RoundContext:
         """Read the context again if it has changed, unless a twin has already answered in this round."""
         history = self.journal.history
         record = history.current
-        if self.project is None or record.candidates or record.positions or record.pool or record.versions:
+        if self.project is None or record.asked:
             return
         config = history.get_config(record)
         proposal, sources = config.proposal, await self.project.load_room_sources(config)
@@ -109,7 +109,7 @@ class RoundContext:
             await self.journal.write(Submitted(submission=CountRetried()))
             raise RoundSuperseded
 
-    async def judge_new_options(self) -> None:
+    async def judge_new_options(self, draft: Option | None) -> None:
         """Have the LLM judge the candidates that were proposed since the context was read, if any rule needs it."""
         history = self.journal.history
         context = history.get_context(history.current)
@@ -118,19 +118,16 @@ class RoundContext:
             and (context.rules or context.precedents)
             and not history.get_config().proposal.plan
         ):
-            await self._write(await self.project.reader.judge_new_options(history.merge_candidates(history.current)))
+            await self._write(
+                await self.project.reader.judge_new_options(history.merge_candidates(history.current, draft))
+            )
 
-    async def advise_on_plan(self, verdict: Result) -> None:
-        """Journal an LLM's changes and additions to a plan, given the count's `verdict`."""
+    async def advise_on_plan(self, count: Count) -> None:
+        """Journal an LLM's changes and additions to a plan, unless it has written them since the last ballot."""
         history, model = self.journal.history, self.project.reader.model if self.project else None
-        if model and history.get_config().proposal.plan and history.current.advised is None:
-            await self.journal.write(await advise_planner(model, history, verdict))
-
-    def complete(self, inputs: TallyInput) -> TallyInput:
-        """Add what the context has ruled out."""
-        history, has_rules = self.journal.history, inputs.proposal.project_context.rules
-        excluded = list_violations(history.merge_candidates(history.current)) if has_rules else []
-        return replace(inputs, excluded=excluded)
+        is_advised = any(each.version > history.current.first_event for each in history.debate.advice)
+        if model and history.get_config().proposal.plan and history.current.asked and not is_advised:
+            await self.journal.write(await advise_planner(model, history, count))
 
     async def _write(self, context: ProjectContext) -> None:
         if context != self.journal.history.get_context():

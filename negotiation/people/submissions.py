@@ -75,7 +75,7 @@ class Submissions(Mapping[str, Submission]):
 
     def has_sent_position(self, person: str) -> bool:
         """Return whether a person has sent a position, even if they have withdrawn it."""
-        return any(isinstance(each, Message) and each.is_position for each in self.get_own(person).values())
+        return any(each.kind == "position" for each in self.get_own(person).values())
 
     @property
     def answered_questions(self) -> set[str]:

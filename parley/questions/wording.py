@@ -8,7 +8,7 @@ from parley.options import Candidate
 from parley.profile.description import describe_recurrence
 
 
-def describe_candidates(candidates: Sequence[Candidate], zone: ZoneInfo, empty: str = "what the twins propose") -> str:
+def describe_candidates(candidates: Sequence[Candidate], zone: ZoneInfo, empty: str = "what is proposed") -> str:
     """List candidates with their facts and their times in `zone`, or return `empty` if there are none."""
     return "; ".join(_describe_candidate(each, zone) for each in candidates) or empty
 

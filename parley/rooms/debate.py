@@ -2,6 +2,8 @@
 
 from typing import Literal
 
+from pydantic import Field
+
 from parley.errors import LlmFailure
 from parley.identity import PersonId
 from parley.messages import Message, Source
@@ -19,18 +21,18 @@ class RedLine(Value):
 
     Attributes:
         parts: The issue name and the ID of each candidate that it refuses.
-        option: The ID of a mediator's proposal that it refuses as a whole.
+        options: Whether whole options cross it, by ID, as far as the mediator has judged them.
     """
 
     person: PersonId
     message: str
     words: str
     parts: tuple[tuple[str, str], ...] = ()
-    option: str | None = None
+    options: dict[str, bool] = Field(default_factory=dict)
 
     def is_crossed_by(self, result: Option) -> bool:
         """Return whether a result does what the person refuses."""
-        return result.id == self.option or not result.parts.isdisjoint(self.parts)
+        return self.options.get(result.id, not result.parts.isdisjoint(self.parts))
 
 
 class Opening(Value):
@@ -75,6 +77,8 @@ class Text(Value):
 
     def explains(self, winner: Option | None) -> bool:
         """Return whether it is about this result."""
+        if self.is_proposal and self.option and winner:  # the count adds dates and the project's facts
+            return self.option.id == winner.id
         return self.option == winner
 
     def list_checked(self) -> list[Line]:

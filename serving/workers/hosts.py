@@ -10,26 +10,22 @@ from dataclasses import dataclass
 from functools import partial
 from zlib import crc32
 
-from negotiation.mediation.job import build_mediator
-
 from actors.directory import Directory, TwinHandle
 from actors.ray_calls import ActorUnavailable, log_unexpected_errors
 from actors.runtime import Actor, get_actor
 from actors.tracing import span
 from actors.twin import Twin
 from memory.accounts.seats import SeatStore
-from negotiation.journal import RoomJournal, find_opening
-from negotiation.room import FailingRoom, Room, is_transient
+from negotiation.journal import RoomJournal, find_opening, is_transient
+from negotiation.mediator_llm import build_mediator
+from negotiation.room import FailingRoom, Room
 from negotiation.room_actor import RoomHost
 from negotiation.tally.audit import AuditedParticipant
-from negotiation.visibility import Reader
 from parley.errors import Fenced, SyncError
-from parley.events.room import RecordWritten
 from parley.identity import parse_owner, room_address
 from parley.liveness import AsyncLazy
 from parley.llm.cause import bind_cause
 from parley.log import bind_scope
-from parley.ports import ChatModel
 from parley.processes import ServerFailed
 from parley.rooms.config import RoomConfig
 from parley.settings import Settings
@@ -39,9 +35,7 @@ from serving.erasure.eraser import Eraser
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.project_context import ProjectContextService
 from serving.projection.projector import Projector, ProjectorDependencies
-from serving.projection.recounts import read_stream
 from serving.runtime.twin_hosts import build_twin_hosts
-from serving.views.room_view import RoomView
 from serving.workers.recounts import RoomChecks
 
 log = logging.getLogger(__name__)
@@ -216,8 +210,6 @@ async def _build_room(config: RoomConfig, adapters: Adapters, twins: Directory, 
         mediator=build_mediator(model),
         project=ProjectContextService(adapters),
         load_twins=load_twins,
-        find_resolver=lambda person: twins.twin(person).resolve_permissions,
-        write_record=partial(_write_record, adapters, twins, model, config.proposal.room) if model else None,
         is_llm_available=partial(_is_llm_available, adapters, config) if model else None,
     )
 
@@ -225,13 +217,6 @@ async def _build_room(config: RoomConfig, adapters: Adapters, twins: Directory, 
 async def _is_llm_available(adapters: Adapters, config: RoomConfig) -> bool:
     state = await adapters.llm.read_state()
     return state.status != "down" and await adapters.ledger.has_budget(build_room_cause(config))
-
-
-async def _write_record(adapters: Adapters, twins: Directory, model: ChatModel, room: str) -> RecordWritten:
-    """The LLM reads the room as every participant may."""
-    episodes = await read_stream(adapters.journal, room_address(room))
-    view = await RoomView.load(episodes, Reader(insider=True), twins.twin)
-    return await view.write_record(model)
 
 
 async def _load_twins(adapters: Adapters, twins: Directory, config: RoomConfig) -> dict[str, AuditedParticipant]:

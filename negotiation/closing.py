@@ -1,0 +1,120 @@
+"""End a round: commit its result, with the bookings if it closes the room, and set the alarm for the next."""
+
+import logging
+from collections.abc import Awaitable, Callable, Collection
+
+from negotiation.deadline import find_deadline, find_retry, has_noted_deadline
+from negotiation.journal import RoomJournal, RoundSuperseded, is_transient
+from negotiation.lifecycle import find_close_reason, list_lasting_questions, waits_only_for
+from negotiation.outcomes.bookings import book_verdict
+from negotiation.outcomes.memories import build_verdict_memories
+from negotiation.outcomes.questions import keep_most_urgent
+from negotiation.state import RoundRecord
+from negotiation.tally import Count, build_blank_result
+from parley.ballots import CountedBallot
+from parley.errors import BookingConflict, ClosingConflict, RequestError, TwinError
+from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomEvent, RoundFailed, Submitted
+from parley.identity import is_pseudonym
+from parley.results import Result
+from parley.rooms.submissions import CountRetried, DeadlinePassed, Left, Reopened
+
+log = logging.getLogger(__name__)
+
+MAX_FAILURES = 3
+_OUTAGE_POLL_S = 30.0
+
+
+async def commit_result(
+    journal: RoomJournal, result: Result, members: Collection[str], count: Count | None = None, *, remember: bool = True
+) -> None:
+    """Write a round's result, after what has changed in its `count`.
+
+    One that closes the room commits together with the bookings of `members` and, with `remember`, their memories.
+
+    Raises:
+        RoundSuperseded: A submission arrived before the room could close, or another room took the time first.
+    """
+    history, record = journal.history, journal.history.current
+    if count and (changes := _list_changes(record, count)):
+        await journal.write(*changes)
+    closed_by = find_close_reason(history, result, members)
+    if closed_by is None:
+        interim = result.replace(questions=keep_most_urgent(result.interim_questions))
+        await journal.write(ResultReached(round=record.number, verdict=interim))
+        return
+    final = result.replace(questions=keep_most_urgent(list_lasting_questions(result, closed_by)))
+    related = book_verdict(history, final, members)
+    if remember:
+        related += build_verdict_memories(history, final, members)
+    closing = ResultReached(round=record.number, verdict=final, closed_by=closed_by, checked_version=history.version)
+    try:
+        await journal.write(closing, related=related)
+    except ClosingConflict as conflict:
+        await journal.catch_up()
+        if history.has_new_submissions:
+            raise RoundSuperseded from conflict
+        await commit_result(journal, result, members, remember=remember)
+    except BookingConflict as conflict:
+        await journal.write(Submitted(submission=CountRetried()))
+        raise RoundSuperseded from conflict
+
+
+def _list_changes(record: RoundRecord, count: Count) -> list[RoomEvent]:
+    changes: list[RoomEvent] = [] if count.pool == record.pool else [PoolBuilt(pool=count.pool)]
+    for person in sorted({*record.counted, *count.counted}):
+        ballot = count.counted.get(person)
+        if ballot != record.counted.get(person):
+            changes.append(BallotCounted(ballot=ballot or CountedBallot(person=person, ratings=())))
+    return changes
+
+
+async def cancel_room(journal: RoomJournal, members: Collection[str]) -> None:
+    """Commit the result of a cancelled room. It replaces any earlier decision."""
+    await commit_result(journal, build_blank_result(journal.history, "cancelled"), members)
+
+
+async def record_failure(journal: RoomJournal, error: Exception, members: Collection[str]) -> bool:
+    """Journal an error without its message, and return whether it has recurred so often that the round has `failed`."""
+    other = "REQUEST_ERROR" if isinstance(error, RequestError) else "INTERNAL"
+    failure = RoundFailed(code=error.code if isinstance(error, TwinError) else other, error=type(error).__name__)
+    await journal.write(failure)
+    if journal.history.current.failures.count(failure) < MAX_FAILURES:
+        return False
+    log.error("room aborted after repeated failures", exc_info=error)
+    failed = build_blank_result(journal.history, "failed")
+    try:
+        await commit_result(journal, failed, members)
+    except Exception as cause:
+        if is_transient(cause) or isinstance(cause, RoundSuperseded):
+            raise
+        log.exception("room aborted without writing memories")
+        await commit_result(journal, failed, members, remember=False)
+    return True
+
+
+async def watch_deadline(journal: RoomJournal, is_llm_available: Callable[[], Awaitable[bool]] | None) -> None:
+    """Record that the deadline or the retry of a count is due, or else set the alarm for what comes next."""
+    history = journal.history
+    deadline = None if has_noted_deadline(history) else find_deadline(history)
+    retry_at = find_retry(history)
+    if deadline and (retry_at is None or deadline <= max(retry_at, journal.clock.now())):
+        if await journal.set_alarm(deadline):
+            await journal.write(Submitted(submission=DeadlinePassed(closes_at=deadline)))
+    elif retry_at is None:
+        await journal.clear_alarm()
+    elif await journal.set_alarm(retry_at):
+        if history.waiting_for == "llm" and is_llm_available and not await is_llm_available():
+            await journal.set_alarm(retry_at, _OUTAGE_POLL_S)
+        else:
+            await journal.write(Submitted(submission=CountRetried()))
+
+
+async def unseat_erased(journal: RoomJournal) -> None:
+    """An erased person has left for good. A closed room keeps their pseudonym, unless its result waits for them."""
+    history = journal.history
+    erased, now = list(filter(is_pseudonym, history.get_config().veto_holders)), journal.clock.now()
+    if history.status == "closed" and any(waits_only_for(history, person, now) for person in erased):
+        await journal.write(Submitted(submission=Reopened()))
+    for person in erased:
+        if history.status == "open":
+            await journal.write(Submitted(submission=Left(person=person)))

@@ -1,0 +1,288 @@
+"""Ask a room's twins for what the journal still lacks, and journal each answer as it arrives.
+
+A late or invalid ballot is an absence. The count then recalls that twin's last one, so no veto is lost to a timeout.
+"""
+
+import asyncio
+import logging
+from collections.abc import Callable, Collection, Coroutine, Iterable, Mapping, Sequence
+from functools import partial
+from typing import Any, NoReturn
+
+from negotiation.deadline import is_closing
+from negotiation.journal import RoomJournal
+from negotiation.parsing.offline.completion import complete_proposal
+from negotiation.people.recall import uphold_vetoes
+from negotiation.round_context import RoundContext
+from negotiation.tally import Count, count_room
+from negotiation.turns import list_heard, run_together
+from negotiation.validation import admit_ballot
+from parley.ballots import Absence, Ballot
+from parley.batching import BATCH_SIZE
+from parley.context_checks import fill_shortlists
+from parley.errors import ErrorCode, LlmFailure, LlmUnavailable, LlmUnusable, TwinError, VoteError
+from parley.events.room import BallotCast, CandidatesParsed, DaysProposed, PositionWritten, TwinAbsent, TwinReplied
+from parley.identity import derive_id
+from parley.llm.deadline import get_llm_time
+from parley.messages import Message, MessageKind
+from parley.options import Option
+from parley.ports import Participant
+from parley.proposals import Proposal
+from parley.rooms.debate import Opening, Text
+from parley.rooms.submissions import CountRetried, Joined, ProfileChanged
+
+log = logging.getLogger(__name__)
+
+_MAX_REASON_LENGTH = 300
+
+
+class Panel:
+    """The twins of the journal's current round."""
+
+    def __init__(self, participants: Mapping[str, Participant], journal: RoomJournal, context: RoundContext) -> None:
+        self._participants, self._journal, self._context = participants, journal, context
+        self._history, self._record, self._debate = journal.history, journal.history.current, journal.history.debate
+        self._config = self._history.get_config(self._record)
+        self._people = self._config.proposal.participants
+        self._ends_at = asyncio.get_running_loop().time() + self._config.deadline_s  # the room's clock may be fixed
+        self._slots = asyncio.Semaphore(self._config.concurrent_twins if self._config.model else BATCH_SIZE)
+        self._voting = asyncio.Lock()
+        self._counts: dict[tuple[int, Option | None], Count] = {}  # by stream version and draft
+
+    # Words
+
+    async def write_positions(self) -> None:
+        """Journal each twin's position and note. Raises LlmUnavailable, once all have answered, if one met an outage."""
+        asked, running = fill_shortlists(self._config.proposal), self._debate.passes[-1]
+        may_add = not (running.start.is_closing and self._config.wait_for_people)
+
+        async def ask(person: str) -> None:
+            try:
+                opening = await self._call(person, lambda twin: twin.write_position(asked))
+            except VoteError as cause:
+                log.info("a twin wrote no position: %s", cause)
+                opening = Opening(person=person)
+            position = self._sign(opening.position, person, "position")
+            if position and not may_add:
+                position = position.replace(proposed={})
+            red_lines = [each.replace(person=person, message=position.id) for each in opening.red_lines if position]
+            signed = opening.replace(person=person, position=position, red_lines=red_lines)
+            await self._journal.write(PositionWritten(opening=signed))
+
+        await run_together(ask(person) for person in self._people if person not in running.has_opened)
+        if any(self._debate.openings[person].llm_failure == "unavailable" for person in self._people):
+            self.raise_llm_failure("unavailable")
+
+    async def take_turn(self, person: str, heard: Sequence[Message]) -> Message | None:
+        """Have a twin cast its ballot and, at the same time, reply to what it has `heard`."""
+        proposal = self._history.build_proposal(self._record).replace(messages=heard)
+        calls: list[Coroutine[Any, Any, Message | None]] = [self._cast_ballots([person], proposal)]
+        if self._config.model and any(each.person != person for each in heard):
+            calls.append(self._reply(person, proposal))
+        return (await run_together(calls))[-1]
+
+    async def propose_likes(self, people: Iterable[str], heard: Sequence[Message]) -> None:
+        """Let twins reply with further options."""
+        listed = self._history.merge_candidates(self._record)
+        opened = listed.replace(messages=heard, rules=listed.rules.replace(other_options_welcome=True))
+        await run_together(self._reply(person, opened) for person in people)
+
+    async def _reply(self, person: str, proposal: Proposal) -> Message | None:
+        if person in self._debate.passes[-1].has_replied:
+            return None
+        try:
+            reply = self._sign(await self._call(person, lambda twin: twin.write_reply(proposal)), person, "reply")
+        except VoteError as cause:
+            log.info("a twin wrote no reply: %s", cause)
+            reply = None
+        if reply and not proposal.open_issues:
+            reply = reply.replace(proposed={})
+        await self._journal.write(TwinReplied(person=person, message=reply))
+        return reply
+
+    def _sign(self, message: Message | None, person: str, kind: MessageKind) -> Message | None:
+        """No twin can speak as its person, or for another."""
+        if message is None:
+            return None
+        id = str(derive_id("message", self._config.proposal.room, person, kind, message.text))
+        return message.replace(id=id, person=person, kind=kind, by_twin=True)
+
+    # Options
+
+    async def prepare_options(self, draft: Option | None = None, *, may_add: bool) -> None:
+        """Collect days for open time issues, and read the times, prices and rules that concern added candidates."""
+        asked = fill_shortlists(self._config.proposal)
+        if may_add and any(issue.subject_kind == "time" for issue in asked.open_issues):
+            stale = self._list_stale(self._people, self._history.build_proposal(self._record, draft))
+            await run_together(
+                self._propose_days(person, asked) for person in stale if person not in self._record.asked
+            )
+        merged = self._history.merge_unparsed_candidates(self._record, draft)
+        completed = complete_proposal(merged, self._config.proposal.issues)
+        parsed = tuple(issue for issue in completed.issues if issue not in merged.issues)
+        if parsed != self._record.parsed:
+            await self._journal.write(CandidatesParsed(issues=parsed))
+        await self._context.judge_new_options(draft)
+
+    async def _propose_days(self, person: str, asked: Proposal) -> None:
+        try:
+            days = await self._call(person, lambda twin: twin.propose_days(asked))
+        except VoteError as cause:
+            log.info("a twin proposed no days: %s", cause)
+            return
+        times = {issue.name for issue in asked.open_issues if issue.subject_kind == "time"}
+        admitted = {name: each for name, each in days.items() if name in times}
+        if admitted != self._record.days.get(person, {}):
+            await self._journal.write(DaysProposed(person=person, candidates=admitted))
+
+    # Ballots
+
+    async def cast_ballots_during(self, debate: Coroutine[Any, Any, None], apart_from: Collection[str]) -> None:
+        """Await a debate, and meanwhile collect the ballots of the twins that have no turn in it."""
+
+        async def cast() -> None:
+            async with self._voting:
+                await self._cast_ballots([each for each in self._people if each not in apart_from], self._ask())
+
+        await run_together([cast(), debate])
+
+    async def count(self, draft: Option | None = None, *, afresh: bool = False) -> Count:
+        """Collect the ballots that are missing or out of date, and count them with people's own votes.
+
+        Args:
+            draft: An unchecked proposal, to count in place of the one that stands.
+            afresh: Also ask each twin whose ballot is from an earlier round.
+        """
+        async with self._voting:
+            is_last = self._config.wait_for_people and (afresh or is_closing(self._history))
+            await self.prepare_options(draft, may_add=not is_last)
+            await self._cast_ballots(self._people, self._ask(draft), afresh=afresh)
+        key = self._history.version, draft
+        if key not in self._counts:
+            tally = partial(count_room, self._history, self._journal.clock.now(), self._participants, draft)
+            self._counts[key] = await asyncio.to_thread(tally) if self._config.proposal.tasks else tally()
+        return self._counts[key]
+
+    async def check(self, draft: Text) -> bool:
+        """Have every twin rate a draft and strike lines, and return whether all did. Raises LlmError."""
+        proposed, checks = draft.option if draft.is_proposal else None, self._debate.passes[-1].checks
+        await self.prepare_options(proposed, may_add=False)
+        proposal, lines = self._ask(proposed), [each.text for each in draft.list_checked()]
+        bases = self._compute_bases(proposal)
+
+        async def ask(person: str) -> bool:
+            try:
+                ballot = await self._ask_for_ballot(person, proposal, lines)
+            except VoteError as cause:
+                log.info("a twin did not check the text: %s", cause)
+                return False
+            if ballot.llm_failure:
+                self.raise_llm_failure(ballot.llm_failure)
+            await self._journal.write(BallotCast(ballot=ballot, basis=bases[person], is_check=True))
+            return True
+
+        return all(await run_together(ask(x) for x in self._people if x in self._participants and x not in checks))
+
+    async def _cast_ballots(self, people: Sequence[str], proposal: Proposal, *, afresh: bool = False) -> None:
+        """A standing proposal comes with the lines of its check, so that an unchanged twin repeats its answer."""
+        bases, stale = self._compute_bases(proposal), self._list_stale(people, proposal)
+        text = self._debate.find_text(proposal.mediated) if proposal.mediated else None
+        lines = [each.text for each in text.list_checked()] if text else []
+
+        async def ask(person: str) -> None:
+            try:
+                ballot = await self._ask_for_ballot(person, proposal, lines)
+            except VoteError as cause:
+                absence = Absence(person=person, code=ErrorCode.VOTE_ERROR, reason=str(cause)[:_MAX_REASON_LENGTH])
+                await self._journal.write(TwinAbsent(absence=absence, basis=bases[person]))
+            else:
+                await self._journal.write(BallotCast(ballot=ballot, basis=bases[person]))
+
+        await run_together(ask(x) for x in people if x in stale or (afresh and x not in self._record.asked))
+
+    async def _ask_for_ballot(self, person: str, proposal: Proposal, lines: Sequence[str]) -> Ballot:
+        """A ballot is cast while the replies are written, so none ever reads them. They count through the text."""
+        asked = proposal.replace(messages=[each for each in proposal.messages if each.kind != "reply"])
+        ballot = admit_ballot(await self._call(person, lambda twin: twin.cast_ballot(asked, lines)), person, proposal)
+        return uphold_vetoes(ballot, self._history.get_submissions(self._record), proposal)
+
+    def _ask(self, draft: Option | None = None) -> Proposal:
+        return self._history.build_proposal(self._record, draft).replace(messages=list_heard(self._history))
+
+    def _list_stale(self, people: Iterable[str], proposal: Proposal) -> list[str]:
+        bases, stale = self._compute_bases(proposal), []
+        for person in people:
+            ballot = self._record.ballots.get(person)
+            rated = ballot.mediated.option if ballot and ballot.mediated else None
+            lacks_proposal = ballot and proposal.mediated and rated != proposal.mediated.id
+            if lacks_proposal or bases[person] != self._record.bases.get(person):
+                stale.append(person)
+        return stale
+
+    def _compute_bases(self, proposal: Proposal) -> dict[str, str]:
+        """Hash all that calls for a new ballot, by person. Votes and answers are no part of it."""
+        submissions = self._history.get_submissions(self._record)
+        listed = [each for issue in proposal.issues for each in issue.list_subjects() if not each.is_mediated]
+        shares_costs = bool(proposal.tasks) or any(each.attributes.prices for each in listed)
+        shared = derive_id(
+            "question",
+            *(each.model_dump_json() for each in listed),
+            submissions.version,
+            proposal.project_context.digest,
+            self._people if shares_costs else (),
+            sum(not each.start.is_rewrite for each in self._debate.passes),
+            sum(each.hidden_at is not None for each in self._debate.contributions),
+            len(submissions.select(CountRetried)),
+        )
+        bases = {}
+        for person in self._people:
+            changes = sum(isinstance(each, ProfileChanged | Joined) for each in submissions.get_own(person).values())
+            bases[person] = derive_id("ballot", shared, changes, person in proposal.optional).hex
+        return bases
+
+    # Calls
+
+    @staticmethod
+    def raise_llm_failure(failure: LlmFailure) -> NoReturn:
+        """Raise the `LlmError` that a twin has reported."""
+        raise (LlmUnavailable if failure == "unavailable" else LlmUnusable)("A twin got no answer from the LLM.")
+
+    async def _call[Answer](self, person: str, ask: Callable[[Participant], Coroutine[Any, Any, Answer]]) -> Answer:
+        """A twin's time starts when it is asked. If it waits for the LLM until the end, it can still answer without."""
+        if person not in self._participants:
+            raise VoteError(f"{person} has no twin here")
+        async with self._slots:
+            llm_time, left = get_llm_time(), self._ends_at - asyncio.get_running_loop().time()
+            seconds = min(self._config.answer_s, left) if llm_time is None else llm_time + self._config.answer_s
+            if seconds <= 0:
+                raise VoteError("the room's deadline had passed")
+            return await _await_twin(person, ask(self._participants[person]), seconds)
+
+
+async def _await_twin[Answer](person: str, call: Coroutine[Any, Any, Answer], seconds: float) -> Answer:
+    """On timeout, cancel the call without waiting for it to stop. Any failure raises VoteError."""
+    task = asyncio.Task(call, loop=asyncio.get_running_loop(), eager_start=True)
+    try:
+        if not task.done():
+            await asyncio.wait({task}, timeout=seconds)
+    except asyncio.CancelledError:
+        task.cancel()
+        raise
+    if not task.done():
+        task.cancel()
+        task.add_done_callback(_log_late_failure)
+        raise VoteError(f"no answer within {seconds:.0f} s")
+    try:
+        return task.result()
+    except TwinError as cause:
+        raise VoteError(str(cause)) from cause
+    except asyncio.CancelledError as cause:
+        raise VoteError("the answer was cancelled") from cause
+    except Exception as cause:  # A failing twin is absent; it must not end the room.
+        log.exception("twin call failed", extra={"twin": person})
+        raise VoteError(f"the twin failed: {type(cause).__name__}") from cause
+
+
+def _log_late_failure[Answer](task: asyncio.Task[Answer]) -> None:
+    if not task.cancelled() and task.exception() is not None:
+        log.info("twin call failed after its timeout: %s", type(task.exception()).__name__)

@@ -1,0 +1,66 @@
+"""Who speaks in a debate, what they hear, and what orders their turns."""
+
+import asyncio
+from collections.abc import Callable, Collection, Coroutine, Iterable, Mapping, Sequence
+from typing import Any
+
+from negotiation.state import RoomHistory
+from parley.identity import derive_id
+from parley.messages import Message
+
+MAX_SPEAKERS = 12
+"""With more, there are no replies."""
+MAX_HEARD = 24
+"""Of so many people, drawn at random, an LLM reads the positions and notes."""
+_MAX_COMMENTS = 50  # the latest
+
+type Turn = Callable[[Sequence[Message]], Coroutine[Any, Any, Message | None]]
+"""Takes the messages so far, and returns the one to post, if any."""
+type Chat = Callable[[Sequence[Message], Mapping[str, Turn], Turn], Coroutine[Any, Any, None]]
+"""Posts the opening messages, gives the twins their turns in parallel, and then the mediator its own."""
+
+
+async def hold_group_chat(opening: Sequence[Message], twins: Mapping[str, Turn], mediator: Turn) -> None:
+    """The `Chat` of a server: an AutoGen team."""
+    from negotiation.group_chat import run_team  # Only a process that holds a debate loads AutoGen.
+
+    await run_team(opening, twins, mediator)
+
+
+async def take_turns(opening: Sequence[Message], twins: Mapping[str, Turn], mediator: Turn) -> None:
+    """The same `Chat` without AutoGen's transport, for simulations."""
+    replies = await run_together(turn(opening) for turn in twins.values())
+    await mediator([*opening, *filter(None, replies)])
+
+
+async def run_together[T](calls: Iterable[Coroutine[Any, Any, T]]) -> list[T]:
+    """Await calls in parallel. The first exception cancels the rest, and is raised as it is."""
+    try:
+        async with asyncio.TaskGroup() as group:
+            tasks = [group.create_task(call) for call in calls]
+    except ExceptionGroup as errors:
+        raise errors.exceptions[0] from errors
+    return [task.result() for task in tasks]
+
+
+def list_speakers(history: RoomHistory, members: Collection[str]) -> list[str]:
+    """Return whose twins may reply, in the order of their turns."""
+    seated = sorted(history.get_config(history.current).proposal.participants)
+    speakers = [person for person in seated if person in members and history.debate.may_reply(person)]
+    return speakers if len(speakers) <= MAX_SPEAKERS else []
+
+
+def draw_heard(history: RoomHistory) -> list[str]:
+    """Return the participants whose positions and notes are read. The room's seed fixes the draw."""
+    config, debate = history.get_config(history.current), history.debate
+    posted = {each.person for each in debate.list_messages() if each.kind == "position"}
+    people = [x for x in config.proposal.participants if x in posted or debate.find_unsent(x) or debate.get_note(x)]
+    people.sort(key=lambda person: derive_id("heard", config.seed, person))
+    return sorted(people[:MAX_HEARD])
+
+
+def list_heard(history: RoomHistory) -> list[Message]:
+    """Return the messages that an LLM reads, oldest first."""
+    drawn, messages = draw_heard(history), history.debate.list_messages()
+    latest = [each.id for each in messages if each.kind != "position"][-_MAX_COMMENTS:]
+    return [each for each in messages if each.id in latest or (each.kind == "position" and each.person in drawn)]
