@@ -10,7 +10,7 @@ from graph.project_log import ProjectLog
 from memory.journal.events import PostgresJournal
 from memory.journal.rows import InvalidEventError
 from negotiation.journal import find_opening
-from negotiation.record.log import list_context_entries, list_room_entries
+from negotiation.context.log import list_context_entries, list_room_entries
 from negotiation.state import RoomHistory
 from parley.decisions import LogEntry, LoggedDecision
 from parley.errors import RetrievalError

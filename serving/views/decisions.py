@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from negotiation.record.log import UNNAMED_RESULT
+from negotiation.context.log import UNNAMED_RESULT
 from negotiation.tally.explanation import format_result
 from parley.decisions import ExplainedDecision, LoggedDecision
 from parley.events.room import ResultReached

@@ -23,7 +23,7 @@ from memory.journal.registry import Project
 from memory.retrieval.mem0_recall import build_metadata, derive_memory_id
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal
-from negotiation.record.log import list_room_entries
+from negotiation.context.log import list_room_entries
 from negotiation.room import Room
 from parley.clock import FixedClock
 from parley.decisions import LogEntry

@@ -10,7 +10,7 @@ import pytest
 from graph.project_log import ProjectLog
 from graph.succession import END_OF_TIME, Succession
 from negotiation.context.reader import ContextReader
-from negotiation.record.log import list_room_entries
+from negotiation.context.log import list_room_entries
 from negotiation.visibility import Reader
 from parley.context import UNCHECKED_DECISIONS, ContextSource
 from parley.options import Candidate
