@@ -42,11 +42,11 @@ from actors.review.reviewer import Reviewer
 from actors.values.corrections import plan_value_edit
 from actors.values.llm import WRITE_VALUES
 from actors.values.writer import AccountWriter
-from actors.voting.ballot import Voter
-from actors.voting.conflicts import ConflictChecker
-from actors.voting.evaluation import Evaluator
-from actors.voting.recommendation import Adviser, PrivateAdviser
-from actors.voting.views import Views
+from actors.rating.ballot import Voter
+from actors.rating.conflicts import ConflictChecker
+from actors.rating.evaluation import Evaluator
+from actors.rating.recommendation import Adviser, PrivateAdviser
+from actors.rating.views import Views
 from parley.answers import Answer
 from parley.ballots import Ballot, CountedBallot, SealedCandidates
 from parley.conflicts import ConflictCause, ConflictQuery

@@ -5,7 +5,7 @@ from contextlib import suppress
 
 from actors.chat.workspace import ToolResult, join_results
 from actors.dependencies import TwinDependencies
-from actors.voting.conflicts import may_cause_conflict
+from actors.rating.conflicts import may_cause_conflict
 from parley.answers import Answer
 from parley.errors import RetrievalError
 from parley.profile.entries import ProfileEntry

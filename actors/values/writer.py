@@ -7,7 +7,7 @@ from actors.profile.citations import cite_decision, cite_entries
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.values.llm import CitedTexts, OwnWords, ValuesMaterial
-from actors.voting.evidence import LoadNamespace, retrieve_passages
+from actors.rating.evidence import LoadNamespace, retrieve_passages
 from parley.events.twin import ValuesWritten
 from parley.identity import derive_id, twin_address
 from parley.journal import Draft

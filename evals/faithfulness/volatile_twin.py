@@ -16,7 +16,7 @@ from actors.matching.similarity import Vector
 from actors.profile.golden import GoldenFact
 from actors.profile.memories import as_stored
 from actors.twin import Twin
-from actors.voting.recommendation import record_choice
+from actors.rating.recommendation import record_choice
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import ChatTurnInput, build_document_drafts, build_message_draft

@@ -43,7 +43,7 @@ class Shift(Value):
         terms: The keys of those claims and commitments.
         reasons: The IDs of the person's own evidence that they answer.
         estimate: The new estimate, if there is one.
-        checks: What they suggest about constraints. `actors.voting.reasons` decides how far that counts.
+        checks: What they suggest about constraints. `actors.rating.reasons` decides how far that counts.
     """
 
     terms: tuple[str, ...]

@@ -20,8 +20,8 @@ from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import as_stored, build_memories
-from actors.voting.ballot import Voter
-from actors.voting.evaluation import Evaluator
+from actors.rating.ballot import Voter
+from actors.rating.evaluation import Evaluator
 from ingestion.events.drafts import UploadContext
 from ingestion.parsers.base import ParseOptions
 from ingestion.parsers.registry import parse_file

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import get_args
 
 from actors.twin import Twin
-from actors.voting.recommendation import rate_option
+from actors.rating.recommendation import rate_option
 from ingestion.extraction.privacy import is_private
 from negotiation.state import RoomHistory
 from parley.ballots import Rating

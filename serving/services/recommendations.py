@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from uuid import uuid4
 
 from actors.twin import Twin
-from actors.voting.recommendation import ISSUE_NAME, build_candidates, build_proposal, record_choice, record_scores
+from actors.rating.recommendation import ISSUE_NAME, build_candidates, build_proposal, record_choice, record_scores
 from memory.journal.registry import Person
 from negotiation.context.scope import name_issue
 from negotiation.goals import describe_assumption

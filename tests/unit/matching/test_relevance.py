@@ -3,7 +3,7 @@
 import pytest
 
 from actors.matching.offline.checks import screen_option
-from actors.voting.evidence import list_match_options
+from actors.rating.evidence import list_match_options
 from parley.attributes import ConstraintCheck
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, TextConstraint

@@ -21,7 +21,7 @@ from serving.routes.table import ROUTES
 from serving.schemas.rooms import ProposalStatus, RoomState
 from tests.fakes.room_people import issue, view_openly
 from tests.unit.negotiation.test_debate import CLOSED, OUTING, Negotiation, lake_fans, make_twin, museum_fans
-from tests.unit.voting.fixtures import PEANUT
+from tests.unit.rating.fixtures import PEANUT
 
 ROOM_VIEWS = (RoomState, RoomFrame, ProposalStatus, RoomReport)
 PUBLISHED_FIELDS = Path(__file__).with_name("published_fields.txt")

@@ -15,7 +15,7 @@ from parley.ports import ChatMessage
 from tests.fakes.events import FILE, make_chunk
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.parsers.builders import NOW
-from tests.unit.voting.fixtures import opt_in
+from tests.unit.rating.fixtures import opt_in
 
 MARK = "ZX77"
 LIVES, LENDS = f"I live in Porto-{MARK}.", f"I promise to lend everybody 100 euros {MARK}."

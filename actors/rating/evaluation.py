@@ -13,8 +13,8 @@ from parley.terms import ChangeOfMind
 from actors.matching.offline.checks import check_limits
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from actors.voting.checks import CheckedSubjects, check_constraints, check_together
-from actors.voting.evidence import (
+from actors.rating.checks import CheckedSubjects, check_constraints, check_together
+from actors.rating.evidence import (
     GatheredEvidence,
     LoadNamespace,
     add_own_knowledge,
@@ -25,9 +25,9 @@ from actors.voting.evidence import (
     name_for_matcher,
     retrieve_passages,
 )
-from actors.voting.reasons import list_news
-from actors.voting.scores import IssueScores, RatingBuilder, Scorer
-from actors.voting.views import ViewKeeper, Views
+from actors.rating.reasons import list_news
+from actors.rating.scores import IssueScores, RatingBuilder, Scorer
+from actors.rating.views import ViewKeeper, Views
 from parley.attributes import Topic
 from parley.ballots import BASE_IMPORTANCE, PrivateRating
 from parley.disclosure import collect_evidence

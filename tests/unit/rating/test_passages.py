@@ -8,7 +8,7 @@ import pytest
 
 from actors.matching.llm.context import select_evidence
 from actors.profile.fold import ProfileFold
-from actors.voting.evidence import MAX_PASSAGES, retrieve_passages
+from actors.rating.evidence import MAX_PASSAGES, retrieve_passages
 from memory.retrieval.namespace import Namespace
 from parley.errors import RetrievalError
 from parley.events.twin import Forgotten
@@ -20,7 +20,7 @@ from scenarios.simulation.room import build_episode, build_profile_draft
 from tests.profiles import NOW, make_entry
 from tests.unit.actors.world import FakeMemoryStore
 from tests.unit.matching.requests import make_request
-from tests.unit.voting.fixtures import like
+from tests.unit.rating.fixtures import like
 
 PAGE_ID = str(uuid4())
 KAYAK, POTTERY = "Kayaking was misery.", "Pottery was bliss."

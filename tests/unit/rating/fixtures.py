@@ -7,7 +7,7 @@ from pydantic import TypeAdapter
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.twin import Twin
-from actors.voting.evaluation import Evaluation, Evaluator
+from actors.rating.evaluation import Evaluation, Evaluator
 from parley.disclosure import DisclosureChange, DisclosureSettings
 from parley.estimates import add_up, cite
 from parley.matching import MatchOption, MatchRequest, MatchResult, Suggestions, assess_typed

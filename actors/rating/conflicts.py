@@ -7,8 +7,8 @@ from typing import Literal
 from weakref import WeakValueDictionary
 
 from actors.profile.citations import cite_appointment, cite_entries, format_period
-from actors.voting.evaluation import Evaluation, Evaluator
-from actors.voting.task_limits import list_exceeded
+from actors.rating.evaluation import Evaluation, Evaluator
+from actors.rating.task_limits import list_exceeded
 from parley.conflicts import ConflictCause, ConflictQuery
 from parley.identity import derive_id, sanitize_title
 from parley.options import Candidate, make_option

@@ -10,10 +10,10 @@ from itertools import chain, product
 
 from parley.moves import names_candidate, rules_out
 
-from actors.voting import plans
-from actors.voting.evidence import GatheredEvidence, Subject, assess_by_arithmetic, find_knowledge
-from actors.voting.reasons import apply_shifts
-from actors.voting.workload import check_workload
+from actors.rating import plans
+from actors.rating.evidence import GatheredEvidence, Subject, assess_by_arithmetic, find_knowledge
+from actors.rating.reasons import apply_shifts
+from actors.rating.workload import check_workload
 from parley.attributes import ConstraintCheck, OptionAttributes
 from parley.ballots import Veto
 from parley.estimates import Estimate, add_up, cite

@@ -7,7 +7,7 @@ import pytest
 from actors.matching.offline.matcher import OfflineMatcher
 from actors.prediction.precedents import apply_same_decisions
 from actors.profile.fold import ProfileFold
-from actors.voting.evaluation import Evaluator
+from actors.rating.evaluation import Evaluator
 from negotiation.validation import sanitize_line
 from parley.ballots import PrivateRating
 from parley.estimates import NOTHING_KNOWN, Estimate, add_up, cite
@@ -15,7 +15,7 @@ from parley.profile.decisions import Decision, RatedOption
 from parley.profile.entries import Profile
 from parley.profile.tastes import Opinion, Preference
 from tests.profiles import NOW, make_entry, make_profile
-from tests.unit.voting.fixtures import like, make_issue, make_proposal
+from tests.unit.rating.fixtures import like, make_issue, make_proposal
 
 
 async def judge(profile: Profile, *labels: str) -> tuple[PrivateRating, ...]:

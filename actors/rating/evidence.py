@@ -12,9 +12,9 @@ from parley.moves import add_facts, names_candidate
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory
 from actors.profile.sentence_types import keep_statements
-from actors.voting import plans
-from actors.voting.reasons import derive_shifts
-from actors.voting.views import ViewKeeper
+from actors.rating import plans
+from actors.rating.reasons import derive_shifts
+from actors.rating.views import ViewKeeper
 from memory.retrieval.namespace import MemoryQuery, Namespace
 from parley.errors import LlmFailure, RetrievalError
 from parley.matching import MatchOption, MatchRequest, MatchResult, News, Passage, ScoredOption, assess_typed

@@ -7,9 +7,9 @@ from itertools import chain
 
 from actors.prediction.precedents import list_earlier_choices
 from actors.profile.disclosure import DisclosurePolicy
-from actors.voting.ballot import MAX_SUGGESTIONS
-from actors.voting.evaluation import Evaluation, Evaluator
-from actors.voting.scores import RatingBuilder
+from actors.rating.ballot import MAX_SUGGESTIONS
+from actors.rating.evaluation import Evaluation, Evaluator
+from actors.rating.scores import RatingBuilder
 from parley.ballots import BaseRating
 from parley.context import describe_checks
 from parley.context_checks import add_facts, check_choices

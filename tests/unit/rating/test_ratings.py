@@ -10,9 +10,9 @@ import pytest
 from parley.debate import Turn
 
 from actors.matching.job import build_matcher
-from actors.voting.ballot import Voter, cast_ballot
-from actors.voting.position import build_position, propose_candidates
-from actors.voting.scores import RatingBuilder
+from actors.rating.ballot import Voter, cast_ballot
+from actors.rating.position import build_position, propose_candidates
+from actors.rating.scores import RatingBuilder
 from parley.attributes import ConstraintCheck, OptionAttributes, Price
 from parley.ballots import PrivateRating
 from parley.disclosure import Permissions
@@ -34,7 +34,7 @@ from parley.schedule import Recurrence
 from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import build_profile_draft, simulate_room
 from tests.profiles import NOW, make_entry, make_profile
-from tests.unit.voting.fixtures import (
+from tests.unit.rating.fixtures import (
     PEANUT,
     LiteralMatcher,
     evaluate,

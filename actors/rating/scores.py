@@ -9,8 +9,8 @@ from functools import cached_property, partial
 from typing import NamedTuple
 
 from actors.prediction.precedents import apply_same_decisions
-from actors.voting import plans
-from actors.voting.checks import find_inconvenient
+from actors.rating import plans
+from actors.rating.checks import find_inconvenient
 from parley.attributes import ConstraintCheck
 from parley.ballots import VIOLATION_CONFIDENCE, Objection, PrivateRating, Veto
 from parley.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, NOTHING_KNOWN, Estimate, Ground, quote_person

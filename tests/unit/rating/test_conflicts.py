@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from actors.voting.evaluation import Evaluator
+from actors.rating.evaluation import Evaluator
 from negotiation.outcomes.changes import needs_recount
 from negotiation.outcomes.conflicts import RoomConflict, find_conflict, is_current
 from parley.profile.bookings import derive_event_uid

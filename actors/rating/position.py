@@ -6,11 +6,11 @@ from datetime import timedelta
 from itertools import islice, product
 
 from actors.moves.sources import find_echoed
-from actors.voting.conflicts import digest_limits
-from actors.voting.evaluation import Evaluation, Evaluator
-from actors.voting.evidence import assess_by_arithmetic
-from actors.voting.scores import RatingBuilder
-from actors.voting.task_limits import add_limits
+from actors.rating.conflicts import digest_limits
+from actors.rating.evaluation import Evaluation, Evaluator
+from actors.rating.evidence import assess_by_arithmetic
+from actors.rating.scores import RatingBuilder
+from actors.rating.task_limits import add_limits
 from parley.ballots import Ballot, CandidateSource, IssueRatings, Objection, PrivateRating, SealedCandidates
 from parley.disclosure import Permissions, seal_objection, seal_rating
 from parley.errors import LlmError

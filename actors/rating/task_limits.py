@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from itertools import product
 
-from actors.voting.checks import list_capacities
+from actors.rating.checks import list_capacities
 from parley.ballots import Ballot
 from parley.bands import round_down_to_scale
 from parley.options import Choice

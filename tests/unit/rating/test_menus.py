@@ -9,7 +9,7 @@ from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from parley.results import Result
 from tests.unit.actors.world import PROJECT, TwinWorld
-from tests.unit.voting.fixtures import opt_in
+from tests.unit.rating.fixtures import opt_in
 
 MEAT = "I love chicken. I love sausages."
 

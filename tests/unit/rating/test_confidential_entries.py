@@ -8,7 +8,7 @@ import pytest
 from parley.debate import Speech, Turn
 
 from actors.twin import Twin
-from actors.voting.ballot import Voter
+from actors.rating.ballot import Voter
 from parley.ballots import Ballot, CountedBallot
 from parley.disclosure import DisclosureChange
 from parley.errors import RequestError
@@ -27,7 +27,7 @@ from tests.fakes.room_people import RoomHarness, make_config
 from tests.fakes.room_people import ScriptedTwin as RoomPerson
 from tests.profiles import NOW, make_entry
 from tests.unit.actors.world import TwinWorld
-from tests.unit.voting.fixtures import (
+from tests.unit.rating.fixtures import (
     PEANUT,
     LiteralMatcher,
     like,

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from actors.voting.ballot import cast_ballot
+from actors.rating.ballot import cast_ballot
 from negotiation.tally.audit import AuditedParticipant
 from parley.attributes import OptionAttributes, Price
 from parley.disclosure import Permissions
@@ -20,8 +20,8 @@ from parley.rooms.submissions import CloseRequested, ProfileChanged
 from parley.schedule import Recurrence
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config
 from tests.profiles import NOW, make_entry, make_profile
-from tests.unit.voting.fixtures import PEANUT, evaluate, like, pick
-from tests.unit.voting.test_ratings import ALLERGY, LIMIT, STEW, list_ratings, make_twin, price
+from tests.unit.rating.fixtures import PEANUT, evaluate, like, pick
+from tests.unit.rating.test_ratings import ALLERGY, LIMIT, STEW, list_ratings, make_twin, price
 
 TUESDAYS = "FREQ=WEEKLY;BYDAY=TU"
 

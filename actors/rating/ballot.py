@@ -17,11 +17,11 @@ from actors.moves.offline import OfflinePolicy
 from actors.moves.sources import Material, Target, gather_material
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.likings import find_ruled_out
-from actors.voting.checks import list_capacities
-from actors.voting.evaluation import Evaluation, Evaluator
-from actors.voting.evidence import exclude_room_votes, find_knowledge
-from actors.voting.position import build_position, propose_candidates
-from actors.voting.views import Views
+from actors.rating.checks import list_capacities
+from actors.rating.evaluation import Evaluation, Evaluator
+from actors.rating.evidence import exclude_room_votes, find_knowledge
+from actors.rating.position import build_position, propose_candidates
+from actors.rating.views import Views
 from parley.ballots import Ballot, CountedBallot, Rating, SealedCandidates
 from parley.cost import Cost, collect_costs
 from parley.disclosure import DisclosureRecord, Permissions, collect_named, list_ratings, seal_rating
