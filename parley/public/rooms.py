@@ -4,7 +4,7 @@ from datetime import datetime
 
 from parley.attributes import RoomRules
 from parley.context import ProjectContext
-from parley.public.base import Public
+from parley.public import Public
 from parley.questions import Issue
 from parley.results import Rule
 from parley.rooms.config import Mode, ReadBy
@@ -27,6 +27,7 @@ class PublicProposal(Public):
     names: dict[str, str]
     hours: dict[str, float]
     rules: RoomRules
+    admits_guests: bool
 
 
 class PublicConfig(Public):
@@ -50,8 +51,6 @@ class PublicConfig(Public):
     confirm: bool
     answer_s: float
     deadline_s: float
-    speeches: int
-    debate_tokens: int
 
     model: str | None
     read_by: ReadBy

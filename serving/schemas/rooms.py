@@ -14,13 +14,11 @@ from parley.cost import PricedCost
 from parley.identity import PersonId, ProjectId, RoomId, Title
 from parley.options import Goal, Option
 from parley.outcomes import Awaited, Outcome, Turnout
-from parley.public.ballots import OptionTotal, PublicAbsence, PublicBallot
-from parley.public.conversation import Remark
-from parley.public.grid import VoteGrid
-from parley.public.moves import PublicMove, PublicVersion
+from parley.public.messages import OwnPart, PublicMessage
 from parley.public.plans import PlanReview
+from parley.public.record import DecisionRecord
+from parley.public.results import OptionTotal, PublicBallot, PublicResult, VoteGrid
 from parley.public.rooms import PublicConfig
-from parley.public.verdicts import PublicVerdict
 from parley.questions import Issue
 from parley.questions.assignment import MAX_TASKS
 from parley.questions.request import IssueRequest
@@ -137,7 +135,6 @@ class RoundSummary(Schema):
     outcome: Outcome
     winner: str | None
     closed_by: CloseReason | None = Field(description="Set if it closed the room. The last such round is the decision.")
-    changed: str
 
 
 class RoomStep(Schema):
@@ -145,7 +142,6 @@ class RoomStep(Schema):
 
     kind: str = Field(description="The event's name in the room's event stream.")
     round: int = Field(description="The round, from 1.")
-    person: str | None = Field(description="Whose twin sent the candidates, position or ballot.")
     at: datetime
 
 
@@ -176,10 +172,6 @@ class RoomState(Schema):
     closes_at: datetime | None = Field(description="The deadline, while the room waits for people or for the LLM.")
     closed_by: CloseReason | None = Field(description="Why the room is closed, if it is.")
     turnout: Turnout | None = Field(description="Null if the room does not wait for people.")
-    unsent_drafts: int | None = Field(
-        default=None,
-        description="How many people have a draft to send. Null during a count, and with `as_of`.",
-    )
     may_manage: bool = Field(default=False, description="You may edit, close and cancel the room.")
     may_reopen: bool = Field(
         default=False, description="The room is closed, and your role lets you reopen it. So does a hard conflict."
@@ -192,30 +184,29 @@ class RoomState(Schema):
     optional: list[str] = Field(default=[], description="The participants who need not attend.")
     removed: list[str] = Field(default=[], description="Who was removed without discarding any vetoes of theirs.")
     voted: list[str] = Field(default=[], description="Who has voted in person. In a secret poll, at most you.")
-    secret: bool = Field(description="A secret poll. Until it closes, it has no new verdict, totals or debate.")
-    headline: str = Field(description="Where the room stands: what was decided, or what leads and what it waits for.")
+    secret: bool = Field(description="A secret poll. Until it closes, it has no new result or totals.")
+    headline: str = Field(description="That of the record: what was decided, or what leads and what it waits for.")
+    record: DecisionRecord
     sequel: str = Field(default="", description="Says if later decisions have superseded the result. Not with `as_of`.")
     grid: VoteGrid | None = Field(description="The votes cast by hand, for the participants of a public poll.")
     issues: list[Issue]
     config: PublicConfig
     config_hash: str
     options: list[Option]
-    ballots: list[PublicBallot] = Field(description="Your own ballot and the open ones, once all are cast.")
-    ballots_cast: int = Field(default=0, description="The number of ballots so far, including secret ones.")
-    totals: list[OptionTotal] = Field([], description="Totals over all ballots, including secret ones.")
-    absences: list[PublicAbsence]
-    versions: list[PublicVersion] = Field(default=[], description="How the debate changed the proposal, oldest first")
-    debate: list[PublicMove]
-    conversation: list[Remark] = Field(default=[], description="The moves and people's comments, oldest first.")
-    verdict: PublicVerdict | None
+    ballots: list[PublicBallot] = Field(description="Only your own, once it is counted.")
+    totals: list[OptionTotal] = Field([], description="Coarse totals over all ballots.")
+    conversation: list[PublicMessage] = Field(description="Positions, replies and comments, oldest first.")
+    own: OwnPart | None = Field(description="Null unless you take part, and the room has a debate.")
+    passes_left: int = Field(description="How many more passes participants can start. The organiser has no limit.")
+    verdict: PublicResult | None
     winner: str | None = Field(description="The winning option's label, or null if there is none.")
     labels: dict[str, str] = Field(description="Labels by option ID.")
     timeline: list[RoomStep] = Field(description="When things happened, oldest first.")
     understanding: Understanding
-    round: int = Field(description="The number of the round shown, which is that of the latest verdict.")
+    round: int = Field(description="The number of the round shown, which is that of the latest result.")
     history: list[RoundSummary]
     actions: list[ActionOut] = Field(description="What was done about the decision, oldest first.")
-    review: PlanReview | None = Field(None, description="Each twin's response, if the room is about a plan.")
+    review: PlanReview | None = Field(None, description="The findings by item, if the room is about a plan.")
     cost: PricedCost | None = Field(None, description="The LLM usage of all rounds, for those who manage the room.")
     waiting_for: Awaited | None = Field(
         None,
@@ -247,27 +238,8 @@ class VoteOut(Schema):
     invalid_at: datetime | None
 
 
-class VersionOut(Schema):
-    """A version of a proposal in one round, with its options' labels by ID and its period of validity."""
-
-    round: int
-    number: int
-    options: dict[str, str]
-    valid_from: datetime
-    invalid_at: datetime | None
-
-
-class MoveOut(Schema):
-    """A move of the debate in one round. `led_to` is the number of the version that it brought about."""
-
-    round: int
-    at: datetime
-    move: PublicMove
-    led_to: int | None
-
-
 class ProposalStatus(Schema):
-    """A proposal's outcome, version, and visible votes and moves at one point in time."""
+    """A proposal's outcome and visible votes at one point in time."""
 
     proposal_id: str
     room_id: RoomId
@@ -277,8 +249,6 @@ class ProposalStatus(Schema):
     best_guess: bool
     as_of: datetime
     votes: list[VoteOut]
-    version: VersionOut | None
-    moves: list[MoveOut]
     winner: str | None
 
 
