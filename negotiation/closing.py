@@ -8,7 +8,7 @@ from negotiation.journal import RoomJournal, RoundSuperseded, is_transient
 from negotiation.lifecycle import find_close_reason, list_lasting_questions, waits_only_for
 from negotiation.outcomes.bookings import book_verdict
 from negotiation.outcomes.memories import build_verdict_memories
-from negotiation.outcomes.questions import keep_most_urgent
+from negotiation.questions import keep_most_urgent
 from negotiation.state import RoundRecord
 from negotiation.tally import Count, build_blank_result
 from parley.ballots import CountedBallot

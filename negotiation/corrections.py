@@ -5,7 +5,7 @@ from itertools import count
 
 from negotiation.config import parse_correction
 from negotiation.parsing.interface import ParsedQuestion, QuestionParser
-from negotiation.people.listings import IssueDiff
+from negotiation.people.consent import IssueDiff
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
 from parley.options import Candidate

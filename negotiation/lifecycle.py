@@ -8,7 +8,7 @@ from collections.abc import Collection
 from datetime import datetime
 
 from negotiation.deadline import find_deadline, has_noted_deadline
-from negotiation.options.eligibility import has_passed
+from negotiation.options.opinions import has_passed
 from negotiation.options.opinions import Opinions
 from negotiation.outcomes.conflicts import is_current
 from negotiation.outcomes.turnout import has_doubted_vote

@@ -12,7 +12,7 @@ from typing import Any, NoReturn
 from negotiation.deadline import is_closing
 from negotiation.journal import RoomJournal
 from negotiation.parsing.offline.completion import complete_proposal
-from negotiation.people.recall import uphold_vetoes
+from negotiation.validation import uphold_vetoes
 from negotiation.round_context import RoundContext
 from negotiation.tally import Count, count_room
 from negotiation.turns import list_heard, run_together

@@ -6,7 +6,7 @@ from dataclasses import replace
 from negotiation.advice.dossier import Dossier
 from negotiation.advice.editor import EditorPrompt
 from negotiation.state import RoomHistory, RoundRecord
-from negotiation.tally.plans import find_acceptance
+from negotiation.outcomes.winner import find_acceptance
 from negotiation.view import RoundView
 from negotiation.visibility import Visibility
 from parley.ballots import Ballot, CountedBallot, ObjectionKind, Rating

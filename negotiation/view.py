@@ -42,7 +42,7 @@ from negotiation.results.tasks import build_timeline, list_task_shares
 from negotiation.results.votes import PublicVotes
 from negotiation.state import RoomHistory, RoundRecord
 from negotiation.tally.explanation import explain_published, name_doubts, state_outcome
-from negotiation.tally.inputs import TallyInput
+from negotiation.outcomes.winner import TallyInput
 from negotiation.visibility import Reader, RoomPermissions, Visibility
 from parley.ballots import Ballot, CountedBallot, IssueRatings, Move, ProposalVersion, Rating
 from parley.disclosure import Permissions, seal_ratings

@@ -5,7 +5,7 @@ from textwrap import shorten
 
 from actors.chat.tool_schemas import Recommend
 from actors.chat.workspace import OwnBallotReport, ToolResult
-from negotiation.people.mandate import OwnVote
+from negotiation.people.own_vote import OwnVote
 from negotiation.state import RoomHistory
 from parley.answers import PageLink
 from parley.ballots import Rating

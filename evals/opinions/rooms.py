@@ -19,7 +19,7 @@ from negotiation.mediation.job import build_mediator
 from actors.twin import Twin
 from evals.faithfulness.volatile_twin import NOW, BenchEmbedder, VolatileTwin
 from evals.opinions.intervals import estimate_ratio
-from negotiation.cards import parse_ratings
+from negotiation.questions import parse_ratings
 from negotiation.debate import take_turns
 from negotiation.journal import RoomJournal, build_submission_drafts
 from negotiation.people.submissions import SKIP_CARD, YES, BallotPaper

@@ -4,8 +4,8 @@ from collections.abc import Iterator, Mapping
 from functools import cached_property
 
 from negotiation.context.guests import hide_citations
-from negotiation.people.own_input import OwnInput
-from negotiation.tally.plans import keep_standing
+from negotiation.people.own_vote import OwnInput
+from negotiation.outcomes.winner import keep_standing
 from negotiation.visibility import Visibility
 from parley.ballots import Ballot, Objection
 from parley.context import ContextCheck, ContextCitation

@@ -3,8 +3,7 @@
 from dataclasses import dataclass
 from typing import ClassVar
 
-from negotiation.options.eligibility import list_acceptable
-from negotiation.options.opinions import Opinions
+from negotiation.options.opinions import Opinions, list_acceptable
 from parley.options import Candidate, Choice
 from parley.outcomes import Member
 from parley.questions import Issue

@@ -3,9 +3,9 @@
 from collections.abc import Collection
 from dataclasses import replace
 
+from negotiation.outcomes.winner import TallyInput
 from negotiation.rules.methods import TieBreaker, build_matrix
 from negotiation.rules.registry import select_winner
-from negotiation.tally.inputs import TallyInput
 from parley.ballots import CountedBallot
 from parley.options import REFUSED_BELOW, Candidate, Option
 from parley.outcomes import Attendance, MissedTime

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from negotiation.people.own_input import OwnInput
+from negotiation.people.own_vote import OwnInput
 from negotiation.state import RoomHistory, RoundRecord
 from parley.conflicts import ConflictCause, ConflictQuery
 from parley.identity import derive_id, sanitize_title

@@ -12,9 +12,8 @@ from typing import NamedTuple
 import numpy as np
 
 from negotiation.options.compromises import keeps_supporters
-from negotiation.rules.methods import APPROVAL_THRESHOLD
-from negotiation.rules.uncertainty import FloatArray, form_beliefs
-from negotiation.tally.inputs import TallyInput
+from negotiation.outcomes.winner import TallyInput
+from negotiation.rules.methods import APPROVAL_THRESHOLD, FloatArray, form_beliefs
 from parley.ballots import Rating
 from parley.options import EVEN_ODDS, NO_OPINION, Candidate, Option
 from parley.questions import Issue

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 
 from negotiation.options.opinions import Opinions
-from negotiation.tally.inputs import TallyInput
+from negotiation.outcomes.winner import TallyInput
 from parley.ballots import Veto
 from parley.options import Option
 from parley.outcomes import Remedy

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection
 
-from negotiation.people.own_input import OwnInput
+from negotiation.people.own_vote import OwnInput
 from negotiation.state import RoomHistory, RoundRecord
 from parley.options import make_option
 from parley.outcomes import Turnout

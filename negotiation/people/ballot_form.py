@@ -5,7 +5,7 @@ from typing import Literal
 
 from pydantic import Field
 
-from negotiation.people.own_input import OwnInput
+from negotiation.people.own_vote import OwnInput
 from negotiation.people.submissions import Submissions
 from parley.ballots import Rating
 from parley.context_checks import fill_shortlists

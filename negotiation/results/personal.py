@@ -5,12 +5,12 @@ from dataclasses import dataclass, field
 
 from negotiation.options.opinions import Opinions
 from negotiation.people.ballot_form import CLEAR_YES
-from negotiation.people.listings import Target
-from negotiation.people.mandate import OwnVote
-from negotiation.people.own_input import OwnInput
+from negotiation.people.consent import Target
+from negotiation.people.own_vote import OwnVote
+from negotiation.people.own_vote import OwnInput
 from negotiation.people.submissions import Submissions
 from negotiation.results.wording import format_by_issue, join_all, join_some, name_part
-from negotiation.tally.inputs import TallyInput
+from negotiation.outcomes.winner import TallyInput
 from parley.ballots import Ballot
 from parley.options import NO_OPINION, REFUSED_BELOW, Option
 from parley.questions import Issue

@@ -3,7 +3,7 @@
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 
-from negotiation.people.listings import Target
+from negotiation.people.consent import Target
 from negotiation.results.wording import format_by_issue, join_some
 from parley.options import Option
 from parley.proposals import Proposal, format_option

@@ -19,7 +19,7 @@ from negotiation.tally.explanation import (
     describe_pending,
     name_doubts,
 )
-from negotiation.tally.inputs import TallyInput
+from negotiation.outcomes.winner import TallyInput
 from negotiation.understanding import describe_ignored_dates
 from parley.context import ContextStatus, describe_checks
 from parley.options import REFUSED_BELOW, Option, make_option

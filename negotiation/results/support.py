@@ -6,7 +6,7 @@ from math import prod
 
 from negotiation.people.ballot_form import BallotAnswer
 from negotiation.results.votes import PublicVotes
-from negotiation.tally.inputs import TallyInput
+from negotiation.outcomes.winner import TallyInput
 from parley.options import Option
 from parley.results import Result
 from parley.rooms.config import RoomConfig

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from negotiation.options.tasks.planning import sum_hours
 from negotiation.results.wording import join_all, join_some
-from negotiation.tally.inputs import TallyInput
+from negotiation.outcomes.winner import TallyInput
 from parley.options import Option
 from parley.profile.hours import FULL_DAY_HOURS
 from parley.proposals import Proposal

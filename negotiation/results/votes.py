@@ -6,9 +6,9 @@ from functools import cached_property
 from statistics import fmean
 
 from negotiation.people.ballot_form import BallotAnswer, find_answer, list_ballot_issues
-from negotiation.people.listings import Target
-from negotiation.people.mandate import OwnVote
-from negotiation.people.own_input import OwnInput
+from negotiation.people.consent import Target
+from negotiation.people.own_vote import OwnVote
+from negotiation.people.own_vote import OwnInput
 from negotiation.visibility import Visibility
 from parley.ballots import Ballot, Rating
 from parley.disclosure import seal_rating

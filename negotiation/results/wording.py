@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 
-from negotiation.people.listings import Target
+from negotiation.people.consent import Target
 from parley.options import Candidate
 from parley.proposals import Proposal
 from parley.questions import Issue

@@ -18,7 +18,7 @@ from negotiation.journal import RoomJournal, build_submission_drafts
 from negotiation.room import Room
 from negotiation.rules.registry import load_rule
 from negotiation.state import RoomHistory
-from negotiation.tally.audit import AuditedParticipant, AuditSource
+from negotiation.audit import AuditedParticipant, AuditSource
 from parley.ballots import CountedBallot, Move
 from parley.clock import FixedClock
 from parley.events.imports import AppointmentImported, Revision

@@ -5,7 +5,7 @@ from typing import Annotated, Literal, Self
 
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
-from negotiation.cards import CardAnswer
+from negotiation.questions import CardAnswer
 from negotiation.parsing.given import MAX_ISSUES
 from negotiation.people.ballot_form import BallotAnswer
 from negotiation.understanding import Understanding

@@ -10,7 +10,7 @@ from actors.twin import Twin
 from negotiation.journal import find_opening
 from negotiation.outcomes.conflicts import is_current
 from negotiation.state import RoomHistory, RoundRecord
-from negotiation.tally.audit import find_own_event
+from negotiation.audit import find_own_event
 from parley.ballots import Rating
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, collect_evidence
 from parley.events.imports import AppointmentImported

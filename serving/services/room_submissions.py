@@ -5,7 +5,7 @@ from typing import get_args
 
 from negotiation.withdrawal.tracing import TakenBack
 
-from negotiation.cards import parse_ratings, read_ratings
+from negotiation.questions import parse_ratings, read_ratings
 from negotiation.comments import build_remark_drafts, write_comment
 from negotiation.context.supersession import write_ballot_notice
 from negotiation.corrections import read_correction
@@ -14,7 +14,7 @@ from negotiation.journal import build_submission_drafts
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.approvals import derive_question_id
 from negotiation.people.ballot_form import BallotForm
-from negotiation.people.own_input import OwnInput
+from negotiation.people.own_vote import OwnInput
 from negotiation.people.submissions import SKIP_CARD, BallotPaper
 from negotiation.state import RoomHistory
 from negotiation.understanding import Understanding, describe_understanding

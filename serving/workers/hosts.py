@@ -20,7 +20,7 @@ from negotiation.journal import RoomJournal, find_opening, is_transient
 from negotiation.mediator_llm import build_mediator
 from negotiation.room import FailingRoom, Room
 from negotiation.room_actor import RoomHost
-from negotiation.tally.audit import AuditedParticipant
+from negotiation.audit import AuditedParticipant
 from parley.errors import Fenced, SyncError
 from parley.identity import parse_owner, room_address
 from parley.liveness import AsyncLazy

@@ -7,7 +7,7 @@ from typing import Any
 from unittest.mock import patch
 
 from actors.twin import Twin
-from negotiation.people.listings import IssueDiff
+from negotiation.people.consent import IssueDiff
 from parley.ballots import Ballot, CountedBallot, Rating
 from parley.options import NO_OPINION
 from parley.proposals import Proposal

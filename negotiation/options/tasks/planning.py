@@ -5,9 +5,15 @@ from dataclasses import dataclass, replace
 from datetime import timedelta
 
 from negotiation.options.opinions import Opinions
-from negotiation.options.tasks.building import build_problem, find_working_hours
-from negotiation.options.tasks.dates import date_tasks, narrow_windows
-from negotiation.options.tasks.problem import DatedSplit, Owners, Problem
+from negotiation.options.tasks.problem import (
+    DatedSplit,
+    Owners,
+    Problem,
+    build_problem,
+    date_tasks,
+    find_working_hours,
+    narrow_windows,
+)
 from negotiation.options.tasks.search import Search
 from negotiation.options.tasks.shortfall import Diagnosis
 from parley.identity import derive_id

@@ -11,8 +11,7 @@ from math import inf
 from time import monotonic
 
 from negotiation.options.opinions import Opinions
-from negotiation.options.tasks.building import build_problem
-from negotiation.options.tasks.problem import Problem, Worker
+from negotiation.options.tasks.problem import Problem, Worker, build_problem
 from negotiation.options.tasks.search import Result, Search
 from parley.profile.hours import FULL_DAY_HOURS
 from parley.proposals import Proposal

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from graph import ontology
 from graph.projection import build_project_facts, build_proposal_nodes
-from negotiation.tally.certificate import build_blank_certificate
+from negotiation.outcomes.winner import build_blank_certificate
 from parley.ballots import CountedBallot, Rating, Veto
 from parley.events.room import BallotCounted, BallotsUnsealed, PoolBuilt, ResultReached, RoomOpened, RoundStarted
 from parley.journal import Episode, select

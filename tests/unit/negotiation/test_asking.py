@@ -4,11 +4,11 @@ from typing import Any
 
 import pytest
 
-from negotiation.cards import parse_ratings, read_ratings
+from negotiation.questions import parse_ratings, read_ratings
 from negotiation.outcomes.regret import list_useful_ratings, rests_on_disputed_veto
 from negotiation.rules.methods import build_matrix
-from negotiation.tally.certificate import tally_ballots
-from negotiation.tally.inputs import TallyInput
+from negotiation.outcomes.winner import tally_ballots
+from negotiation.outcomes.winner import TallyInput
 from parley.ballots import Ballot, CountedBallot, IssueRatings, Rating
 from parley.errors import RequestError
 from parley.outcomes import Question

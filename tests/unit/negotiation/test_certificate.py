@@ -6,10 +6,10 @@ from itertools import permutations
 import pytest
 
 from negotiation.options.candidates import fill_open_issues
-from negotiation.outcomes.conclusion import RoundReport, build_verdict
+from negotiation.tally import RoundReport, build_verdict
 from negotiation.people.consent import ConsentLog
 from negotiation.people.submissions import Submissions
-from negotiation.tally.inputs import TallyInput
+from negotiation.outcomes.winner import TallyInput
 from parley.ballots import Absence, Ballot, CountedBallot, IssueRatings, Rating
 from parley.errors import ErrorCode
 from parley.options import Choice, Option, make_option

@@ -18,7 +18,7 @@ from pydantic_core import to_json
 from negotiation.group_chat import run_group_chat
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
-from negotiation.tally.audit import AuditedParticipant
+from negotiation.audit import AuditedParticipant
 from negotiation.visibility import Reader
 from parley.attributes import OptionAttributes
 from parley.ballots import CountedBallot, Move, Rating

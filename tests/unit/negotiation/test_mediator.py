@@ -17,7 +17,7 @@ from negotiation.journal import RoomJournal
 from negotiation.people.ballot_form import BallotForm
 from negotiation.people.submissions import BallotPaper
 from negotiation.room import Room
-from negotiation.tally.audit import AuditedParticipant
+from negotiation.audit import AuditedParticipant
 from parley.client import Timeouts
 from parley.disclosure import DisclosureSettings
 from parley.messages import Message, Withdrawal

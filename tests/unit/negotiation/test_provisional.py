@@ -7,7 +7,7 @@ from itertools import count
 import pytest
 
 from negotiation.journal import RoomJournal
-from negotiation.people.mandate import OwnVote
+from negotiation.people.own_vote import OwnVote
 from negotiation.room import Room
 from parley.attributes import OptionAttributes
 from parley.events.room import VotesTallied

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from negotiation.options.equal_shares import select_by_equal_shares
+from negotiation.options.subsets import select_by_equal_shares
 from negotiation.options.opinions import Opinions
 from negotiation.options.subsets import select_members
 from parley.ballots import Ballot, IssueRatings, Rating

@@ -9,7 +9,7 @@ from actors.rating.task_limits import list_exceeded
 from evals.task_plans import generate_small, matches_brute_force
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request, parse_correction
 from negotiation.options import milp
-from negotiation.options.milp import Program, Solution
+from negotiation.options.tasks.search import Program, Solution
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import resolve_package
 from negotiation.options.tasks.planning import plan_tasks

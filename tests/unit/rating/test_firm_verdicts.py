@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from actors.rating.ballot import cast_ballot
-from negotiation.tally.audit import AuditedParticipant
+from negotiation.audit import AuditedParticipant
 from parley.attributes import OptionAttributes, Price
 from parley.disclosure import Permissions
 from parley.options import Candidate

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from negotiation.state import RoomHistory
-from negotiation.tally.certificate import build_blank_certificate
+from negotiation.outcomes.winner import build_blank_certificate
 from parley.ballots import CountedBallot, Rating, SealedCandidates
 from parley.events.room import BallotCounted, CandidatesParsed, CandidatesProposed, ResultReached, RoomOpened
 from parley.events.twin import ChoiceMade

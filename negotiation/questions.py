@@ -3,23 +3,30 @@
 A room knows a constraint only by its evidence ID, so nothing here can name a need.
 """
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from typing import Literal, get_args
 
-from negotiation.outcomes.classification import Ending
-from negotiation.people.listings import index_listings
-from negotiation.people.mandate import build_own_votes
-from negotiation.people.own_input import OwnInput
-from negotiation.people.submissions import NO, SKIP, YES, Submissions, format_refusal
+from negotiation.options.opinions import Opinions
+from negotiation.outcomes.regret import UsefulRating
+from negotiation.outcomes.winner import Ending, TallyInput
+from negotiation.people.ballot_form import ANSWER_SCORES, BallotAnswer, mark_row
+from negotiation.people.consent import index_listings
+from negotiation.people.own_vote import OwnInput, build_own_votes
+from negotiation.people.submissions import NO, SKIP, SKIP_CARD, YES, Submissions, format_refusal
+from negotiation.state import RoomHistory
 from negotiation.tally.explanation import PENDING_SENTENCES
-from negotiation.tally.inputs import TallyInput
 from parley.ballots import Rating
 from parley.context import ContextCheck
+from parley.errors import RequestError
 from parley.identity import derive_id
 from parley.night import NIGHT_EVIDENCE
 from parley.options import Candidate, Option
-from parley.outcomes import Member, PendingCheck, PendingReason, Question, QuestionPart
+from parley.outcomes import Member, PendingCheck, PendingReason, Question, QuestionKind, QuestionPart
+from parley.profile.description import join_phrases
+from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
+from parley.rooms.submissions import MAX_SCORE, CardSkipped, Mark, Vote
 
 _QUESTION_HINTS: dict[PendingReason, str] = {
     "constraint": "It may conflict with one of your constraints.",
@@ -238,3 +245,205 @@ def _is_in_doubt(rating: Rating) -> bool:
 def _list_reasons(parts: Sequence[QuestionPart]) -> list[PendingReason]:
     found = {id if id in PENDING_SENTENCES else "constraint" for part in parts for id in part.evidence}
     return [reason for reason in PENDING_SENTENCES if reason in found]
+
+
+_MAX_RATINGS = 3
+_MAX_PLAIN_QUESTIONS = 3
+_URGENCY: tuple[QuestionKind, ...] = ("unknown", "commitment", "claim", "rating", "opinion")
+
+
+def select_questions(
+    inputs: TallyInput,
+    ending: Ending,
+    required: Sequence[Question],
+    ratings: Sequence[UsefulRating],
+    submissions: Submissions,
+) -> list[Question]:
+    """Return the required questions, then cards, then what no rating can tell. Nobody gets two.
+
+    Args:
+        inputs: The round's options and final ballots.
+        ending: How it ends.
+        required: The questions about hard constraints.
+        ratings: Those that could change the result, the most valuable first.
+        submissions: Those that the round includes.
+    """
+    config, answered = inputs.config, submissions.answered_questions
+    excused = {each.person for each in (*required, *submissions.select(CardSkipped))}
+    cards = _deal_cards(inputs, [each for each in ratings if each.person not in excused], submissions)
+    excused.update(card.person for card in cards)
+
+    found, limit = list[Question](), max(0, _MAX_PLAIN_QUESTIONS - len(required))
+    if ending.winner is not None:
+        found += _ask_unknowns(inputs, ending.winner)
+        found += _ask_opinions(inputs, inputs.unfilled_issues, config.proposal.participants)
+    elif ending.outcome in ("no_opinion", "no_candidates") and not ratings:
+        silent = ending.without_opinion if inputs.ballots else config.proposal.participants
+        found += _ask_opinions(inputs, [*inputs.proposal.issues, *inputs.unfilled_issues], silent)
+        if config.wait_for_people:  # everybody's answer is useful
+            limit = len(silent)
+    others = keep_most_urgent([each for each in found if each.person not in excused and each.id not in answered])
+    return [*required, *cards, *others[:limit]]
+
+
+def keep_most_urgent(questions: Sequence[Question]) -> list[Question]:
+    """Keep one question for each person. The count that follows its answer asks the next."""
+    kept: dict[str, Question] = {}
+    for question in sorted(questions, key=lambda each: _URGENCY.index(each.kind)):
+        kept.setdefault(question.person, question)
+    return list(kept.values())
+
+
+def _deal_cards(inputs: TallyInput, ratings: Sequence[UsefulRating], submissions: Submissions) -> list[Question]:
+    """Ask each person for their most valuable ratings."""
+    hands: dict[str, list[UsefulRating]] = {person: [] for person in sorted(inputs.config.proposal.participants)}
+    for rating in ratings:
+        if rating.person in hands and len(hands[rating.person]) < _MAX_RATINGS:
+            hands[rating.person].append(rating)
+    return [_build_card(person, hand, inputs.opinions, submissions) for person, hand in hands.items() if hand]
+
+
+def _build_card(person: str, hand: Sequence[UsefulRating], opinions: Opinions, submissions: Submissions) -> Question:
+    """The rows are in the ballot's order, which says nothing about the count.
+
+    Each cites the constraints that are in doubt for it, so that a yes needs no second question.
+    """
+    proposal = opinions.proposal
+    wanted, parts = {(each.issue.name, each.candidate.id) for each in hand}, list[QuestionPart]()
+    for issue in proposal.issues:
+        for id, shown in issue.list_ballot_rows(person, proposal.participants).items():
+            if (issue.name, id) in wanted:
+                label = _label_row(issue, shown, proposal)
+                rating = opinions.find_rating(person, issue.name, id)
+                doubts = rating.unknown_constraints if rating else ()
+                parts.append(QuestionPart(issue=issue.name, candidate=id, label=label, evidence=doubts))
+    listed = join_phrases([f"“{part.label}”" for part in parts])
+    text = f"How would you rate {listed}?\nYour twin is not sure, and your answer could change the result."
+    if any(each.issue.goal == "take" for each in hand):
+        text += " “Cannot” rules an option out: use it only for what is impossible for you."
+    if any(each.issue.subject_kind == "task" or each.issue.is_time(each.candidate) for each in hand):
+        text += " “No” to a time or a task means the same."
+    moment = f"{submissions.version}:{len(submissions.list_votes(person))}"
+    id = _derive_question_id(person, moment, *(part.model_dump_json() for part in parts))
+    return Question(id=id, person=person, kind="rating", text=text, answers=(SKIP_CARD,), parts=tuple(parts))
+
+
+def _label_row(issue: Issue, shown: Candidate, proposal: Proposal) -> str:
+    if issue.subject_kind == "task":
+        return f"your task: {shown.label}"
+    if shown.given_up and not issue.judges_candidates:
+        return f"{shown.given_up.label}: {shown.label}"
+    if issue.judges_candidates and len(proposal.issues) > 1:
+        return f"{issue.name}: {shown.label}"
+    return shown.label
+
+
+def _derive_question_id(*key: str) -> str:
+    return derive_id("question", *key).hex[:16]
+
+
+def _ask_opinions(inputs: TallyInput, issues: Sequence[Issue], people: Sequence[str]) -> Iterator[Question]:
+    """Rotate through people and issues, so that few questions cover as many of both as possible."""
+    for turn in range(len(issues)):
+        for place, person in enumerate(people):
+            issue = issues[(turn + place) % len(issues)]
+            if issue.concerns(person):
+                yield _build_opinion_question(person, issue, inputs.config.proposal)
+
+
+def _build_opinion_question(person: str, issue: Issue, asked: Proposal) -> Question:
+    return Question(
+        id=_derive_question_id(person, issue.name),
+        person=person,
+        kind="opinion",
+        text=issue.ask_opinion(asked.question if len(asked.issues) == 1 else None),
+        answers=issue.list_answers(),
+        issue=issue.name,
+    )
+
+
+def _ask_unknowns(inputs: TallyInput, winner: Option) -> Iterator[Question]:
+    """Ask those whose twins cannot tell whether they are free: one "no" would rule the winner out."""
+    for issue, candidate in inputs.proposal.list_parts(winner):
+        for person in inputs.opinions.list_attendees(issue):
+            rating = inputs.opinions.find_rating(person, issue.name, candidate.id)
+            if rating is not None and rating.unknowns:
+                yield _build_unknown_question(person, issue, candidate, rating)
+
+
+def _build_unknown_question(person: str, issue: Issue, candidate: Candidate, rating: Rating) -> Question:
+    subject = candidate.label if issue.judges_candidates or candidate.text else issue.name
+    hint = (
+        "" if issue.subject_kind == "time" or not rating.unknowns else f" Your twin does not know {rating.unknowns[0]}."
+    )
+    return Question(
+        id=_derive_question_id(person, issue.name, candidate.id),
+        person=person,
+        kind="unknown",
+        text=f"Is “{subject}” possible for you?{hint}",
+        answers=(YES, NO),
+        issue=issue.name,
+        candidate=candidate.id,
+    )
+
+
+CardAnswer = Literal[BallotAnswer, "cannot"]
+"""A "no" can be outvoted. "cannot" is a veto."""
+
+
+def parse_ratings(history: RoomHistory, card: Question, ratings: Mapping[str, CardAnswer | float]) -> Vote:
+    """Return the vote for a card, which need not be the person's latest. It is about the options as they were then.
+
+    Args:
+        card: A question that the room has asked.
+        ratings: An answer or a score from 0 to 5, by the label or the candidate ID of a part. Any may be left out.
+
+    Raises:
+        RequestError: The question is no card, or a rating does not fit anything on it (422).
+    """
+    if card.kind != "rating":
+        raise RequestError("This question asks for no ratings.", 422, "Give an `answer`.")
+    record = next(each for each in reversed(history.rounds) if card.id in each.questions)
+    issues = {issue.name: issue for issue in history.build_proposal(record).issues}
+    marks: list[Mark] = []
+    for name, rating in ratings.items():
+        part = _find_part(card, name)
+        if part.issue not in issues:  # its options were withdrawn or erased
+            raise RequestError(f"{name!r} is no longer on the ballot.", 409, "Fetch your questions again.")
+        marks += _mark_part(issues[part.issue], part, rating)
+    return Vote(person=card.person, card=card.id, marks=tuple(marks), version=history.get_submissions(record).version)
+
+
+def read_ratings(card: Question, answer: str) -> dict[str, CardAnswer | float]:
+    """Read one rating for each part of a card, in its order: "yes, if_need_be, 2". Raises RequestError (422)."""
+    ratings = [each.strip().casefold().replace(" ", "_") for each in answer.split(",")]
+    valid: dict[str, CardAnswer | float] = {word: word for word in get_args(CardAnswer)}
+    valid |= {str(score): float(score) for score in range(int(MAX_SCORE) + 1)}
+    if len(ratings) != len(card.parts) or not valid.keys() >= set(ratings):
+        labels = "; ".join(part.label for part in card.parts)
+        advice = (
+            f"Answer {SKIP_CARD}, or give yes, if_need_be, no, cannot or 0 to 5, separated by commas, for: {labels}."
+        )
+        raise RequestError(f"{answer!r} is not a valid answer.", 422, advice)
+    return {part.label: valid[rating] for part, rating in zip(card.parts, ratings, strict=True)}
+
+
+def _mark_part(issue: Issue, part: QuestionPart, rating: CardAnswer | float) -> list[Mark]:
+    if rating != "cannot":
+        score = ANSWER_SCORES[rating] if isinstance(rating, str) else rating
+        return [each.replace(evidence=part.evidence) for each in mark_row(issue, part.candidate, score)]
+    rated = (each for each in issue.candidates if each.id == part.candidate)
+    if any(map(issue.gives_up, rated)):  # a veto would keep the very thing that they cannot have
+        raise RequestError("Dropping something is possible for everybody.", 422, "Answer yes to drop it, or no.")
+    veto = Mark(issue=issue.name, candidate=part.candidate, says="impossible")
+    return [veto, *_mark_part(issue, part, "no")]
+
+
+def _find_part(card: Question, name: str) -> QuestionPart:
+    found = [part for part in card.parts if part.label.casefold() == name.strip().casefold()]
+    if len(found) != 1:
+        found = [part for part in card.parts if part.candidate == name]
+    if len(found) != 1:
+        labels = "; ".join(part.label for part in card.parts)
+        raise RequestError(f"{name!r} is not one of the options on this card.", 422, f"Rate any of: {labels}.")
+    return found[0]

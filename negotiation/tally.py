@@ -11,19 +11,22 @@ from negotiation.outcomes.attendance import (
     list_missed_times,
     list_not_attending,
 )
-from negotiation.outcomes.classification import Ending, classify_tally
-from negotiation.outcomes.provisional import Confirmations
-from negotiation.outcomes.questions import select_questions
 from negotiation.outcomes.regret import UsefulRating, list_useful_ratings, rests_on_disputed_veto
 from negotiation.outcomes.remedies import find_remedy
 from negotiation.outcomes.terms import SettledTerms
+from negotiation.outcomes.winner import (
+    Ending,
+    TallyInput,
+    build_certificate,
+    classify_tally,
+    list_blockers,
+    tally_ballots,
+)
 from negotiation.people.approvals import Approvals
 from negotiation.people.submissions import Submissions
+from negotiation.questions import Confirmations, select_questions
 from negotiation.state import RoundRecord
-from negotiation.tally.certificate import build_certificate, tally_ballots
 from negotiation.tally.explanation import explain_verdict
-from negotiation.tally.inputs import TallyInput
-from negotiation.tally.plans import list_blockers
 from parley.ballots import ProposalVersion
 from parley.context import UNCHECKED_DECISIONS, ContextCheck
 from parley.context_checks import check_choices, list_joint_violations

@@ -1,1 +1,0 @@
-"""The veto audit, and the certificate and explanation of a result."""
