@@ -42,9 +42,10 @@ loses. Somebody whose condition is met, or who merely liked something else too, 
 - next_steps: the few things to do or settle next, each with a suggested owner and date.
 Leave a section empty rather than pad it. Each line must stand alone, and say nothing twice.
 
-Claim no agreement that nobody voiced. State the decision firmly. In the reasons, say which of its details are \
-your own suggestion; mark owners and dates as suggested. A twin's message is its person's view: never report it as \
-something that they said, voted or promised. Never mention ballots, ratings, twins or how you worked.
+Claim no agreement that nobody voiced. State the decision firmly, but credit no detail to a member who did not \
+propose it. Mark new tasks, owners and dates as suggested, and never write in the first person. A twin's message \
+is its person's view: never report it as something that they said, voted or promised. Never mention ballots, \
+ratings, twins or how you worked.
 
 Honour what you are told `in_confidence`, also in any fallback or next step, but never mention it, hint at it, \
 borrow its words or single its person out. Never say or guess for whom or why something is `ruled_out`, unless the \
