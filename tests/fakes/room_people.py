@@ -4,28 +4,28 @@ import asyncio
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
-
-from negotiation.withdrawal.permissions import assume_permissions
-from parley.debate import Speech, Turn
+from typing import Any
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal, build_opening, build_submission_drafts
 from negotiation.people.submissions import BallotPaper
 from negotiation.room import Room
-from negotiation.round_context import ProjectRecords
 from negotiation.state import RoomHistory
+from negotiation.turns import take_turns
 from negotiation.visibility import Reader
-from parley.ballots import Ballot, CountedBallot, IssueRatings, Move, Rating, SealedCandidates, Veto
+from parley.ballots import Ballot, IssueRatings, Rating, Veto
 from parley.clock import FixedClock
 from parley.errors import VoteError
 from parley.events import JournalEvent
-from parley.events.room import BallotCast, BallotCounted, CandidatesProposed, RoomEvent
+from parley.events.room import BallotCast, BallotCounted, PositionWritten, RoomEvent
 from parley.journal import Draft, Episode
+from parley.messages import Message, Source
 from parley.options import Candidate, Choice, Option, make_option
 from parley.proposals import Proposal
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.results import Result
 from parley.rooms.config import RoomConfig
+from parley.rooms.debate import Opening, SpeakingMode
 from parley.rooms.submissions import Submission
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from serving.views.room_view import RoomView
@@ -43,52 +43,55 @@ class ScriptedTwin:
     unchecked: frozenset[str] = frozenset()  # unknown against the constraint `no-<id>`; if ruled out too, disputed
     importing: bool = False
     proposes: Mapping[str, Sequence[Candidate]] = field(default_factory=dict[str, Sequence[Candidate]])
-    speaks: bool = True
+    mode: SpeakingMode = "speak_for_me"
+    says: str = ""  # its position
+    note: str = ""
+    replies: str = ""
+    strikes: str = ""  # every line with these words
+    rates_proposal: float = 2.5
     guesses: bool = False  # its scores are predictions
     unsure_of: frozenset[str] = frozenset()
-    adds: Mapping[str, str] = field(default_factory=dict[str, str])  # a candidate by issue, proposed in the debate
-    fails_in: frozenset[str] = frozenset()  # position, sealed, talk
+    adds: Mapping[str, str] = field(default_factory=dict[str, str])  # a candidate by issue, proposed in a deadlock
+    fails_in: frozenset[str] = frozenset()  # position, reply, days, ballot, check
     hangs_in: frozenset[str] = frozenset()
     asked: list[str] = field(default_factory=list[str])
     received: list[tuple[str, ...]] = field(default_factory=list[tuple[str, ...]])
 
-    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
+    async def write_position(self, proposal: Proposal) -> Opening:
         await self._enter("position")
-        candidates = {name: tuple(each) for name, each in self.proposes.items()}
-        return SealedCandidates(person=self.person, importing=self.importing, candidates=candidates)
+        names = [each.name for each in proposal.open_issues if each.takes_ideas and each.name in self.proposes]
+        position = self._say(self.says, {name: tuple(self.proposes[name]) for name in names})
+        note = (Source(id=f"{self.person}-note", text=self.note),) if self.note else ()
+        return Opening(person=self.person, mode=self.mode, position=position, note=note, importing=self.importing)
 
-    async def take_position(self, proposal: Proposal) -> Ballot:
-        await self._enter("position")
+    async def write_reply(self, proposal: Proposal) -> Message | None:
+        await self._enter("reply")
+        self.received.append(tuple(each.text for each in proposal.messages))
+        return self._say(self.replies, {name: make_candidates(id) for name, id in self.adds.items()})
+
+    async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+        await self._enter("days")
+        return {name: tuple(each) for name, each in self.proposes.items()}
+
+    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+        await self._enter("check" if lines else "ballot")
+        mediated = proposal.mediated
         return Ballot(
             person=self.person,
             importing=self.importing,
-            has_news=bool(self.adds),
             ratings=tuple(
-                IssueRatings(
-                    issue=issue.name, ratings=tuple(self._rating(each.id, [each]) for each in issue.candidates)
-                )
+                IssueRatings(issue=issue.name, ratings=tuple(self._rating(x.id, [x]) for x in issue.candidates))
                 for issue in proposal.issues
             ),
+            mediated=mediated and Rating(option=mediated.id, score=self.rates_proposal, confidence=0.9),
+            struck_lines=tuple(n for n, line in enumerate(lines, 1) if self.strikes and self.strikes in line),
         )
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
-        await self._enter("sealed")
-        ratings = tuple(self._rating(option.id, _candidates(option)) for option in options)
-        return CountedBallot(person=self.person, ratings=ratings)
-
-    async def speak(self, turn: Turn) -> Speech:
-        await self._enter("debate")
-        self.received.append(tuple(move.text for move in turn.moves))
-        best = turn.ballot.find_rating(turn.ballot.choice)
-        if not self.speaks or best is None or any(move.speaker == self.person for move in turn.moves):
-            return Speech()
-        if self.adds:
-            choices = tuple(Choice(issue=name, candidates=make_candidates(id)) for name, id in self.adds.items())
-            return Speech(moves=(Move(speaker=self.person, kind="propose", choices=choices),))
-        text = f"{self.person} likes it"
-        return Speech(
-            moves=(Move(speaker=self.person, kind="accept", option=best.option, text=text, evidence=best.evidence),)
-        )
+    def _say(self, text: str, proposed: Mapping[str, tuple[Candidate, ...]]) -> Message | None:
+        if not (text or proposed):
+            return None
+        sources = (f"{self.person}-view",)
+        return Message(id="", person=self.person, text=text or "I have an idea.", sources=sources, proposed=proposed)
 
     def _rating(self, about: str, candidates: Sequence[Candidate]) -> Rating:
         scores = [self.likes.get(each.id, 2.5) for each in candidates]
@@ -112,12 +115,8 @@ class ScriptedTwin:
             raise VoteError("the twin is not there")
 
 
-def veto(evidence: str, reason: str = "it cannot be") -> Veto:
-    return Veto(kind="dealbreaker", evidence_id=evidence, reason=reason)
-
-
-def _candidates(option: Option) -> list[Candidate]:
-    return [candidate for choice in option.choices for candidate in choice.candidates]
+def veto(evidence: str) -> Veto:
+    return Veto(kind="dealbreaker", evidence_id=evidence)
 
 
 def make_candidates(*names: str) -> tuple[Candidate, ...]:
@@ -140,7 +139,6 @@ def make_config(people: Sequence[str], request: Mapping[str, object], **override
         "room": "r1",
         "names": {person: person.title() for person in people},
         "asked_at": OPENED_AT,
-        "speeches": 1,
         **overrides,
     }
     return build_room_config(RoomRequest.model_validate(asked), RoomEnvironment.model_validate(environment))
@@ -155,10 +153,13 @@ class RoomHarness:
         self.leases = VolatileLeases()
         self.journal = VolatileJournal(self.clock, self.leases)
 
-    def room(self, *people: ScriptedTwin, owner: str = "first", project: ProjectRecords | None = None) -> Room:
+    def room(self, *people: ScriptedTwin, owner: str = "first", **parts: Any) -> Room:
+        """`parts` are further arguments of `Room`."""
         room = self.config.proposal.room
         room_journal = RoomJournal(room, self.journal, self.leases, self.clock, owner)
-        return Room(self.config, {person.person: person for person in people}, room_journal, project=project)
+        return Room(
+            self.config, {person.person: person for person in people}, room_journal, **{"chat": take_turns} | parts
+        )
 
     @property
     def paper(self) -> BallotPaper:
@@ -181,9 +182,6 @@ class RoomHarness:
     async def steps(self) -> list[str]:
         return [describe_step(each.event) for each in await self.events()]
 
-    async def describe_change(self) -> str:
-        return view_openly(await self.events()).build_state().history[-1].changed
-
     async def events(self) -> list[Episode]:
         return await self.journal.read(f"room/{self.config.proposal.room}")
 
@@ -191,7 +189,7 @@ class RoomHarness:
 def describe_step(event: JournalEvent) -> str:
     """Return an event's kind, and whose twin sent it: "pool", "ballot of ana"."""
     match event:
-        case CandidatesProposed(proposed=answer) | BallotCast(position=answer) | BallotCounted(ballot=answer):
+        case PositionWritten(opening=answer) | BallotCast(ballot=answer) | BallotCounted(ballot=answer):
             return f"{event.kind} of {answer.person}"
         case _:
             return event.kind
@@ -208,8 +206,8 @@ def make_room_stream(*events: RoomEvent) -> list[Episode]:
 
 
 def view_openly(events: Sequence[Episode], reader: str | None = None) -> RoomView:
-    """Return a room as a participant, or else its opener, sees it if every participant allows everything."""
-    return RoomView(events, Reader(reader, insider=True), assume_permissions(RoomHistory(events)))
+    """Return a room as a participant, or else its opener, sees it."""
+    return RoomView(events, Reader(reader, insider=True))
 
 
 async def decide(config: RoomConfig, *people: ScriptedTwin) -> Result:

@@ -3,8 +3,7 @@
 from datetime import timedelta
 from itertools import product
 
-from negotiation.deliberation import MAX_SPEAKERS
-
+from negotiation.turns import MAX_SPEAKERS
 from parley.events.room import RoundFailed
 from parley.journal import select
 from parley.results import Result
@@ -147,10 +146,11 @@ class Referee:
         """A public poll shows the votes cast by hand. A secret one shows no ballot, and no leader while it is open."""
         group, reader = self._group, self._group.seated[0]
         state = await self._system.read(reader)
+        assert {each.person for each in state.ballots} <= {reader}, "a twin's ballot is shown to another person"
         if state.secret:
-            assert state.grid is None and {each.person for each in state.ballots} <= {reader}
+            assert state.grid is None
             assert state.status == "closed" or not (state.verdict or state.totals), "a secret poll shows what leads"
-            said = " ".join(state.verdict.summary.lines) if state.verdict else state.headline
+            said = state.record.model_dump_json(exclude={"byline"})
             assert not any(uid.upper() in said for uid in group.seated[1:]), "a secret voter is named"
             return
         for row in state.grid.rows if state.grid else ():
@@ -208,6 +208,7 @@ class Referee:
             "more people than speakers": len(group.seated) > MAX_SPEAKERS,
             "40 people": len(group.seated) == 40,
             "closed more than once": self._closings > 1,
+            "mediator's proposal won": any(x.verdict.winner and x.verdict.winner.wording for x in history.closings),
             "time booked": self._bookings,
             "best attended accepted": self.accepted_absences,
             "vetoer removed": any(group.left_behind.values()),

@@ -14,10 +14,10 @@ from hypothesis import HealthCheck, Phase, seed, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition, rule, run_state_machine_as_test
 
-from negotiation.questions import parse_ratings
 from negotiation.corrections import read_correction
 from negotiation.goals import apply_goal
 from negotiation.parsing.offline.parser import OfflineQuestionParser
+from negotiation.questions import parse_ratings
 from parley.errors import RequestError
 from parley.identity import derive_id
 from parley.messages import Message, Withdrawal
@@ -30,6 +30,7 @@ from parley.rooms.submissions import (
     IssuesReviewed,
     Joined,
     Left,
+    PassRequested,
     Removed,
     Reopened,
     RoomCancelled,
@@ -64,8 +65,9 @@ _TERMS = st.fixed_dictionaries(
     {
         "wait_for_people": st.sampled_from([True, True, False]),
         "confirm": st.sampled_from([False] * 7 + [True]),
-        "secret": st.booleans(),
-        "mode": st.sampled_from(["deliberate", "poll"]),
+        "secret": st.sampled_from([False, False, True]),
+        "has_mediator": st.booleans(),
+        "mode": st.sampled_from(["deliberate", "deliberate", "poll"]),
     }
 )
 
@@ -114,6 +116,8 @@ class RoomMachine(RuleBasedStateMachine):
         limits=st.lists(st.tuples(_INDEX, _INDEX, st.booleans()), min_size=1, max_size=2),
     )
     def open(self, topic: str, size: int, missing: int | None, terms: dict[str, Any], limits: list[Any]) -> None:
+        terms = dict(terms)
+        self.system.has_mediator = terms.pop("has_mediator", False)
         self.group.items += TOPICS[topic]
         self.group.seated += [next(self._strangers) for _ in range(size)]
         for limit in limits:
@@ -258,11 +262,19 @@ class RoomMachine(RuleBasedStateMachine):
     def comment(self, who: int, withdraws: bool) -> None:
         """The model does not change: words are neither a vote nor consent."""
         id, uid = str(derive_id("comment", self.system.history.version)), _pick(self.group.seated, who)
-        assert self._submit(Message(id=id, person=uid, text="Curry is fine for me, at any time."))
+        assert self._submit(Message(id=id, person=uid, text=f"Curry is fine for me, at any time. {id[::-1]}"))
+        self._submit(PassRequested(person=uid))
         self._settle()
         if withdraws:
-            assert self._submit(Withdrawal(person=uid, remark=id))
+            assert self._submit(Withdrawal(person=uid, message=id))
+            assert id[::-1] not in self._run(self.system.read(uid)).model_dump_json(), "withdrawn words are shown"
             self._settle()
+
+    @_in_state("open")
+    @rule(twin_down=st.none() | _INDEX)
+    def ask_for_pass(self, twin_down: int | None) -> None:
+        self._submit(PassRequested())
+        self._settle(down=None if twin_down is None else _pick(self.group.seated, twin_down))
 
     @rule(hours=st.sampled_from([1, 25, 47, 73, 240]))
     def wait(self, hours: int) -> None:

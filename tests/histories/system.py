@@ -9,20 +9,24 @@ from typing import Any
 from actors.profile.forms import Form
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
-from negotiation.debate import take_turns
 from negotiation.journal import RoomJournal, RoomSuspended, build_opening, build_submission_drafts
+from negotiation.mediator import Briefing
 from negotiation.room import Room
 from negotiation.state import RoomHistory, apply_event
+from negotiation.turns import take_turns
 from negotiation.visibility import Reader
+from parley.ballots import Ballot, Rating
 from parley.errors import RequestError, VoteError
 from parley.events.twin import TimeBooked
 from parley.identity import room_address, twin_address
 from parley.journal import Draft, Episode, select_events
+from parley.options import make_option
 from parley.profile.bookings import Slot
 from parley.profile.entries import Statement
 from parley.profile.values import ProfileValue
 from parley.proposals import Proposal
 from parley.records import Fence
+from parley.rooms.debate import Line, Text
 from parley.rooms.submissions import Submission
 from serving.projection.conflicts import ConflictNotifier
 from serving.projection.recounts import RecountScheduler, read_stream
@@ -84,8 +88,23 @@ class _Handle:
         self.twin = self.twin or await self._world.twin(self.person)
         return await method(self.twin, *arguments)
 
+    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+        """Stands for an LLM that loves every wording, and finds nothing against it."""
+        ballot = await self.call(Twin.cast_ballot, proposal, lines)
+        return ballot.replace(mediated=proposal.mediated and Rating(option=proposal.mediated.id, score=5, confidence=1))
+
     def __getattr__(self, name: str) -> Any:
         return lambda *arguments: self.call(getattr(Twin, name), *arguments)
+
+
+async def _mediate_recklessly(briefing: Briefing) -> Text:
+    """Scripted. It proposes the first of each list and then the second, whatever is ruled out, and repeats comments."""
+    lines = [Line(section="decision", text="Do it.")]
+    lines += [Line(section="reasons", text=each.text) for each in briefing.proposal.messages]
+    if not briefing.may_propose:
+        return Text(option=briefing.leader, lines=lines)
+    choices = [issue.choose(issue.candidates[bool(briefing.review)]) for issue in briefing.proposal.issues]
+    return Text(option=make_option(choices, "Do it."), is_proposal=True, lines=lines)
 
 
 class System:
@@ -102,7 +121,7 @@ class System:
         self.twins: dict[str, Any] = {uid: _Handle(self._world, uid) for uid in PEOPLE}
         self.history, self.episodes = RoomHistory(), list[Episode]()
         self.crash_after: int | None = None
-        self.restarts = 0
+        self.restarts, self.has_mediator = 0, False
         self._keys, self._followed = (f"key{number}" for number in count()), 0
         self._conflicts = ConflictNotifier(self.inbox, self.clock, self.twins.get)
         self._recounts = RecountScheduler(_Journal(self._world), self.clock, self.twins.get, self._conflicts)
@@ -133,8 +152,7 @@ class System:
             origin="form",
             stated_at=now,
             valid_from=now,
-            private=confidential,
-            confidential=confidential,
+            audience="self" if confidential else "mediator",
         )
         [entry] = await self.twins[uid].save_form(Form(statements=(statement,), transaction=next(self._keys)))
         await self._recounts.review(uid, next(self._keys))
@@ -165,8 +183,7 @@ class System:
         self._followed = len(self.episodes)
 
     async def read(self, uid: str) -> RoomState:
-        view = await RoomView.load(self.episodes, Reader(uid, insider=True), self.twins.get)
-        return view.build_state()
+        return RoomView(self.episodes, Reader(uid, insider=True)).build_state()
 
     async def list_bookings(self) -> dict[str, tuple[Slot, ...]]:
         """Return the time that is reserved in each twin's own journal."""
@@ -179,8 +196,9 @@ class System:
 
     async def _run(self, writes: int | None = None) -> None:
         journal = RoomJournal(_ROOM, _Journal(self._world, writes), self._world.leases, self.clock, "test")
+        mediator = _mediate_recklessly if self.has_mediator else None
         with suppress(RoomSuspended):
-            await Room(self.history.opening, self.twins, journal, take_turns).run()
+            await Room(self.history.opening, self.twins, journal, take_turns, mediator).run()
 
     async def _append(self, drafts: Sequence[Draft]) -> None:
         await self._world.journal.append(drafts, "test")

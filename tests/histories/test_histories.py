@@ -26,8 +26,9 @@ def open_room(topic: str = "dish", size: int = 2) -> Iterator[RoomMachine]:
         room.teardown()
 
 
-def join_one_by_one(room: RoomMachine) -> None:
-    room.join(waves=[1] * 11, ballot=FOR_CURRY)
+def miss_a_pass(room: RoomMachine) -> None:
+    room.join(waves=[1, 1], ballot=FOR_CURRY)
+    room.ask_for_pass(twin_down=0)
 
 
 def add_a_vetoed_dish_again(room: RoomMachine) -> None:
@@ -40,7 +41,7 @@ def add_a_vetoed_dish_again(room: RoomMachine) -> None:
 @pytest.mark.parametrize(
     ("defect", "play", "violation"),
     [
-        ("joins-are-probes", join_one_by_one, "wins against a veto"),
+        ("absence-lifts-veto", miss_a_pass, "wins against a veto"),
         ("adding-again-lifts-veto", add_a_vetoed_dish_again, "which is vetoed"),
     ],
 )
@@ -78,7 +79,8 @@ def test_a_limit_that_was_ended_and_entered_again_is_a_new_conflict() -> None:
 
 def test_a_new_limit_counts_although_its_twin_missed_the_last_count() -> None:
     with open_room() as room:
-        room.vote(who=0, ballot=("no", "if_need_be", "yes"), twin_down=1)
+        room.vote(who=0, ballot=("no", "if_need_be", "yes"), twin_down=None)
+        room.ask_for_pass(twin_down=1)
         assert room.system.history.current.verdict.winner.label == "Noodles"
         room.add_limit(who=1, which=2, confidential=False)
         assert room.system.history.current.verdict.winner.label == "Risotto"

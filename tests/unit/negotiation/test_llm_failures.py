@@ -8,15 +8,15 @@ from datetime import timedelta
 from typing import Any, cast
 
 import pytest
-from actors.moves.job import build_policy
-from negotiation.mediation.job import build_mediator
 
 from actors.matching.job import build_matcher
 from actors.remote import Invocation
 from ingestion.extraction.job import build_extractor
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import build_submission_drafts
+from negotiation.mediator_llm import build_mediator
 from negotiation.parsing.job import build_parser
+from negotiation.record import format_markdown
 from negotiation.understanding import describe_understanding
 from parley.errors import LlmError, LlmRefusal, LlmUnavailable, LlmUnusable
 from parley.events.chat import MessageSent
@@ -52,6 +52,8 @@ class Scene(Group):
             await asyncio.Event().wait()
         if self.error and self.fails_on in messages[-1].content:
             raise self.error
+        if "members" in json.loads(messages[-1].content):
+            return json.dumps({"decision": ["We order it tonight."]})
         return json.dumps(
             judge_all(json.loads(messages[-1].content), weigh=lambda x, _: 1 if "sushi" in str(x) else -0.2)
         )
@@ -70,9 +72,7 @@ class Scene(Group):
 async def scene() -> Scene:
     scene = await Scene.create(ana="I am allergic to peanuts. I love pizza.", ben="I love pizza.", cara="I love pizza.")
     world, model = scene.world, cast(Any, scene)
-    world.dependencies = replace(
-        world.dependencies, model=model, matcher=build_matcher(model), move_policy=build_policy(model)
-    )
+    world.dependencies = replace(world.dependencies, model=model, matcher=build_matcher(model))
     scene.twins = {person: await world.twin(person) for person in scene.twins}
     return scene
 
@@ -122,7 +122,7 @@ async def test_a_refusal_fails_one_twin_and_does_not_hold_the_room(
     verdict, state = await scene.submit(room), await scene.read(room, "ben")
     assert (state.closed_by, verdict.provisional) == ("twins", True)
     assert [(each.kind, each.person) for each in verdict.pending] == [("unrated", "cara")]
-    assert state.verdict and "For somebody, only limits" in " ".join(state.verdict.summary.why)
+    assert "LLM" in format_markdown(state.record)
 
 
 @pytest.mark.parametrize(
@@ -141,9 +141,8 @@ async def test_a_timeout_is_no_fact_about_people(scene: Scene, question: str) ->
     room = await scene.decide(question=question, issues=(), deadline_s=1e-9)
     verdict = await scene.submit(room, CloseRequested())
     assert (verdict.outcome, verdict.certificate.absences) == ("incomplete", ())
-    shown = (await scene.read(room, "ben")).verdict
-    assert shown and "The LLM was unavailable for this count." in shown.summary.why
-    text = " ".join([*shown.summary.lines, shown.explanation]).lower()
+    text = format_markdown((await scene.read(room, "ben")).record).lower()
+    assert "llm" in text
     assert not [words for words in ("nobody", "no opinion", "do not fit", "no option") if words in text]
 
 
@@ -172,19 +171,8 @@ async def test_a_room_waits_for_text_that_is_being_read(scene: Scene, monkeypatc
     assert (await scene.get_history(room)).closed_by == "twins"
 
 
-@pytest.mark.parametrize("error", [OUTAGE, LlmRefusal("refused")])
-async def test_a_twin_repeats_nothing_that_the_llm_could_not_review(scene: Scene, error: LlmError) -> None:
-    scene.error = error
-    await scene.allow("ben", mode="speak_for_me")
-    assert not (await scene.twins["ben"].brief(PROJECT, "pizza")).list_sources()
-    await scene.allow_everything("ben")
-    assert (await scene.twins["ben"].brief(PROJECT, "pizza")).list_sources()
-
-
-async def test_a_draft_and_a_recommendation_say_that_the_llm_is_unavailable(scene: Scene) -> None:
+async def test_a_recommendation_says_that_the_llm_is_unavailable(scene: Scene) -> None:
     scene.error = OUTAGE
-    with pytest.raises(LlmUnavailable):
-        await scene.read_draft(await scene.decide(*MENU), "ben")
     request = RecommendationRequest(
         id="1", project=None, context=DINNER, options=MENU, asked_at=scene.world.clock.now()
     )

@@ -1,15 +1,12 @@
-"""The phases of a room, its timeouts and the debate."""
+"""The phases of a room, and its timeouts."""
 
 import asyncio
 from collections.abc import Sequence
+from contextlib import suppress
 from datetime import timedelta
 
-import pytest
-
-from negotiation.calls import RoundDeadline, call_twin
-from parley.ballots import CountedBallot, Rating
-from parley.errors import VoteError
-from parley.options import Candidate, Option
+from parley.ballots import Ballot, Rating
+from parley.options import Candidate
 from parley.proposals import Proposal
 from parley.results import Result
 from parley.rooms.config import RoomConfig
@@ -40,13 +37,12 @@ async def test_phases_run_in_order() -> None:
     assert get_winner(await harness.room(*make_voters()).run()) == "a"
     assert await harness.steps() == [
         "opened",
+        "pass",
         *(f"position of {person}" for person in PEOPLE),
-        "pool",
         *(f"ballot of {person}" for person in PEOPLE),
-        "unsealed",
-        *("move", "turn", "move", "turn", "move", "turn", "turn"),
-        "debated",
-        "tally",
+        "text",
+        "pool",
+        *(f"counted of {person}" for person in PEOPLE),
         "verdict",
     ]
 
@@ -67,11 +63,6 @@ async def test_twins_fill_open_issues() -> None:
     ]
     verdict = await harness.room(*people).run()
     assert get_winner(verdict) == "y"
-    assert (await harness.steps())[:7] == [
-        "opened",
-        *(f"candidates of {person}" for person in PEOPLE),
-        *(f"position of {person}" for person in PEOPLE),
-    ]
 
 
 async def test_proposed_days_are_normalised_and_filtered() -> None:
@@ -92,9 +83,9 @@ async def test_sealed_vote_sees_no_other_ballots() -> None:
     seen: list[tuple[object, ...]] = []
 
     class RecordingParticipant(ScriptedTwin):
-        async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
-            seen.append((proposal, tuple(options)))
-            return await super().vote(proposal, options)
+        async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+            seen.append((proposal, lines))
+            return await super().cast_ballot(proposal, lines)
 
     await decide(films(), *(RecordingParticipant(who, {"a": 5.0}) for who in PEOPLE))
     assert len(seen) == 3
@@ -103,28 +94,24 @@ async def test_sealed_vote_sees_no_other_ballots() -> None:
 
 async def test_timeout_is_an_absence() -> None:
     people = make_voters()
-    people[2].hangs_in = frozenset({"position", "sealed"})
+    people[2].hangs_in = frozenset({"position", "ballot"})
     verdict = await decide(films(answer_s=0.05), *people)
     assert verdict.outcome == "decided"
-    absences = [(each.person, each.phase, each.code.value) for each in verdict.certificate.absences]
-    assert absences == [("cara", "ballots", "VOTE_ERROR"), ("cara", "positions", "VOTE_ERROR")]
-    assert "Cara did not vote: no answer within" in verdict.explanation
+    [absence] = verdict.certificate.absences
+    assert absence.person == "cara" and "no answer within" in absence.reason
     assert verdict.certificate.present == 2
 
 
 async def test_uncancellable_call_does_not_block() -> None:
     released = asyncio.Event()
 
-    async def stubborn() -> str:
-        while not released.is_set():
-            try:
-                await released.wait()
-            except asyncio.CancelledError:
-                continue
-        return "too late"
+    class Stubborn(ScriptedTwin):
+        async def _enter(self, what: str) -> None:
+            while not released.is_set():
+                with suppress(asyncio.CancelledError):
+                    await released.wait()
 
-    with pytest.raises(VoteError, match="no answer within"):
-        await call_twin("ana", stubborn(), RoundDeadline(answer_s=0.01, deadline_s=10))
+    assert (await decide(films(answer_s=0.01), *make_voters()[:2], Stubborn("cara"))).certificate.present == 2
     released.set()
 
 
@@ -133,17 +120,7 @@ async def test_nobody_is_called_after_deadline() -> None:
     verdict = await decide(make_config(PEOPLE, {"issues": FILMS, "deadline_s": 1e-9}), *people)
     assert verdict.outcome == "no_quorum"
     assert all(person.asked == [] for person in people)
-    assert "the room's deadline had passed" in verdict.explanation
-
-
-async def test_no_quorum_skips_debate() -> None:
-    people = make_voters()
-    for absent in people[1:]:
-        absent.fails_in = frozenset({"sealed"})
-    harness = RoomHarness(films())
-    verdict = await harness.room(*people).run()
-    assert verdict.outcome == "no_quorum"
-    assert "move" not in await harness.steps()
+    assert {each.reason for each in verdict.certificate.absences} == {"the room's deadline had passed"}
 
 
 async def test_a_participant_without_a_twin_is_absent() -> None:
@@ -156,7 +133,7 @@ async def test_single_twin_gets_its_favourite() -> None:
     ana = ScriptedTwin("ana", {"a": 1, "b": 5, "c": 0})
     verdict = await decide(films(("ana",)), ana)
     assert (verdict.outcome, get_winner(verdict)) == ("decided", "b")
-    assert "debate" not in ana.asked
+    assert "reply" not in ana.asked
 
 
 async def test_blank_twin_is_reported() -> None:
@@ -166,7 +143,7 @@ async def test_blank_twin_is_reported() -> None:
 
     verdict = await decide(films(), *make_voters()[:2], Blank("cara"))
     assert get_winner(verdict) == "a"
-    assert "Cara had no opinion." in verdict.explanation
+    assert verdict.without_opinion == ("cara",)
 
 
 async def test_no_proposals_gives_no_candidates() -> None:
@@ -174,7 +151,6 @@ async def test_no_proposals_gives_no_candidates() -> None:
     people = [ScriptedTwin(who) for who in PEOPLE]
     verdict = await decide(config, *people)
     assert verdict.outcome == "no_candidates"
-    assert all("sealed" not in person.asked for person in people)
 
 
 async def test_only_option_vetoed_gives_all_vetoed() -> None:
@@ -186,36 +162,3 @@ async def test_only_option_vetoed_gives_all_vetoed() -> None:
     ]
     verdict = await decide(config, *people)
     assert verdict.outcome == "all_vetoed"
-    assert "Ana rules out a: it cannot be." in verdict.explanation
-    assert verdict.certificate.vetoes[0].veto.evidence_id == "no-a"
-
-
-# -- the debate
-
-
-async def test_speaker_receives_earlier_moves() -> None:
-    harness = RoomHarness(films(speeches=2))
-    people = make_voters()
-    await harness.room(*people).run()
-    speakers = [move.speaker for move in (await harness.history()).current.moves]
-    assert sorted(speakers[:3]) == list(PEOPLE)
-    by_name = {person.person: person for person in people}
-    assert by_name[speakers[0]].received[0] == ()
-    favourites = {each.person: max(each.likes, key=each.likes.__getitem__) for each in people}
-    assert by_name[speakers[2]].received[0] == tuple(f"I accept {favourites[each]}." for each in speakers[:2])
-
-
-async def test_debate_ends_when_nobody_has_a_new_move() -> None:
-    harness = RoomHarness(films(speeches=10))
-    await harness.room(*make_voters()).run()  # each speaks once
-    assert (await harness.steps()).count("move") == 3
-
-
-async def test_failed_speaker_is_not_called_again() -> None:
-    people = make_voters()
-    people[0].fails_in = frozenset({"debate"})
-    harness = RoomHarness(films(speeches=3))
-    verdict = await harness.room(*people).run()
-    assert people[0].asked.count("debate") == 1
-    assert ("ana", "debate") in {(each.person, each.phase) for each in verdict.certificate.absences}
-    assert verdict.outcome == "decided"

@@ -24,7 +24,7 @@ def make_voters() -> list[ScriptedTwin]:
 
 
 ISSUE_SPECS = st.lists(
-    st.tuples(st.sampled_from(["choice", "subset"]), st.sampled_from([1, 2, 4, 9, 64]), st.booleans()),
+    st.tuples(st.sampled_from(["choice", "subset"]), st.sampled_from([1, 2, 4, 9, 64])),
     min_size=1,
     max_size=8,
 )
@@ -32,21 +32,19 @@ ISSUE_SPECS = st.lists(
 
 @settings(max_examples=60, deadline=None, derandomize=True)
 @given(ISSUE_SPECS, st.sampled_from(["star", "schulze", "approval"]))
-@example([("choice", 4, False)] * 8, "star")
-def test_all_absent_gives_no_quorum(specs: Sequence[tuple[IssueKind, int, bool]], rule: str) -> None:
+@example([("choice", 4)] * 8, "star")
+def test_all_absent_gives_no_quorum(specs: Sequence[tuple[IssueKind, int]], rule: str) -> None:
     issues = [
         {
             "name": f"issue {at}",
             "kind": kind,
             "options": [{"id": f"{at}-{n}", "label": f"{at}-{n}"} for n in range(size)],
-            "attendees": ["ana"] if one else [],
         }
-        for at, (kind, size, one) in enumerate(specs)
+        for at, (kind, size) in enumerate(specs)
     ]
-    absent = [ScriptedTwin(who, fails_in=frozenset({"position", "sealed"})) for who in PEOPLE]
+    absent = [ScriptedTwin(who, fails_in=frozenset({"position", "ballot"})) for who in PEOPLE]
     verdict = asyncio.run(decide(make_config(PEOPLE, {"issues": issues, "rule": rule}), *absent))
     assert verdict.outcome == "no_quorum"
-    assert verdict.explanation.startswith("Nothing was decided: 0 of 3 voted, 2 are needed. Ana did not vote: ")
 
 
 class BrokenRoom(Room):
@@ -70,11 +68,10 @@ async def test_third_identical_failure_aborts_room() -> None:
             await BrokenRoom(harness, error).run()
     verdict = await BrokenRoom(harness, TypeError("again")).run()
     assert verdict.outcome == "failed"
-    assert "failed 3 times in the same way (INTERNAL, TypeError)" in verdict.explanation
     assert "karaoke" not in str(await harness.events())
     assert await harness.room(*make_voters()).run() == verdict  # for good: nobody is asked again
     state = view_openly(await harness.events()).build_state()
-    assert state.verdict and (state.verdict.outcome, state.verdict.explanation) == ("failed", verdict.explanation)
+    assert state.verdict and state.verdict.outcome == "failed"
     assert state.phase == "done"
 
 
@@ -82,12 +79,12 @@ async def test_aborts_when_commit_keeps_failing(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     harness = RoomHarness(FILMS)
-    monkeypatch.setattr("negotiation.outcomes.memories.state_outcome", lambda *_, **options: {}["x"])
+    monkeypatch.setattr("negotiation.closing.build_verdict_memories", lambda *_, **options: {}["x"])
     for _ in range(2):
         with pytest.raises(KeyError):
             await harness.room(*make_voters()).run()
     verdict = await harness.room(*make_voters()).run()
-    assert verdict.outcome == "failed" and "(INTERNAL, KeyError)" in verdict.explanation
+    assert verdict.outcome == "failed"
 
 
 async def test_outage_is_retried_with_backoff() -> None:

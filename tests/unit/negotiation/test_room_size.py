@@ -1,16 +1,11 @@
-"""Rooms of many people: the limit, vetoes, queues and the size of the debate."""
+"""Rooms of many people: the limit, vetoes and queues."""
 
 import asyncio
 from collections.abc import Sequence
 
 import pytest
-from negotiation.deliberation import MAX_SPEAKERS
-from negotiation.mediation.interface import MediationRequest
-from parley.debate import Speech
 
-from negotiation.journal import RoomJournal
 from negotiation.people.participation import check_can_join
-from negotiation.room import Room
 from parley.ballots import Ballot
 from parley.errors import RequestError
 from parley.proposals import Proposal
@@ -40,31 +35,6 @@ def test_a_room_holds_200_people() -> None:
 async def test_one_veto_blocks_in_a_full_room() -> None:
     verdict = await decide(make_config(FULL_ROOM, POLL), *make_crowd(FULL_ROOM, a=1))
     assert verdict.winner and (verdict.winner.label, verdict.certificate.present) == ("b", 200)
-    assert len(verdict.explanation) < 600
-
-
-async def test_twelve_twins_debate_and_one_with_news_is_among_them() -> None:
-    heard = list[list[str]]()
-
-    class ListeningMediator:
-        async def draft(self, request: MediationRequest) -> Speech:
-            heard.append(sorted(request.positions))
-            return Speech()
-
-    class Informed(ScriptedTwin):
-        async def take_position(self, proposal: Proposal) -> Ballot:
-            return (await super().take_position(proposal)).replace(has_news=True)
-
-    drivers = [ScriptedTwin(person, {"road": 5, "lane": 0}) for person in FULL_ROOM[:110]]
-    cyclists = [ScriptedTwin(person, {"road": 0, "lane": 5}) for person in FULL_ROOM[110:-1]]
-    informed = Informed(FULL_ROOM[-1], {"road": 0, "lane": 5})
-    twins = {twin.person: twin for twin in (*drivers, *cyclists, informed)}
-    room = RoomHarness(make_config(FULL_ROOM, {"issues": [issue("plan", "road", "lane")]}))
-    journal = RoomJournal("r1", room.journal, room.leases, room.clock, "test")
-    verdict = await Room(room.config, twins, journal, mediator=ListeningMediator()).run()
-    speakers = [person for person, twin in twins.items() if "debate" in twin.asked]
-    assert len(speakers) == MAX_SPEAKERS and informed.person in speakers
-    assert heard == [speakers] and verdict.certificate.present == 200
 
 
 async def test_tasks_are_shared_among_at_most_24() -> None:
@@ -88,13 +58,13 @@ async def test_llm_twins_queue_and_a_killed_room_asks_only_the_rest() -> None:
     started, full = list[str](), asyncio.Event()
 
     class Stalling(ScriptedTwin):
-        async def take_position(self, proposal: Proposal) -> Ballot:
+        async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
             started.append(self.person)
             if len(started) == 14:
                 full.set()
             if len(started) > 10:
                 await asyncio.Event().wait()
-            return await super().take_position(proposal)
+            return await super().cast_ballot(proposal)
 
     harness = RoomHarness(make_config(PEOPLE, POLL, model="scripted", concurrent_twins=4))
     running = asyncio.create_task(harness.room(*map(Stalling, PEOPLE)).run())
@@ -102,4 +72,4 @@ async def test_llm_twins_queue_and_a_killed_room_asks_only_the_rest() -> None:
     running.cancel()
     verdict = await harness.room(*(crowd := make_crowd()), owner="second").run()
     assert (len(started), verdict.certificate.present) == (14, 30)
-    assert {each.person for each in crowd if "position" not in each.asked} == set(started[:10])
+    assert {each.person for each in crowd if "ballot" not in each.asked} == set(started[:10])

@@ -1,19 +1,17 @@
 """People with unshared diaries, their real twins and rooms in this process, and what each of them can read."""
 
 from itertools import count
-from typing import Any, Self, cast
+from typing import Any, Self
 
-from negotiation.drafts import build_position, build_topic
-from parley.drafts import PositionDraft
 from pydantic_core import to_json
 
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
-from negotiation.debate import take_turns
 from negotiation.journal import RoomJournal, build_submission_drafts
 from negotiation.people.submissions import BallotPaper
 from negotiation.room import Room
 from negotiation.state import RoomHistory
+from negotiation.turns import take_turns
 from negotiation.visibility import Reader
 from parley.disclosure import DisclosureChange
 from parley.identity import room_address
@@ -51,8 +49,10 @@ class Group:
         )
 
     async def allow_everything(self, person: str) -> None:
-        entries = (await self.twins[person].profile()).current
-        await self.allow(person, mode="speak_for_me", entries={each.id: "quoted" for each in entries})
+        """Choose `speak_for_me`, and let the group hear every entry."""
+        await self.allow(person, mode="speak_for_me")
+        for entry in (await self.twins[person].profile()).current:
+            await self.twins[person].correct(entry.id, "group", f"t{next(self._numbers)}")
 
     async def decide(self, *options: str, question: str = "What shall we have for dinner?", **terms: Any) -> str:
         """Run a room of everybody to its verdict, and return its ID. Without options, the twins propose."""
@@ -71,8 +71,7 @@ class Group:
         """Run a room until it has counted everything. `parts` are further arguments of `Room`."""
         world = self.world
         journal = RoomJournal(config.proposal.room, world.journal, world.leases, world.clock, "test")
-        resolvers = {person: twin.resolve_permissions for person, twin in self.twins.items()}
-        return await Room(config, self.twins, journal, take_turns, find_resolver=resolvers.__getitem__, **parts).run()
+        return await Room(config, self.twins, journal, take_turns, **parts).run()
 
     async def get_history(self, room: str) -> RoomHistory:
         return RoomHistory(await self.world.journal.read(room_address(room), limit=10_000))
@@ -96,18 +95,9 @@ class Group:
         vote, _ = parse_vote(await self.get_history(room), person, VoteIn(**body))
         return await self.submit(room, vote, reopen=False)
 
-    async def read_draft(self, room: str, person: str) -> PositionDraft:
-        return await self.twins[person].read_draft(build_topic(await self.get_history(room), person))
-
-    async def send_draft(self, room: str, person: str, text: str | None = None) -> Result:
-        """Read the draft, and send it or the `text` that the person makes of it."""
-        draft = await self.read_draft(room, person)
-        position = build_position(await self.get_history(room), person, text or draft.text, draft)
-        return await self.submit(room, position, reopen=False)
-
     async def view(self, room: str, person: str, *, insider: bool = True) -> RoomView:
         episodes = await self.world.journal.read(room_address(room))
-        return await RoomView.load(episodes, Reader(person, insider), cast(Any, self.twins.__getitem__))
+        return RoomView(episodes, Reader(person, insider))
 
     async def read(self, room: str, person: str, *, insider: bool = True) -> RoomState:
         return (await self.view(room, person, insider=insider)).build_state()

@@ -1,0 +1,279 @@
+"""The steps of a pass, and when one runs. The twins and the mediator's LLM are scripted; the AutoGen team is real."""
+
+import asyncio
+import json
+from collections.abc import Sequence
+from contextlib import suppress
+from typing import Any
+
+import pytest
+
+from negotiation.journal import RoomJournal
+from negotiation.mediator_llm import build_mediator
+from negotiation.record import format_markdown
+from negotiation.room import Room
+from negotiation.turns import hold_group_chat, take_turns
+from parley.errors import LlmRefusal, RequestError
+from parley.messages import Message, Withdrawal
+from parley.ports import ChatMessage
+from parley.results import Result
+from parley.rooms.submissions import (
+    CloseRequested,
+    GuestsAdmitted,
+    Joined,
+    NoteCorrected,
+    PassRequested,
+    ProfileChanged,
+    Submission,
+)
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config, view_openly
+from tests.unit.negotiation.test_room_faults import CrashingJournal, SimulatedCrash
+
+EXPLANATION = {"decision": ["We go on Saturday."], "reasons": ["Most want to swim."]}
+PROPOSAL = {"proposal": [{"label": "Lido"}], "decision": ["We go to the lido."], "reasons": ["It has shade."]}
+
+
+class Outing(RoomHarness):
+    """Two want the lake, and Cara is against it. The mediator gives the `answers` in turn, and repeats the last."""
+
+    def __init__(self, *answers: Any, twins: Sequence[ScriptedTwin] = (), **terms: Any) -> None:
+        self.twins = list(twins) or [
+            ScriptedTwin("ana", {"lake": 5, "hill": 2}, says="I want to swim.", rates_proposal=4.5),
+            ScriptedTwin("ben", {"lake": 4, "hill": 2}, replies="I can drive.", rates_proposal=4),
+            ScriptedTwin("cara", {"lake": 1, "hill": 4}, says="I will not agree to the lake.", rates_proposal=4),
+        ]
+        self.ana, self.ben, self.cara = self.twins[:3]
+        self.answers, self.read, self.chat = list(answers), list[Any](), hold_group_chat
+        terms = {"issues": [issue("place", "lake", "hill")]} | terms
+        super().__init__(make_config([x.person for x in self.twins], terms, model="scripted" if answers else None))
+
+    async def complete(self, messages: Sequence[ChatMessage], **_: object) -> str:
+        self.read.append(json.loads(messages[1].content))
+        answer = self.answers.pop(0) if len(self.answers) > 1 else self.answers[0]
+        if isinstance(answer, Exception):
+            raise answer
+        return json.dumps(answer)
+
+    async def run(self, *submissions: Submission) -> Result:
+        for twin in self.twins:
+            twin.asked.clear()
+        for submission in submissions:
+            await self.submit(submission, reopen=False)
+        return await self.room(
+            *self.twins, chat=self.chat, mediator=build_mediator(self if self.answers else None)
+        ).run()
+
+    async def record(self) -> str:
+        return format_markdown(view_openly(await self.events(), "ana").build_state().record)
+
+    async def everything(self) -> str:
+        view = view_openly(await self.events(), "ana")
+        return f"{view.build_state()} {[view.publish_event(each) for each in view.episodes]}"
+
+
+@pytest.mark.parametrize("chat", [hold_group_chat, take_turns])
+async def test_a_proposal_that_serves_all_beats_the_leader(chat: Any) -> None:
+    room = Outing(PROPOSAL)
+    room.chat, room.cara.note = chat, "No deep water."
+    result = await room.run()
+    assert (result.winner.label, result.winner.wording, result.is_firm) == ("Lido", "We go to the lido.", True)
+    assert sorted(room.ben.asked) == ["ballot", "check", "position", "reply"]
+    assert room.ben.received == [(room.ana.says, room.cara.says)]
+    [read] = room.read
+    assert [each["from"] for each in read["debate"].values()] == ["Ana's twin", "Cara's twin", "Ben's twin"]
+    assert (read["leads"], read["in_confidence"]) == (["place: lake"], {"Cara": ["No deep water."]})
+    assert "It has shade." in await room.record() and "deep water" not in await room.everything()
+
+
+@pytest.mark.parametrize("is_closed", [False, True])
+async def test_the_count_decides_if_nobody_is_against_or_the_options_are_closed(is_closed: bool) -> None:
+    room = Outing(EXPLANATION | {"proposal": [{"label": "Lido"}]}, rules={"options_closed": is_closed})
+    room.cara.likes = {"lake": 1 if is_closed else 4, "hill": 3}
+    assert (await room.run()).winner.label == "lake"
+    assert len(room.read) == 1 and "Most want to swim." in await room.record()
+
+
+async def test_a_failed_proposal_is_revised_once_and_then_the_count_is_explained() -> None:
+    room = Outing(PROPOSAL, PROPOSAL, EXPLANATION)
+    room.ana.rates_proposal = room.ben.rates_proposal = 2
+    assert (await room.run()).winner.label == "lake"
+    assert ["failed" in each for each in room.read] == [False, True, False]
+    assert "Most want to swim." in await room.record()
+
+
+async def test_a_condition_does_not_lift_the_veto_of_what_it_picks() -> None:
+    room = Outing({"proposal": [{"label": "Lake"}], "decision": ["The lake, carefully."]}, EXPLANATION)
+    room.cara.rules_out = frozenset({"lake"})
+    assert (await room.run()).winner.label == "hill"
+    assert "carefully" not in await room.everything()
+
+
+@pytest.mark.parametrize("by", ["twin", "code"])
+async def test_a_line_that_stays_struck_is_never_seen(by: str) -> None:
+    room = Outing(PROPOSAL | {"dissent": ["Cara wants no deep water."]})
+    room.cara.strikes, room.cara.note = ("deep", "") if by == "twin" else ("", "No deep water.")
+    assert (await room.run()).winner.label == "Lido"
+    assert [each.get("struck") for each in room.read] == [None, [3]]
+    assert "It has shade." in await room.record() and "deep water" not in await room.everything()
+
+
+@pytest.mark.parametrize("struck", ["the lido", "Lido"], ids=["wording", "label"])
+async def test_a_struck_decision_fails_the_proposal(struck: str) -> None:
+    room = Outing(PROPOSAL, PROPOSAL, EXPLANATION)
+    room.cara.strikes = struck
+    assert (await room.run()).winner.label == "lake"
+    assert "lido" not in (await room.everything()).lower()
+
+
+@pytest.mark.parametrize("failing", ["mediator", "check"])
+async def test_code_writes_the_record_if_the_mediator_or_a_check_fails(failing: str) -> None:
+    room = Outing(LlmRefusal("refused") if failing == "mediator" else PROPOSAL)
+    room.cara.fails_in = frozenset({failing})
+    assert ((await room.run()).winner.label, len(room.read)) == ("lake", 1)
+    assert (await room.history()).status == "closed" and "lido" not in (await room.everything()).lower()
+
+
+async def test_a_result_that_crosses_a_red_line_says_so_first() -> None:
+    room = Outing(EXPLANATION | {"red_lines": [{"message": 2, "words": "I will not agree", "crossed": True}]})
+    await room.run()
+    assert view_openly(await room.events()).build_state().headline.startswith("This crosses Cara's red line.")
+
+
+async def test_a_proposed_time_is_typed_and_booked() -> None:
+    time = {"label": "Saturday afternoon", "start": "2026-06-13T14:00", "end": "2026-06-13T17:00"}
+    untyped = {"label": "Some day"}
+    room = Outing(*(PROPOSAL | {"proposal": [x]} for x in (untyped, time)), issues=[], question="On which day in June?")
+    await room.run()
+    [booked] = [each.event for each in await room.journal.read("twin/ana") if each.event.kind == "time_booked"]
+    assert booked.booking.slots[0].start.isoformat() == "2026-06-13T14:00:00+00:00"
+
+
+async def test_an_unsent_position_reaches_only_the_mediator() -> None:
+    room = Outing(PROPOSAL, wait_for_people=True)
+    room.cara.mode = "show_me_first"
+    await room.run()
+    assert room.read[0]["unsent_positions"] == {"Cara": room.cara.says} and "reply" not in room.cara.asked
+    assert room.cara.says not in f"{await room.everything()} {room.ben.received}"
+    await room.run(Message(kind="position", id="m", person="cara", text="Not the lake, please."))
+    assert "unsent_positions" not in room.read[-1] and "Not the lake, please." in room.ben.received[-1]
+
+
+async def test_a_vote_calls_no_twin_and_other_changes_cost_the_ballots_concerned() -> None:
+    room = Outing(EXPLANATION, wait_for_people=True)
+    await room.run()
+    await room.run(room.paper.parse_vote("ana", "lake", {}), Message(id="m", person="ana", text="Hello."))
+    assert [twin.asked for twin in room.twins] == [[], [], []]
+    room.twins.append(ScriptedTwin("dev", {"lake": 4}))
+    await room.run(ProfileChanged(person="ben"), Joined(person="dev", name="Dev"))
+    assert ([twin.asked for twin in room.twins], len(room.read)) == ([[], ["ballot"], [], ["ballot"]], 1)
+
+
+async def test_closing_checks_every_limit_again_and_words_the_new_result() -> None:
+    room = Outing(EXPLANATION, PROPOSAL | {"decision": ["We walk."]}, wait_for_people=True)
+    await room.run()
+    room.cara.rules_out = frozenset({"lake"})
+    assert (await room.run(CloseRequested())).winner.label == "hill"  # and closing adds no option
+    assert room.ana.asked == ["ballot", "check"] and "We walk." in await room.record()
+
+
+async def test_code_writes_the_record_while_votes_have_moved_the_result() -> None:
+    room = Outing(EXPLANATION, wait_for_people=True)
+    await room.run()
+    assert "Most want to swim." in await room.record()
+    assert (await room.run(room.paper.parse_vote("ben", "hill", {}))).winner.label == "hill"
+    assert "Most want to swim." not in await room.record()
+
+
+async def test_requests_share_a_pass_and_after_three_only_the_organiser_or_closing_starts_one() -> None:
+    room = Outing(EXPLANATION, wait_for_people=True)
+    await room.run()
+    await room.run(PassRequested(person="ana"), PassRequested(person="ben"))
+    await room.run(NoteCorrected(id="n", person="ana", text="Early, please."))
+    assert (len(room.read), room.read[-1]["in_confidence"]) == (3, {"Ana": ["Early, please."]})
+    with pytest.raises(RequestError, match="three times"):
+        await room.run(PassRequested(person="ana"))
+    await room.run(PassRequested())
+    await room.run(Message(kind="position", id="m", person="ben", text="One more thing."))
+    assert len(room.read) == 4
+    await room.run(CloseRequested())
+    assert len(room.read) == 5 and "One more thing." in str(room.read[-1])
+
+
+@pytest.mark.parametrize("is_open", [True, False])
+async def test_a_withdrawal_hides_the_later_prose_but_not_an_adopted_decision(is_open: bool) -> None:
+    room = Outing(PROPOSAL, EXPLANATION, wait_for_people=is_open)
+    await room.run()
+    [position] = [each for each in (await room.history()).debate.list_messages() if each.person == "cara"]
+    room.ben.replies = ""
+    await room.run(Withdrawal(person="cara", message=position.id))
+    shown = await room.everything()
+    assert room.ana.says in shown and not any(each in shown for each in (position.text, "I can drive", "has shade"))
+    assert ("We go to the lido." in shown, "Most want to swim." in shown) == (not is_open, is_open)
+    assert position.text not in str(room.read[1:])
+
+
+async def test_admitting_guests_starts_a_pass_without_the_projects_notes() -> None:
+    room = Outing(PROPOSAL, EXPLANATION, wait_for_people=True)
+    room.config = room.config.replace(proposal=room.config.proposal.replace(context=["The gate code is on the door."]))
+    await room.run()
+    await room.run(GuestsAdmitted())
+    assert ["gate code" in str(each) for each in room.read] == [True, False]
+    assert "has shade" not in await room.everything()
+
+
+async def test_a_pass_waits_for_unread_text() -> None:
+    room = Outing(PROPOSAL)
+    room.cara.importing = True
+    assert ((await room.run()).waiting_for, room.read) == ("text", [])
+    room.cara.importing = False
+    assert (await room.run(ProfileChanged(person="cara"))).winner.label == "Lido"
+
+
+async def test_a_large_room_has_no_replies_and_the_mediator_reads_24() -> None:
+    twins = [ScriptedTwin(f"p{n}", {"lake": 4}, says=f"View {n}.", note=f"Wish {n}.") for n in range(30)]
+    room = Outing(EXPLANATION, twins=twins)
+    await room.run()
+    assert (len(room.read[0]["debate"]), len(room.read[0]["in_confidence"])) == (24, 24)
+    assert {tuple(twin.asked) for twin in twins} == {("position", "ballot", "check")}
+
+
+@pytest.mark.parametrize("terms", [{"mode": "poll"}, {"secret": True}])
+async def test_a_poll_has_only_ballots(terms: dict[str, Any]) -> None:
+    room = Outing(PROPOSAL, **terms)
+    await room.run()
+    assert (room.ana.asked, room.read) == (["ballot"], [])
+
+
+@pytest.mark.parametrize(("is_closed", "winner"), [(False, "park"), (True, "lake")])
+async def test_without_an_llm_a_twins_like_ends_a_deadlock(is_closed: bool, winner: str) -> None:
+    room = Outing(rules={"options_closed": is_closed})
+    room.ben.adds, room.ben.likes = {"place": "park"}, {"lake": 4, "hill": 0, "park": 5}
+    room.cara.likes = {"lake": 1, "hill": 4, "park": 4}
+    assert (await room.run()).winner.label == winner
+
+
+@pytest.mark.parametrize("after", [False, True], ids=["before writing", "after writing"])
+async def test_a_room_that_dies_at_every_write_reaches_the_same_end(after: bool) -> None:
+    steady, crashing = Outing(PROPOSAL), Outing(PROPOSAL)
+    steady.cara.strikes = crashing.cara.strikes = "shade"
+    expected, twins = await steady.run(), {each.person: each for each in crashing.twins}
+    for _ in await steady.steps():
+        store = CrashingJournal(crashing, lives=0 if after else 1, after=after)
+        journal = RoomJournal("r1", store, crashing.leases, crashing.clock, "test")
+        with suppress(SimulatedCrash):
+            await Room(crashing.config, twins, journal, mediator=build_mediator(crashing)).run()
+    assert (await crashing.history()).current.verdict == expected
+    assert sorted(await crashing.steps()) == sorted(await steady.steps())
+
+
+async def test_a_cancelled_room_stops_its_team() -> None:
+    room, before = Outing(PROPOSAL), asyncio.all_tasks()
+    room.ben.hangs_in = frozenset({"reply"})
+    running = asyncio.create_task(room.run())
+    while "reply" not in room.ben.asked and not running.done():  # noqa: ASYNC110
+        await asyncio.sleep(0)
+    running.cancel()
+    with pytest.raises(asyncio.CancelledError):
+        await running
+    await asyncio.sleep(0)
+    assert (room.read, asyncio.all_tasks()) == ([], before)
