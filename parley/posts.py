@@ -21,11 +21,11 @@ def build_message_drafts(
     project: str, message: MessagePosted, at: datetime, context: Sequence[str] = (), pasted: Sequence[ByteRange] = ()
 ) -> list[Draft]:
     """Build a message's event and, if a person wrote it, the copy for their twin. See `WordsPosted` for the rest."""
-    comment = message.comment
-    posted = Draft(stream=project_address(project), key=f"message:{comment.id}", occurred_at=at, event=message)
+    said = message.message
+    posted = Draft(stream=project_address(project), key=f"message:{said.id}", occurred_at=at, event=message)
     if message.by is None:
         return [posted]
-    words = WordsPosted(project=project, text=comment.text, context=tuple(context), pasted=tuple(pasted))
+    words = WordsPosted(project=project, text=said.text, context=tuple(context), pasted=tuple(pasted))
     key = _make_post_key(str(posted.id))
     return [posted, Draft(stream=twin_address(message.by), key=key, occurred_at=at, event=words)]
 

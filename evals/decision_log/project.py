@@ -146,7 +146,7 @@ def _write_messages(topics: Sequence[Topic], count: int, rng: random.Random) -> 
         question, winner, loser = topic.decided[: elapsed // GENERATION + 1][-1]
         text = rng.choice(_MESSAGES).format(about=topic.about, question=question, winner=winner, loser=loser)
         comment = Message(id=str(derive_id("message", str(number))), person=author, text=text)
-        posted, copy = build_message_drafts(PROJECT, MessagePosted(comment=comment, by=author), START + elapsed)
+        posted, copy = build_message_drafts(PROJECT, MessagePosted(message=comment, by=author), START + elapsed)
         drafts += [posted, copy] if author == ASKER else [posted]
     return drafts
 

@@ -79,7 +79,7 @@ WHERE e.kind NOT IN ('chunk_imported', 'item_imported', 'entities_found', 'appoi
 -- name: containing
 SELECT e.id FROM event e
 WHERE (e.stream = 'twin/' || %(person)s
-       OR e.stream = ANY(%(projects)s) AND %(person)s IN (e.payload ->> 'person', e.payload #>> '{comment,person}'))
+       OR e.stream = ANY(%(projects)s) AND %(person)s IN (e.payload ->> 'person', e.payload #>> '{message,person}'))
   AND EXISTS (
       SELECT FROM unnest(%(words)s::text[]) AS word WHERE strpos(e.payload::text, word) > 0);
 
@@ -107,12 +107,12 @@ WHERE (stream = 'twin/' || %(person)s OR stream = ANY(%(projects)s) AND payload 
 
 -- name: project_contributions
 SELECT id FROM event
-WHERE stream = ANY(%(projects)s) AND %(person)s IN (payload ->> 'person', payload ->> 'by', payload #>> '{comment,person}');
+WHERE stream = ANY(%(projects)s) AND %(person)s IN (payload ->> 'person', payload ->> 'by', payload #>> '{message,person}');
 
 -- name: conversation_by
 SELECT id FROM event
 WHERE stream = ANY(%(projects)s) AND kind IN ('message_posted', 'message_withdrawn')
-  AND %(person)s IN (payload ->> 'by', payload #>> '{comment,person}');
+  AND %(person)s IN (payload ->> 'by', payload #>> '{message,person}');
 
 -- name: conversation_of_project
 SELECT id FROM event
@@ -217,7 +217,7 @@ UNION
 SELECT 'project/' || project FROM upload WHERE person = %(person)s AND project IS NOT NULL
 UNION
 SELECT e.stream FROM project p JOIN event e ON e.stream = 'project/' || p.id
-WHERE %(person)s IN (e.payload ->> 'by', e.payload #>> '{comment,person}');
+WHERE %(person)s IN (e.payload ->> 'by', e.payload #>> '{message,person}');
 
 -- name: twins_in
 SELECT 'twin/' || person FROM project_member WHERE 'project/' || project = ANY(%(projects)s)

@@ -90,17 +90,17 @@ class MessagePosted(Event):
     """Somebody wrote to the project's conversation. Replies and readers name the message by this event's ID.
 
     Attributes:
-        by: The author's ID. None for a planner, which `comment.person` then identifies.
+        by: The author's ID. None for a planner, which `message.person` then identifies.
     """
 
     kind: Literal["message_posted"] = "message_posted"
-    comment: Message
+    message: Message
     by: str | None
 
     @property
     def text(self) -> str:
         """What the message says."""
-        return self.comment.text
+        return self.message.text
 
 
 class MessageWithdrawn(Event):

@@ -5,9 +5,9 @@ from typing import Annotated, Literal, Self
 
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
-from negotiation.questions import CardAnswer
 from negotiation.parsing.given import MAX_ISSUES
 from negotiation.people.ballot_form import BallotAnswer
+from negotiation.questions import CardAnswer
 from negotiation.understanding import Understanding
 from parley.attributes import RoomRules, Topic
 from parley.cost import PricedCost
@@ -70,6 +70,11 @@ class _RoomQuestion(RoomTerms):
         False,
         description="A secret poll shows nobody's vote, and no count until it closes. A public one shows its "
         "participants the votes that were cast by hand.",
+    )
+    admits_guests: bool = Field(
+        False,
+        description="Set it if you will invite people by the room's link. The debate is then written without what "
+        "only members know. Otherwise the first link hides what the twins and the mediator have written so far.",
     )
     hours: dict[PersonId, Annotated[float, Field(ge=0, le=10_000)]] = Field(
         {}, description="The maximum hours that each person has for tasks."

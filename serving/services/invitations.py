@@ -10,7 +10,7 @@ from negotiation.context.supersession import write_ballot_notice
 from negotiation.people.participation import check_can_join, has_expected_size
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
-from parley.rooms.submissions import Removed
+from parley.rooms.submissions import GuestsAdmitted, Removed
 from parley.settings import Settings
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, is_invited, is_member, is_self, manages_room, owns_project
@@ -21,6 +21,7 @@ from serving.schemas.invitations import InvitationOut, JoinIn, JoinOut, LinkIn, 
 from serving.services.members import remove_from_project
 from serving.services.operation import operation
 from serving.services.participants import fill_ballot
+from serving.services.room_submissions import submit
 from serving.services.rooms import load_history
 from serving.services.seats import load_public_history, take_seat, vacate_seat
 
@@ -32,14 +33,21 @@ _Discard = Annotated[bool, Field(description="With `remove_people`: as `discard`
 
 @operation(owns_project("id") | (is_member("id") & manages_room("body.room")), limit="rooms")
 async def create_link(replica: Replica, access: Access, id: Uid, body: LinkIn, base_url: str) -> LinkOut:
-    """Create a link that makes a guest of a room or, without one, a member of the project."""
+    """Create a link that makes a guest of a room or, without one, a member of the project.
+
+    Unless a room was opened with `admits_guests`, its first link hides what its twins and mediator have written,
+    because that may repeat what only members know. An open room then debates again.
+    """
     if not (await access.load_rights()).may_invite:
         raise RequestError("You may not make invitation links on this server.", 403, "Ask its operator to allow it.")
     await replica.adapters.registry.get_project(id)
     if body.room:
-        config = (await load_history(body.room, replica)).get_config()
-        if config.proposal.project != id:
+        history = await load_history(body.room, replica)
+        proposal = history.get_config().proposal
+        if proposal.project != id:
             raise RequestError("The room belongs to another project.", 422, "Create the link in the room's project.")
+        if not proposal.admits_guests:
+            await submit(GuestsAdmitted(), history, replica)
     link = await replica.links.create(id, body.room, access.caller.person, timedelta(days=body.days))
     return _present_link(link, find_link_base(replica.settings, base_url))
 

@@ -1,4 +1,4 @@
-"""Operations on a project's conversation. A message is a comment to all members, and binds nothing."""
+"""Operations on a project's conversation. A message goes to all members, and binds nothing."""
 
 import asyncio
 from collections.abc import AsyncGenerator, Sequence
@@ -7,9 +7,8 @@ from datetime import datetime
 from ingestion.events.attribution import find_provenance
 from memory.journal.messages import MessageStore, StoredMessage
 from memory.journal.registry import Person
-from negotiation.comments import build_reply_error, compose_comment
 from negotiation.config import MAX_QUESTION_LENGTH, RoomRequest
-from negotiation.conversation import publish_comment
+from negotiation.messages import build_reply_error, compose_message
 from negotiation.understanding import describe_understanding
 from parley.errors import RequestError
 from parley.events.base import ByteRange
@@ -18,14 +17,14 @@ from parley.extraction import Author, SourceText
 from parley.identity import new_transaction, project_address
 from parley.journal import Draft, Episode, has_event, select, select_events
 from parley.posts import CONTEXT_MESSAGES, PLANNER, build_message_drafts, build_withdrawal_drafts
+from parley.public.messages import publish_message
 from parley.rooms.config import RoomConfig
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, if_present, in_project, is_self
 from serving.auth.tokens import identify_caller
 from serving.replica import Replica
 from serving.schemas.base import Limit, Offset, StreamEvent, Uid
-from serving.schemas.comments import CommentIn, RemarkIn
-from serving.schemas.messages import MessagePage, MessageQuestionIn, ProjectMessage
+from serving.schemas.messages import MessageIn, MessagePage, MessageQuestionIn, MessageTextIn, ProjectMessage
 from serving.schemas.rooms import RoomOut
 from serving.services.choices import next_event_time
 from serving.services.operation import operation
@@ -38,7 +37,7 @@ _EVENTS_PER_READ = 200
 
 @operation(in_project("id") & if_present(is_self, "body.person"), limit="messages")
 async def post_message(
-    replica: Replica, access: Access, id: Uid, body: CommentIn, idempotency_key: str | None = None
+    replica: Replica, access: Access, id: Uid, body: MessageIn, idempotency_key: str | None = None
 ) -> ProjectMessage:
     """Write to all members and planners. Your twin learns from it.
 
@@ -47,7 +46,7 @@ async def post_message(
     """
     members = (await replica.adapters.registry.get_project(id)).members
     if body.person is None and access.caller.person in members:
-        body = CommentIn(text=body.text, person=access.caller.person, replies_to=body.replies_to)
+        body = MessageIn(text=body.text, person=access.caller.person, replies_to=body.replies_to)
     return await _append(id, await _write_message(id, body, idempotency_key, replica, access), replica, access)
 
 
@@ -89,10 +88,12 @@ async def withdraw_message(replica: Replica, access: Access, id: Uid, message: s
 
 
 @operation(in_project("id"), limit="messages")
-async def correct_message(replica: Replica, access: Access, id: Uid, message: str, body: RemarkIn) -> ProjectMessage:
+async def correct_message(
+    replica: Replica, access: Access, id: Uid, message: str, body: MessageTextIn
+) -> ProjectMessage:
     """Withdraw your message, and post other words instead. Both happen, or neither."""
     stored = await _load_own_message(id, message, replica, access)
-    correction = CommentIn(text=body.text, person=stored.event.by, replies_to=stored.event.comment.replies_to)
+    correction = MessageIn(text=body.text, person=stored.event.by, replies_to=stored.event.message.replies_to)
     drafts = await _write_message(id, correction, message, replica, access, before=stored.version)
     return await _append(id, [*build_withdrawal_drafts(stored, replica.adapters.clock.now()), *drafts], replica, access)
 
@@ -139,18 +140,18 @@ def _describe_room(config: RoomConfig) -> RoomOut:
 
 
 async def _write_message(
-    project: str, body: CommentIn, key: str | None, replica: Replica, access: Access, before: int | None = None
+    project: str, body: MessageIn, key: str | None, replica: Replica, access: Access, before: int | None = None
 ) -> list[Draft]:
     """A correction is understood in the context `before` the version of the message that it replaces."""
     store = MessageStore(replica.adapters.postgres, project)
     recent = await store.list_latest(CONTEXT_MESSAGES, before)
     latest = None
     if recent and not await _is_withdrawn(recent[-1], store):
-        latest = recent[-1].event.comment
+        latest = recent[-1].event.message
     context = await _list_thread(body.replies_to, store) if body.replies_to else recent
     speaker = body.person or _identify_speaker(access)
-    comment = compose_comment(project, speaker, body.text, body.replies_to, key, latest)
-    message = MessagePosted(comment=comment, by=body.person)
+    said = compose_message(project, speaker, body.text, body.replies_to, key, latest)
+    message = MessagePosted(message=said, by=body.person)
     if body.person is None:
         return build_message_drafts(project, message, replica.adapters.clock.now())
     await require_member(replica, body.person, project)
@@ -165,7 +166,7 @@ async def _list_thread(id: str, store: MessageStore) -> list[StoredMessage]:
     answered = await store.find(id)
     if answered is None or str(answered.id) != id:
         raise build_reply_error()
-    parent = await store.find(answered.event.comment.replies_to or "")
+    parent = await store.find(answered.event.message.replies_to or "")
     earlier = [parent] if parent else await store.list_latest(CONTEXT_MESSAGES - 1, answered.version)
     return [*earlier, answered]
 
@@ -182,7 +183,7 @@ async def _append(project: str, drafts: Sequence[Draft], replica: Replica, acces
 async def _load_own_message(project: str, id: str, replica: Replica, access: Access) -> StoredMessage:
     """Anybody may ask, so a missing message and somebody else's get the same answer."""
     stored = await MessageStore(replica.adapters.postgres, project).find(id)
-    if stored is None or not (access.caller.owner or stored.event.comment.person == _identify_speaker(access)):
+    if stored is None or not (access.caller.owner or stored.event.message.person == _identify_speaker(access)):
         raise RequestError("You have no such message.", 404, "Use the ID of a message that you wrote.")
     return stored
 
@@ -203,12 +204,12 @@ async def _publish(
     for message in messages:
         id, by = str(message.id), message.event.by
         is_erased = message.event.text.isspace()
-        comment = message.event.comment.replace(id=id, is_withdrawn=is_erased or id in withdrawn)
-        remark = publish_comment(comment, names.get(by, by) if by else PLANNER, _identify_speaker(access))
+        said, name = message.event.message.replace(id=id), names.get(by, by) if by else PLANNER
+        shown = publish_message(said, name, _identify_speaker(access), is_withdrawn=is_erased or id in withdrawn)
         if by is None:
-            remark = remark.replace(author="", voice="planner")
+            shown = shown.replace(author="", voice="planner")
         rooms = tuple(each.room for each in questions if each.message == id)
-        published.append(ProjectMessage(**dict(remark), at=message.occurred_at, number=message.version, rooms=rooms))
+        published.append(ProjectMessage(**dict(shown), at=message.occurred_at, number=message.version, rooms=rooms))
     return published
 
 

@@ -3,19 +3,19 @@
 from textwrap import shorten
 from typing import get_args
 
+from negotiation.people.approvals import derive_question_id
 from negotiation.withdrawal.tracing import TakenBack
 
-from negotiation.questions import parse_ratings, read_ratings
-from negotiation.comments import build_remark_drafts, write_comment
 from negotiation.context.supersession import write_ballot_notice
 from negotiation.corrections import read_correction
 from negotiation.goals import apply_goal
 from negotiation.journal import build_submission_drafts
+from negotiation.messages import build_message_drafts, write_comment
 from negotiation.parsing.offline.completion import complete_proposal
-from negotiation.people.approvals import derive_question_id
 from negotiation.people.ballot_form import BallotForm
 from negotiation.people.own_vote import OwnInput
 from negotiation.people.submissions import SKIP_CARD, BallotPaper
+from negotiation.questions import parse_ratings, read_ratings
 from negotiation.state import RoomHistory
 from negotiation.understanding import Understanding, describe_understanding
 from parley.context_checks import fill_shortlists
@@ -299,7 +299,7 @@ async def submit(
     """
     own = history.get_submissions().get_own(submission.person)
     earlier = [(id, each) for id, each in own.items() if each.kind == submission.kind]
-    posted = build_remark_drafts(history, comment, replica.adapters.clock) if comment else []
+    posted = build_message_drafts(history, comment, replica.adapters.clock) if comment else []
     if earlier and earlier[-1][1] == submission and not (posted or _is_renewal(submission, history)):
         return SubmissionOut(id=earlier[-1][0])
     if not isinstance(submission, Left | Removed):  # Nobody can use up their own removal.

@@ -5,8 +5,8 @@ from typing import NamedTuple
 
 from memory.accounts.links import InvitationLink
 from memory.accounts.seats import SeatRequest
-from negotiation.comments import build_remark_drafts
 from negotiation.journal import build_submission_drafts
+from negotiation.messages import build_message_drafts
 from negotiation.people.participation import can_leave
 from negotiation.people.submissions import BallotPaper
 from negotiation.state import RoomHistory
@@ -125,7 +125,7 @@ async def _join_and_vote(
     if ballot:
         vote, paper, why, comment = ballot
         if comment:
-            posted = build_remark_drafts(history, comment, replica.adapters.clock)
+            posted = build_message_drafts(history, comment, replica.adapters.clock)
         earlier = history.get_submissions().list_votes(join.person)
         if join.person in history.get_config().proposal.participants and vote in earlier[-1:] and not posted:
             return True

@@ -136,7 +136,7 @@ def list_project_events() -> list[JournalEvent]:
         PassageShared(**FILE, person="ana", speaker=None, text="Hi", start=0, end=2),
         PassagesReplaced(person="ana", sha256="b" * 64, ids=[ID]),
         SentencesWithheld(person="ana", cause=ID, fingerprints=["ab"]),
-        MessagePosted(comment=Message(id=ID, person="ana", text="Hi"), by="ana"),
+        MessagePosted(message=Message(id=ID, person="ana", text="Hi"), by="ana"),
         MessageWithdrawn(message=ID, by=None),
         QuestionRaised(message=ID, room="r1"),
     ]

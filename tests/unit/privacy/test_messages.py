@@ -6,10 +6,10 @@ from typing import Any
 from unittest.mock import AsyncMock
 
 import pytest
+from negotiation.comments import compose_comment
 
 from actors.matching.job import build_matcher
 from ingestion.extraction.job import build_extractor
-from negotiation.comments import compose_comment
 from parley.events.project import MessagePosted
 from parley.extraction import Extraction
 from parley.journal import Episode
@@ -22,7 +22,7 @@ from tests.unit.privacy.group import Group, list_ruled_out
 
 
 async def post(group: Group, person: str, text: str, *context: Episode) -> Episode[MessagePosted]:
-    message = MessagePosted(comment=compose_comment(PROJECT, person, text, None, None, None), by=person)
+    message = MessagePosted(message=compose_comment(PROJECT, person, text, None, None, None), by=person)
     at = group.world.clock.advance(timedelta(minutes=1))
     drafts = build_message_drafts(PROJECT, message, at, [str(each.id) for each in context])
     return (await group.world.journal.append(drafts, message.comment.id))[0].narrow(MessagePosted)

@@ -45,7 +45,7 @@ def set_up(model: ScriptedModel | None = None) -> TwinWorld:
 @pytest.mark.parametrize("question", ["What did we decide about the fence, and why?", "Which fence are we building?"])
 async def test_neither_a_memory_nor_an_old_message_gives_a_superseded_decision(question: str) -> None:
     world, text = set_up(), "We decided to build a chain link fence."
-    message = MessagePosted(comment=Message(id="c", person="ben", text=text), by="ben")
+    message = MessagePosted(message=Message(id="c", person="ben", text=text), by="ben")
     memory = VerdictRemembered(project=PROJECT, room="old", text=text)
     await world.journal.append(build_message_drafts(PROJECT, message, BETWEEN), "t")
     await world.journal.append([Draft(stream="twin/ana", key="verdict", occurred_at=EARLY, event=memory)], "t")

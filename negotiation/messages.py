@@ -1,0 +1,122 @@
+"""Check what people say or take back, and build a room's events for it. Nothing here reads a store."""
+
+from uuid import uuid4
+
+from negotiation.journal import build_submission_drafts
+from negotiation.state import RoomHistory
+from parley.errors import RequestError
+from parley.identity import derive_id
+from parley.journal import Draft
+from parley.messages import Message, Withdrawal
+from parley.ports import Clock
+from parley.rooms.submissions import NoteCorrected
+from parley.text.credentials import has_credentials
+
+MAX_MESSAGES = 50
+"""The limit per person and room. It includes their positions and notes, and what they have withdrawn."""
+
+
+def compose_message(
+    place: str, person: str, text: str, replies_to: str | None, key: str | None, latest: Message | None
+) -> Message:
+    """Return a message for the room or project with the ID `place`. A retry gets the same ID.
+
+    Args:
+        replies_to: The ID of a message that the person can see.
+        key: An idempotency key. Without one, only a repetition of the `latest` message is taken for a retry.
+
+    Raises:
+        RequestError: The text holds a credential (422).
+    """
+    _refuse_credentials(text)
+    if not key and latest and (latest.person, latest.text, latest.replies_to) == (person, text, replies_to):
+        return latest
+    id = str(derive_id("message", place, person, key or uuid4(), replies_to, text))
+    return Message(id=id, person=person, text=text, replies_to=replies_to)
+
+
+def build_reply_error() -> RequestError:
+    """Return the error for a reply to something that its author cannot see."""
+    return RequestError("The message that you reply to is not there.", 409, "Send your words without the reply.")
+
+
+def write_comment(
+    history: RoomHistory, person: str, text: str, replies_to: str | None = None, key: str | None = None
+) -> Message:
+    """Apply `compose_message` in a room. The caller checks for a seat. Raises RequestError (409, 422)."""
+    standing = history.debate.list_messages()
+    if replies_to is not None and all(each.id != replies_to for each in standing):
+        raise build_reply_error()
+    latest = next((each for each in reversed(standing) if each.person == person and each.kind == "comment"), None)
+    return compose_message(history.get_config().proposal.room, person, text, replies_to, key, latest)
+
+
+def write_position(history: RoomHistory, person: str, text: str | None = None) -> Message:
+    """Return the position that a person sends: their own `text`, or else the one that their twin wrote.
+
+    Unedited, it keeps the options that it proposes, and is withdrawn with any entry behind it.
+
+    Raises:
+        RequestError: There is nothing to send (409), or the text holds a credential (422).
+    """
+    _require_debate(history)
+    posted = (each for each in history.debate.list_messages() if each.person == person and each.kind == "position")
+    current, id = history.debate.find_unsent(person) or next(posted, None), _derive_next_id(history, person, text)
+    if current and text in (None, current.text):
+        return current.replace(id=id, by_twin=False) if current.by_twin else current
+    if text is None:
+        raise RequestError("Your twin has written no position here.", 409, "Write your own as `text`.")
+    _refuse_credentials(text)
+    return Message(kind="position", id=id, person=person, text=text)
+
+
+def write_note(history: RoomHistory, person: str, text: str) -> NoteCorrected:
+    """Return a person's own confidential note. A retry gets the same ID. Raises RequestError (409, 422)."""
+    _require_debate(history)
+    _refuse_credentials(text)
+    earlier = [each for each in history.get_submissions().select(NoteCorrected) if each.person == person]
+    if earlier and earlier[-1].text == text:
+        return earlier[-1]
+    return NoteCorrected(id=_derive_next_id(history, person, text), person=person, text=text)
+
+
+def write_withdrawal(history: RoomHistory, id: str, person: str | None) -> Withdrawal:
+    """Return the withdrawal of a message or an unsent position by `person`. None stands for whoever wrote it.
+
+    Raises:
+        RequestError: It is missing, or somebody else's. Both get the same answer (404).
+    """
+    for each in (*history.debate.messages, *history.debate.unsent):
+        if each.content.id == id and person in (None, each.person):
+            return Withdrawal(person=each.content.person, message=id)
+    raise RequestError("You have no such message.", 404, "Use the ID of a message that you or your twin wrote here.")
+
+
+def build_message_drafts(history: RoomHistory, said: Message | NoteCorrected | Withdrawal, clock: Clock) -> list[Draft]:
+    """Build the events for what a person says or takes back, unless the room has it. Raises RequestError (409)."""
+    if said in history.get_submissions().get_own(said.person).values():
+        return []
+    if isinstance(said, Withdrawal):
+        return build_submission_drafts(history, said, f"withdrawal:{said.message}", clock)
+    if _count_written(history, said.person) >= MAX_MESSAGES:
+        raise RequestError(f"You have written {MAX_MESSAGES} messages here.", 409, "Continue in a new room.")
+    return build_submission_drafts(history, said, said.id, clock)
+
+
+def _count_written(history: RoomHistory, person: str) -> int:
+    return sum(each.is_own and each.person == person for each in history.debate.contributions)
+
+
+def _derive_next_id(history: RoomHistory, person: str, text: str | None) -> str:
+    """It is equal for a double click, and new if the person returns to earlier words."""
+    return str(derive_id("message", history.get_config().proposal.room, person, _count_written(history, person), text))
+
+
+def _require_debate(history: RoomHistory) -> None:
+    if not history.get_config().has_debate:
+        raise RequestError("A poll or a plan has no positions or notes.", 409, "Vote, or write a comment.")
+
+
+def _refuse_credentials(text: str) -> None:
+    if has_credentials(text):
+        raise RequestError("This seems to contain a password, PIN or key.", 422, "Leave that out, or reword it.")
