@@ -47,6 +47,13 @@ class Contribution[Content]:
     is_derived: bool = False
     hidden_at: int | None = None
 
+    @property
+    def is_generated(self) -> bool:
+        """Whether it has words that a twin or the mediator wrote, even if a person then sent them unedited."""
+        if self.is_own:
+            return isinstance(self.content, Message) and bool(self.content.sources)
+        return bool(self.content)
+
     def stands_in(self, input_version: int, end: int) -> bool:
         """Return whether a round counts it, given the versions of its last submission and of its last event."""
         has_arrived = self.version <= (input_version if self.is_own else end)
@@ -158,8 +165,8 @@ class Debate:
 
     def has_taken_over(self, person: str) -> bool:
         """Return whether a person has sent or withdrawn a position, after which their twin writes none here."""
-        own = [each.content for each in (*self.messages, *self.unsent) if each.person == person]
-        return any(each.kind == "position" and (each.id in self._withdrawn or not each.by_twin) for each in own)
+        own = [x for x in (*self.messages, *self.unsent) if x.person == person and x.content.kind == "position"]
+        return any(each.content.id in self._withdrawn or (each.is_own and not each.hidden_at) for each in own)
 
     def may_reply(self, person: str) -> bool:
         """Return whether a twin speaks for its person, who has withdrawn none of its messages here."""
@@ -269,6 +276,9 @@ class Debate:
 
     def _add_message(self, to: list[Contribution[Message]], message: Message, version: int) -> None:
         is_derived = message.kind == "reply" and not message.proposed  # code writes those that propose
+        for earlier in (*self.messages, *self.unsent) if message.kind == "position" else ():
+            if (earlier.person, earlier.content.kind) == (message.person, "position"):
+                earlier.ids = [*earlier.ids, message.id]  # a position takes its earlier versions along
         ids = [message.id, *message.sources]
         self._add(to, Contribution(message, version, message.person, ids, not message.by_twin, is_derived))
 
@@ -287,8 +297,8 @@ class Debate:
             is_tainted = is_tainted or is_named
             if is_named or (is_tainted and each.is_derived):
                 each.hidden_at = version
-                if not each.is_own:
-                    self._request_pass(by_organiser=isinstance(cause, GuestsAdmitted))
+                if each.is_generated:
+                    self._request_pass(by_organiser=cause.person is None)
 
     def _request_pass(self, *, by_organiser: bool = False) -> None:
         if by_organiser or self.passes_left:
@@ -307,9 +317,12 @@ class Debate:
 
 
 def _is_named(contribution: Contribution, cause: Withdrawal | GuestsAdmitted) -> bool:
-    if isinstance(cause, GuestsAdmitted):
-        return not contribution.is_own
-    return contribution.person == cause.person and not {cause.message, *cause.sources}.isdisjoint(contribution.ids)
+    if isinstance(cause, GuestsAdmitted) or cause.person is None:
+        return contribution.is_generated
+    if contribution.person != cause.person:
+        return False
+    is_listed = not {cause.message, *cause.sources}.isdisjoint(contribution.ids)
+    return is_listed or (cause.by_twin and contribution.is_generated)
 
 
 def _find_latest[Content](contributions: list[Contribution[Content]], person: str) -> Contribution[Content] | None:

@@ -14,6 +14,7 @@ from parley.errors import Fenced, SyncError, TwinError
 from parley.events.room import RoomEvent, RoomOpened, RoundStarted, Submitted
 from parley.identity import new_transaction, room_address
 from parley.journal import Draft, Episode, select
+from parley.messages import Withdrawal
 from parley.ports import Clock, Journal, Leases
 from parley.processes import ServerFailed
 from parley.records import Fence
@@ -66,6 +67,9 @@ def build_submission_drafts(
     else:
         admitted = admit_submission(history, submission, clock.now())
     drafts = release_booking(history, submission.person) if isinstance(submission, Left | Removed) else []
+    if isinstance(submission, Left) and (history.debate.contributions or history.debate.running):
+        withdrawal = Withdrawal(person=submission.person, by_twin=True)
+        drafts.append(build_submission_draft(withdrawal, f"{name}:withdrawal", history, clock))
     for each in admitted:
         drafts.append(build_submission_draft(each, name if each is submission else f"{name}:reopen", history, clock))
     return drafts

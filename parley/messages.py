@@ -43,9 +43,17 @@ class Message(Value):
 
 
 class Withdrawal(Value):
-    """A person takes back the `message` with this ID, or whatever was written from these entries or posts."""
+    """A person takes words back from a room.
+
+    Attributes:
+        person: None if the project's context was erased. Then all goes that twins and the mediator have written.
+        message: The ID of one of their messages.
+        sources: The IDs of entries or posts. Whatever was written from one of them goes.
+        by_twin: All goes that their twin has written.
+    """
 
     kind: Literal["withdrawal"] = "withdrawal"
-    person: str
+    person: str | None
     message: str | None = None
     sources: tuple[str, ...] = ()
+    by_twin: bool = False

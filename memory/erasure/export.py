@@ -33,3 +33,12 @@ async def export_shared_events(person: str, connection: Connection) -> list[Epis
     return await journal.load_events(
         [*messages, *await journal.fetch_ids("answers_to", ids=messages), *notes, *contributions]
     )
+
+
+async def list_shared_streams(person: str, connection: Connection) -> tuple[list[str], list[str]]:
+    """Return the addresses of the projects, and of the rooms, that a person's twin may have read."""
+    journal = JournalRewrite(connection)
+    seats = await journal.fetch_ids("rooms_of", person=person, projects=[])
+    projects = await journal.fetch_ids("projects_of", person=person)
+    projects = sorted({*projects, *await journal.fetch_ids("projects_of_rooms", rooms=seats)})
+    return projects, await journal.fetch_ids("rooms_of", person=person, projects=projects)

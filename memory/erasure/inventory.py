@@ -50,7 +50,7 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "project_member": PersonalRows(),
     # Calls about others would reveal the size of their profiles. They are deleted with the row in `person`.
     "model_usage": PersonalRows(f"{_BY_PERSON} AND NOT about_others"),
-    "model_answer": PersonalRows(cache=True),
+    "model_answer": PersonalRows(exported=False, cache=True),  # may repeat an unchecked draft, or withdrawn words
     "calendar_feed": PersonalRows(secrets=("sha256",)),
     "webhook_delivery": PersonalRows(f"webhook IN (SELECT id FROM webhook WHERE {_BY_PERSON})"),
     "webhook": PersonalRows(secrets=("secret", "owner")),

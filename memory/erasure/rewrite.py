@@ -9,13 +9,14 @@ from psycopg import AsyncCursor
 
 from memory.erasure.inventory import PERSONAL_TABLES
 from memory.jobs import enqueue
+from memory.journal.events import append_within
 from memory.journal.rows import encode_payload, normalise_event, parse_episode
 from memory.journal.uploads import FileKey
 from memory.postgres import Connection, parse_statements
 from memory.text_queue.store import move_texts
 from parley.events.base import Event
 from parley.identity import new_transaction
-from parley.journal import Episode
+from parley.journal import Draft, Episode
 
 STATEMENTS = parse_statements((Path(__file__).parent / "statements.sql").read_text())
 
@@ -82,6 +83,10 @@ class JournalRewrite:
         """Start a new epoch for these addresses, so that their current owners can no longer write."""
         self.fenced.update(addresses)
         await self.run("fence", addresses=list(addresses))
+
+    async def append(self, draft: Draft) -> Episode:
+        """Add an event to the end of its stream."""
+        return await append_within(self._connection, draft, self.transaction_id)
 
     async def blank(self, ids: Collection[str]) -> None:
         """Replace events, and the answers to chat messages among them, with empty placeholders."""

@@ -92,7 +92,7 @@ SELECT id FROM event WHERE stream = %(stream)s AND kind = 'preference_stated';
 
 -- name: reasoned_events
 SELECT stream, id::text FROM event
-WHERE kind IN ('recommended', 'explained', 'position_drafted', 'values_written')
+WHERE kind IN ('recommended', 'explained', 'values_written')
   AND (stream = %(stream)s
    OR 'project/' || coalesce(payload ->> 'project', payload #>> '{recommendation,request,project}') = ANY(%(projects)s));
 
@@ -180,7 +180,7 @@ SELECT id FROM event WHERE stream = %(stream)s;
 -- name: twin_events_of_room
 SELECT id FROM event
 WHERE stream = ANY(%(twins)s)
-  AND kind IN ('verdict_remembered', 'time_booked', 'disclosed', 'choice_made', 'position_drafted', 'draft_discarded')
+  AND kind IN ('verdict_remembered', 'time_booked', 'disclosed', 'choice_made')
   AND (%(room)s IN (payload ->> 'room', payload #>> '{booking,room}', payload #>> '{record,room}')
        OR strpos(payload #>> '{decision,subject}', %(room)s) > 0);
 
@@ -380,15 +380,13 @@ ON CONFLICT DO NOTHING;
 
 -- ────────────────────────────────────────────────────────── export and import ──
 
--- Only events with a single author. A `waiting` event names the person too, but holds the questions to everybody.
+-- Only events with a single author. A counted ballot is left out, because its options follow from the others' votes.
 -- name: room_contributions
 SELECT id FROM event
 WHERE stream = ANY(%(rooms)s) AND %(person)s = CASE
-    WHEN kind IN ('position', 'ballot', 'absence', 'submission') THEN payload -> kind ->> 'person'
-    WHEN kind = 'candidates' THEN payload #>> '{proposed,person}'
-    WHEN kind = 'move' THEN payload #>> '{move,speaker}'
-    WHEN kind = 'turn' THEN payload ->> 'speaker'
-    WHEN kind = 'action' THEN payload ->> 'person'
+    WHEN kind IN ('ballot', 'absence', 'submission') THEN payload -> kind ->> 'person'
+    WHEN kind = 'position' THEN payload #>> '{opening,person}'
+    WHEN kind IN ('reply', 'days', 'action') THEN payload ->> 'person'
 END;
 
 -- name: files_by

@@ -342,6 +342,12 @@ class PostgresJournal:
         return await self._postgres.run_autocommit(work)
 
 
+async def append_within(connection: Connection, draft: Draft, transaction_id: str) -> Episode:
+    """Append an event in the caller's transaction, recorded at the time at which it occurred."""
+    writer = _EventWriter(transaction_id, draft.occurred_at)
+    return (await writer.append(connection, _DraftBatch.from_drafts([draft])))[0]
+
+
 @dataclass(frozen=True)
 class _DraftBatch:
     """Validated drafts. `first` holds the first draft of each key, as it will be read back."""

@@ -4,10 +4,8 @@ from collections.abc import Collection, Sequence
 
 from memory.erasure.rewrite import JournalRewrite
 from parley.answers import Answer
-from parley.events import JournalEvent
 from parley.events.base import Event
 from parley.events.chat import MessageAnswered, MessageSent, SessionSummarised
-from parley.events.room import ResultReached, RoomOpened
 from parley.events.twin import (
     Corrected,
     EntriesReviewed,
@@ -17,12 +15,11 @@ from parley.events.twin import (
     ValuesWritten,
     WordsPosted,
 )
-from parley.identity import new_pseudonym, parse_owner, project_address, twin_address
-from parley.journal import Episode, select, select_events
+from parley.identity import parse_owner, twin_address
+from parley.journal import select, select_events
 from parley.profile.entries import Statement
 from parley.records import Evidence
 from serving.erasure.payloads import collect_strings, dump_event, get_event_id
-from serving.erasure.redaction import RoomRedaction, remove_prose
 
 ERASED_ANSWER = "(This answer was based on something that was erased.)"
 
@@ -54,7 +51,7 @@ async def erase_dependents(rewrite: JournalRewrite) -> None:
 async def erase_reasoning(rewrite: JournalRewrite, person: str, projects: Collection[str]) -> None:
     """Erase what twins wrote for a person, and for anybody in the projects at these addresses.
 
-    That is advice, explanations, drafts and the person's account of values, because an LLM's sentence
+    That is advice, explanations and the person's account of values, because an LLM's sentence
     may use more than it cites. Cached responses go too, also those that were never journaled.
     """
     found = await rewrite.fetch_all("reasoned_events", stream=twin_address(person), projects=list(projects))
@@ -127,51 +124,3 @@ def _is_stale_evidence(evidence: Evidence, rewrite: JournalRewrite) -> bool:
         return False
     texts = collect_strings(dump_event(rewrite.replaced[id].event))
     return not any(evidence.quote in text for text in texts)
-
-
-async def redact_room(
-    rewrite: JournalRewrite, stream: str, person: str, forgotten: Collection[str], *, pseudonymise: bool
-) -> None:
-    """Remove a person's erased text from the room `stream`, and from twins' events about it.
-
-    Args:
-        forgotten: IDs of events that remain because a file contains them, but may no longer serve as reasons.
-        pseudonymise: Remove all of the person's text, and replace their identity.
-    """
-    room = await rewrite.fetch_events("stream_events", stream=stream)
-    proposal = room[0].narrow(RoomOpened).event.config.proposal
-    changed = set(forgotten)
-    for origin in (twin_address(person), project_address(proposal.project)):
-        changed.update(rewrite.touched.get(origin, ()))
-    redaction = RoomRedaction(room, person, changed.__contains__, new_pseudonym() if pseudonymise else None)
-    if redaction.is_empty:
-        return
-    for episode in room:
-        await replace_room_event(rewrite, episode, redaction.redact(episode.event))
-    twins = await rewrite.fetch_ids("twins_of_room", stream=stream)
-    verdicts = [str(each.id) for each in select(room, ResultReached)]
-    await erase_answers(rewrite, verdicts)  # a twin explains a decision with the reasons of others
-    copies = await rewrite.fetch_events("twin_events_of_room", room=parse_owner(stream), twins=twins)
-    for episode in copies:
-        await replace_room_event(rewrite, episode, redaction.redact(episode.event))
-
-
-async def redact_room_notes(rewrite: JournalRewrite, rooms: list[str], notes: Collection[str]) -> None:
-    """Remove erased project notes, given by their text, from the configs of these rooms."""
-    for episode in select(await rewrite.fetch_events("openings_quoting", rooms=rooms, notes=list(notes)), RoomOpened):
-        config = episode.event.config
-        context = [text for text in config.proposal.context if text not in notes]
-        description = "" if config.proposal.description in notes else config.proposal.description
-        redacted = config.replace(proposal=config.proposal.replace(context=context, description=description))
-        await replace_room_event(rewrite, episode, RoomOpened(config=redacted))
-        if description != config.proposal.description:  # every LLM of the debate has read it
-            for each in await rewrite.fetch_events("stream_events", stream=episode.stream):
-                await rewrite.replace(each, remove_prose(each.event))
-
-
-async def replace_room_event(rewrite: JournalRewrite, episode: Episode, event: JournalEvent) -> None:
-    """Overwrite the event of a stored `episode`. A room's configuration keeps its original hash."""
-    if isinstance(event, RoomOpened) and event != episode.event:
-        original = episode.narrow(RoomOpened).event.config
-        event = RoomOpened(config=event.config.replace(redacted_from=original.hash))
-    await rewrite.replace(episode, event)

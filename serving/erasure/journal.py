@@ -28,19 +28,17 @@ from parley.identity import project_address, room_address, twin_address
 from parley.journal import Episode, select, select_events
 from parley.posts import derive_post_id
 from serving.erasure.attribution import reattribute_files
-from serving.erasure.citations import erase_citations
 from serving.erasure.dependents import (
     blank_answer,
     erase_answers,
     erase_dependents,
     erase_reasoning,
-    redact_room,
-    redact_room_notes,
     remove_erased_keys,
 )
 from serving.erasure.payloads import dump_event, get_event_id
 from serving.erasure.receipts import ErasureTarget, PendingErasure
 from serving.erasure.restoration import restore_replaced
+from serving.erasure.rooms import erase_citations, erase_notes, erase_participant, erase_sources
 from serving.erasure.sentences import SentenceRedactor
 
 _UUID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
@@ -49,16 +47,15 @@ _HAS_SEVERAL_SENTENCES = (
 )
 _WRITTEN_BY_ROOMS = VerdictRemembered | TimeBooked
 _CITED_KINDS = (NoteAdded.get_kind(), PassageShared.get_kind(), ResultReached.get_kind())
+_ADOPTED = "The wording and values of each decision that a room adopted. DELETE /rooms/{id} erases a room."
 _KEPT_IN_ROOMS = (
-    "Scores and vetoes in earlier rooms, which are no longer shown to others, and the title of any option that such a "
-    "room chose. Comments that people typed themselves, even if they repeat what was erased."
+    "In earlier rooms: sealed scores and vetoes, and the messages and notes that people typed themselves, even if "
+    "they repeat what was erased."
 )
 _KEPT_OF_PERSON = (
-    "In earlier rooms: ballots under a pseudonym, shown to nobody; questions that the person asked; what others "
-    "wrote about them; and the title of any option that a room chose. In a small room, others can tell whose that was. "
-    "DELETE /rooms/{id} erases a room."
+    "In earlier rooms: ballots under a pseudonym, shown to nobody; questions that the person asked; and what others "
+    "wrote about them. In a small room, others can tell whose that was."
 )
-_KEPT_OF_NOTES = "Options on which rooms have voted, even if they were written with an erased note in mind."
 _KEPT_BY_TWINS = "Each participant's own votes and disclosure log, in their own twin."
 _KEPT_IN_OTHER_UPLOADS = "A file that you imported more than once, until its other imports are undone too."
 _DELIVERED = "Whatever people have read, and the decisions that webhooks, mailboxes and calendars have received."
@@ -117,18 +114,22 @@ class JournalErasure:
 
     async def _propagate(self, rooms: list[str]) -> PendingErasure:
         rewrite, pending = self._rewrite, self._pending
-        await redact_room_notes(rewrite, rooms, self._notes)
+        await erase_dependents(rewrite)  # such as the entries of an erased message, which rooms may have used
+        erased = set(self._forgotten_ids).union(*rewrite.touched.values())
+        await erase_notes(rewrite, rooms, self._notes)
         for person in {self._person, *self._authors} - {""}:
-            is_gone = pending.gone and person == self._person
             for room in await rewrite.fetch_ids("rooms_naming", rooms=rooms, person=person):
-                await redact_room(rewrite, room, person, self._forgotten_ids, pseudonymise=is_gone)
+                if pending.gone and person == self._person:
+                    await erase_participant(rewrite, room, person)
+                else:
+                    await erase_sources(rewrite, room, person, erased)
         redacted = [room for room in rooms if room in rewrite.touched]
         changed = (id for ids in rewrite.touched.values() for id, kind in ids.items() if kind in _CITED_KINDS)
         await erase_citations(rewrite, self._projects, set(changed))
         if redacted and self._person:
             self.remains += [_KEPT_OF_PERSON if pending.gone else _KEPT_IN_ROOMS, _DELIVERED]
-        if self._notes and any(room in rewrite.touched for room in rooms):
-            self.remains.append(_KEPT_OF_NOTES)
+        if any(room in rewrite.touched for room in rooms):
+            self.remains.append(_ADOPTED)
         projects = {project for project in self._projects if project in rewrite.touched}
         projects.update(await rewrite.fetch_ids("projects_of_rooms", rooms=redacted))
         await rewrite.fence([twin_address(self._person), *await rewrite.fetch_ids("twins_in", projects=list(projects))])

@@ -1,287 +1,217 @@
-"""Removes a person's text or identity from a room's events, keeping scores and the decision."""
+"""Delete a room's hidden words, or a person's identity, from its events.
+
+Every event keeps its place and its scores, so the stream replays as before. An adopted decision keeps its wording.
+"""
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping
 from datetime import date
+from uuid import uuid4
 
-from negotiation.withdrawal.events import remove_words
-from negotiation.withdrawal.permissions import assume_permissions, list_cited_evidence
-from negotiation.withdrawal.placeholders import LOST_WORDING
-from negotiation.withdrawal.tracing import TakenBack
-
-from negotiation.people.participation import list_all_participants
+from negotiation.debate import Contribution
 from negotiation.state import RoomHistory
-from parley.disclosure import Permissions
+from parley.context_checks import fill_shortlists
 from parley.events import JournalEvent
 from parley.events.room import (
+    ActionRecorded,
     BallotCast,
-    BallotCounted,
-    CandidatesProposed,
-    MoveMade,
+    PassEnded,
     PlanAdvised,
-    RecordWritten,
-    RoomOpened,
+    PositionWritten,
     Submitted,
+    TextDrafted,
+    TwinReplied,
 )
-from parley.journal import Episode, select
-from parley.options import MAX_PROPOSAL_LENGTH
+from parley.journal import Episode
+from parley.messages import Message, Source
+from parley.options import Candidate
+from parley.records import Value
+from parley.rooms.debate import Text
+from parley.rooms.submissions import CandidateAnswer, NoteCorrected, Vote
 from parley.text.times import parse_time_pattern
-from serving.erasure.payloads import Payload, collect_strings, dump_event, get_event_id, map_texts, walk_objects
+from serving.erasure.payloads import Payload, dump_event, map_texts, walk_objects
 
 FORMER_MEMBER = "A former member"
 ERASED = "(erased)"
 
-_AUTHOR_FIELDS = ("person", "speaker", "by")
-_TEXT_FIELDS = ("reasons", "unknowns", "reason", "text", "why", "note", "suggestion", "excerpt")
-_CODE_FIELDS = frozenset(
-    (
-        "rule",
-        "code",
-        "project",
-        "room",
-        "revises",
-        "timezone",
-        "model",
-        "source",
-        "categories",
-        "currency",
-        "unit",
-        "rrule",
-    )
-)
-"""Never redacted, even if a person's UID is "star"."""
-_ID_FIELDS = frozenset(("id", "option", "candidate", "candidates"))
+_CODE_FIELDS = ("rule", "code", "project", "room", "revises", "timezone", "model", "source", "currency", "rrule")
+"""Never changed, even if a person's UID is "star"."""
+_ID_FIELDS = ("id", "option", "candidate", "candidates", "parts")
+_LABEL_FIELDS = ("label", "text", "answers", "unknowns")
+"""Where code repeats the label of an option."""
 _MAX_LENGTHS = {"label": 300, "issue": 200}  # also where they are copied, so that references still match
+_HAS_OWN_TEXT = PositionWritten | TwinReplied | Submitted | TextDrafted | PassEnded | ActionRecorded
 
 
-class RoomRedaction:
-    """The changes that remove one person's data from one room.
+class HiddenWords:
+    """What withdrawals have hidden in a room, with the options that only those words proposed.
 
     Args:
-        room: All of the room's events.
-        person: The person's UID.
-        is_erased: Whether an event ID has been erased. Text that cites such an event is removed.
-        pseudonym: If given, all of the person's text is removed, and this replaces their UID.
+        erased: A person whose own ideas go too, unless they lead.
     """
 
-    def __init__(
-        self, room: Sequence[Episode], person: str, is_erased: Callable[[str], bool], pseudonym: str | None = None
-    ) -> None:
-        self._person, self._is_erased, self._pseudonym = person, is_erased, pseudonym
-        history = RoomHistory(room)
-        self._taken_back = self._trace(history)
-        self._payloads = [dump_event(remove_words(each.event, self._taken_back)) for each in room]
-        self._has_lost_words = self._payloads != [dump_event(each.event) for each in room]
-        self._issue_names = {issue.name for issue in room[0].narrow(RoomOpened).event.config.proposal.issues}
-        names = list_all_participants(room)
-        self._participants = {*names}
-        self._own_texts = {
-            text for part in self._find_affected_parts(self._payloads) for text in _collect_phrases(part)
-        }
-        chosen = _list_chosen(history)
-        withdrawn = self._find_withdrawn(room, chosen)
-        self._ids = {id: f"withdrawn-{number}" for number, (id, _) in withdrawn.items()}
-        self._replacements = {
-            spelling: f"Withdrawn option {number}"
-            for number, (_, label) in withdrawn.items()
-            for spelling in (label, label.lower())
-        }
-        personal, self._paragraphs = self._build_replacements(names), self._taken_back.reduce_paragraphs(chosen)
-        self._replacements |= personal
-        for paragraph, remainder in self._paragraphs.items():
-            redacted = _compile(personal).sub(lambda found: personal[found[0]], remainder)
-            self._replacements.setdefault(paragraph, redacted[:MAX_PROPOSAL_LENGTH])
-        for each in _find_candidates(self._payloads):
-            if each["id"] in chosen:  # a label that stays may contain one that goes
-                label = _compile(personal).sub(lambda found: personal[found[0]], each["label"])
-                self._replacements.setdefault(each["label"], label)
-        self._replacements |= {
-            each["label"]: each["label"] for each in _find_candidates(self._payloads) if _is_date(each)
-        }
-        self._pattern = _compile(self._replacements)
+    def __init__(self, history: RoomHistory, erased: str | None = None) -> None:
+        debate = history.debate
+        self._hidden = {each.version for each in debate.contributions if each.hidden_at}
+        self._hidden_notes = {each.version for each in debate.notes if each.hidden_at}
+        self._standing = {x.version: x.content.id for x in (*debate.messages, *debate.unsent) if not x.hidden_at}
+        kept, lost = _sort_proposals(history, erased)
+        self._wordings = _collect_wordings(lost) - _collect_wordings(kept)
+        self._placeholders: dict[str, Candidate] = {}
+        kept_labels, labels = {each["id"]: each["label"] for each in _find_candidates(kept)}, dict[str, str]()
+        for each in _find_candidates(lost):
+            if each["id"] not in kept_labels:
+                placeholder = _build_placeholder(Candidate.model_validate(each), len(self._placeholders) + 1)
+                labels[each["label"]] = self._placeholders.setdefault(each["id"], placeholder).label
+        spared = {label: label for label in kept_labels.values()}  # one that stays may contain one that goes
+        self._relabel = _build_replacer(labels | dict.fromkeys(self._wordings, ERASED) | spared)
 
-    @property
-    def is_empty(self) -> bool:
-        """Whether there is nothing to change."""
-        return not (self._pseudonym or self._own_texts or self._ids or self._has_lost_words or self._paragraphs)
+    def redact(self, episode: Episode) -> JournalEvent:
+        """Return one of the room's events without the hidden words."""
+        return self.remove_options(self._remove_words(episode.event, episode.version))
 
-    def redact(self, event: JournalEvent) -> JournalEvent:
-        """Return a redacted copy of a room's event, or of a twin's event about the room."""
-        if isinstance(event, PlanAdvised) and not self.is_empty:
-            return PlanAdvised()
-        payload = dump_event(remove_words(event, self._taken_back))
-        parts = list(self._find_affected_parts(payload))
-        for part in parts:
-            part |= {name: [] if isinstance(part[name], list) else ERASED for name in _TEXT_FIELDS if part.get(name)}
-            if part.get("fact"):
-                part["fact"] = None
-            if self._pseudonym and part.get("working_hours"):
-                part["working_hours"] = part["coarse_hours"] = None
-        for candidate in list(_find_candidates(payload)):
-            if candidate["id"] in self._ids:
-                if candidate.get("text"):
-                    candidate["text"] = LOST_WORDING
-                candidate.pop("attributes", None)
-                candidate.pop("facts", None)
-        redacted = map_texts(event.model_validate(payload), self._redact_text, self._redact_key)
-        return _make_secret(redacted) if parts else redacted
+    def remove_options(self, event: JournalEvent) -> JournalEvent:
+        """Return an event of the room, or a twin's event about it, with placeholders for the options that are lost."""
+        if not (self._placeholders or self._wordings):
+            return event
 
-    def _trace(self, history: RoomHistory) -> TakenBack:
-        """Find what readers would lose if the person took back what is erased, so that the journal loses the same."""
-        remaining = {}
-        for record in history.rounds:
-            cited = list_cited_evidence(history, record, self._person)
-            kept = frozenset(id for id in cited if not self._is_erased(get_event_id(id)))
-            allowed = Permissions.allow(kept).replace(open_ballot=kept == cited)
-            remaining[record.number] = {self._person: Permissions() if self._pseudonym else allowed}
-        erased = self._person if self._pseudonym else None
-        return TakenBack(history, assume_permissions(history, remaining), erased)
+        def replace(field: str, text: str) -> str:
+            if field in _ID_FIELDS:
+                return self._placeholders[text].id if text in self._placeholders else text
+            if field == "wording":
+                return ERASED if text in self._wordings else text
+            return self._relabel(text) if field in _LABEL_FIELDS and not isinstance(event, _HAS_OWN_TEXT) else text
 
-    def _redact_key(self, key: str) -> str:
+        by_new_id = {each.id: each for each in self._placeholders.values()}
+        payload = dump_event(map_texts(event, replace))
+        for candidate in _find_candidates(payload):
+            if placeholder := by_new_id.get(candidate["id"]):
+                candidate.clear()
+                candidate.update(placeholder.model_dump(mode="json"))
+        return event.model_validate(payload)
+
+    def _remove_words(self, event: JournalEvent, version: int) -> JournalEvent:
+        if version not in self._hidden:
+            return event
+        match event:
+            case PositionWritten(opening=opening):
+                if opening.position and version not in self._standing:
+                    opening = opening.replace(position=opening.position.replace(text=ERASED), red_lines=())
+                if version in self._hidden_notes:
+                    opening = opening.replace(note=_blank(opening.note))
+                return PositionWritten(opening=opening)
+            case TwinReplied(message=Message() as message):
+                return event.replace(message=message.replace(text=ERASED))
+            case Submitted(submission=Message() | NoteCorrected() as said):
+                return event.replace(submission=said.replace(text=ERASED))
+            case BallotCast(ballot=ballot):
+                return event.replace(ballot=ballot.replace(quotes=_blank(ballot.quotes)))
+            case TextDrafted(text=text) | PassEnded(text=Text() as text):
+                red_lines = [each for each in text.red_lines if each.message in self._standing.values()]
+                return event.replace(text=text.replace(lines=(), red_lines=red_lines))
+            case PlanAdvised():
+                return PlanAdvised()
+            case _:
+                return event
+
+
+def remove_limits(event: JournalEvent, person: str, erased: Collection[str]) -> JournalEvent:
+    """Drop the limits with these evidence IDs from a person's ballot. The room's next count asks their twin again."""
+    if not (isinstance(event, BallotCast) and event.ballot.person == person):
+        return event
+    limits = {id: each for id, each in event.ballot.sum_limits.items() if id not in erased}
+    return event.replace(ballot=event.ballot.replace(sum_limits=limits), basis="")
+
+
+class Pseudonym:
+    """Replaces a `person`'s UID and name in one room. Dates, and the names of others, are spared."""
+
+    def __init__(self, history: RoomHistory, person: str, pseudonym: str) -> None:
+        self._person, self._pseudonym = person, pseudonym
+        names = history.get_config().names
+        name = names.get(person, person)
+        own = [name, *(word for word in name.split() if word.istitle() and word[2:])]
+        issues = [issue for record in history.rounds for issue in history.merge_candidates(record).issues]
+        self._issue_names = {issue.name for issue in (*issues, *history.get_config().proposal.issues)}
+        spared = [each.label for issue in issues for each in issue.candidates if _is_date(each)]
+        spared += [other for other in names.values() if other != name]
+        self._rename = _build_replacer(dict.fromkeys(own, FORMER_MEMBER) | {text: text for text in spared})
+
+    def apply(self, event: JournalEvent) -> JournalEvent:
+        """Return an event of the room, or a twin's event about it, without the person's identity and limits."""
+        if isinstance(event, BallotCast) and event.ballot.person == self._person:
+            event = event.replace(ballot=event.ballot.replace(sum_limits={}, working_hours=None, coarse_hours=None))
+        if isinstance(event, ActionRecorded) and event.person == self._person and event.note:
+            event = event.replace(note=ERASED)
+        return map_texts(event, self._replace_text, self._replace_key)
+
+    def _replace_key(self, key: str) -> str:
         """Some mappings are by person, and some by issue name."""
-        return self._redact_text("issue", key) if key == self._person or key in self._issue_names else key
+        return self._replace_text("issue", key) if key == self._person or key in self._issue_names else key
 
-    def _redact_text(self, field: str, text: str) -> str:
+    def _replace_text(self, field: str, text: str) -> str:
         if field in _CODE_FIELDS:
             return text
         if text == self._person:
-            return self._pseudonym or text
-        if field in _ID_FIELDS:
-            return self._ids.get(text, text)
-        return self._pattern.sub(lambda found: self._replacements[found[0]], text)[: _MAX_LENGTHS.get(field)]
-
-    def _find_affected_parts(self, tree: object) -> Iterator[Payload]:
-        """Yield the person's ratings, vetoes, moves and questions whose text must be removed."""
-        for part in walk_objects(
-            [each for each in walk_objects(tree) if self._person in map(each.get, _AUTHOR_FIELDS)]
-        ):
-            if _is_candidate(part):  # a move can hold those of others
-                continue
-            evidence = collect_strings([part.get("evidence"), part.get("evidence_id")])
-            if self._pseudonym or any(map(self._is_gone, evidence)):
-                yield part
-
-    def _is_gone(self, evidence_id: str) -> bool:
-        """A position goes with an erased entry, and so do the facts that were copied from it."""
-        return self._is_erased(get_event_id(evidence_id)) or evidence_id in self._taken_back.remarks
-
-    def _build_replacements(self, names: Mapping[str, str]) -> dict[str, str]:
-        """Map the person's quoted phrases and name to placeholders, sparing others' words and names."""
-        others = [each for each in walk_objects(self._payloads) if _get_author(each) not in (None, self._person)]
-        shared = {text for part in walk_objects(others) for text in _collect_phrases(part)}
-        name = names.get(self._person, self._person)
-        display_name = FORMER_MEMBER if self._pseudonym else name
-        replacements = {f"{name} {text}": f"{display_name} {ERASED}" for text in self._own_texts}
-        replacements |= {text: ERASED for text in self._own_texts - shared if " " in text}
-        if self._pseudonym:
-            replacements |= dict.fromkeys(
-                [name, *(word for word in name.split() if word.istitle() and word[2:])], display_name
-            )
-            replacements |= {other: other for other in names.values() if other != name}
-        return replacements
-
-    def _find_withdrawn(self, room: Sequence[Episode], chosen: set[str]) -> dict[int, tuple[str, str]]:
-        """Return (ID, label) by placeholder number for losing candidates that rest on what is erased."""
-        proposed, kept = list[Payload](), self._participants | chosen
-        for person, candidates in _list_proposals(room):
-            if person == self._person:
-                proposed += candidates
-            else:
-                kept.update(each["id"] for each in candidates)
-        judged = {part.get("option") for part in self._find_affected_parts(self._payloads)}
-        all_ids = sorted({candidate["id"] for candidate in _find_candidates(self._payloads)})
-        first = 1 + max((int(id[10:]) for id in all_ids if re.fullmatch(r"withdrawn-\d+", id)), default=0)
-        own = {
-            str(each["id"]): each["label"]
-            for each in proposed
-            if each["id"] not in kept and not _is_date(each) and (self._pseudonym or each["id"] in judged)
-        }
-        lost = self._taken_back.candidates - chosen
-        for each in _find_candidates(self._payloads):
-            if each["id"] in lost and not (_is_date(each) or each["id"].startswith("withdrawn-")):
-                own[each["id"]] = each["label"]
-        return dict(enumerate(sorted(own.items()), first))
+            return self._pseudonym
+        return text if field in _ID_FIELDS else self._rename(text)[: _MAX_LENGTHS.get(field)]
 
 
-def remove_prose(event: JournalEvent) -> JournalEvent:
-    """Return a room's event without the arguments, advice and record that an LLM wrote. Quotes and options stay."""
-    if isinstance(event, RecordWritten | PlanAdvised):
-        return type(event)()
-    payload = dump_event(event)
-    for part in walk_objects(payload):
-        if part.get("argument"):
-            part["argument"]["text"] = ""
-    return event.model_validate(payload)
+def _sort_proposals(history: RoomHistory, erased: str | None) -> tuple[list[Payload], list[Payload]]:
+    """Return the records whose options stay, and those whose options go unless they are among the former."""
+    kept: list[Value] = [each.verdict.winner for each in history.closings if each.verdict and each.verdict.winner]
+    lost: list[Value] = []
+    for record in history.rounds:
+        kept += fill_shortlists(history.get_config(record).proposal).issues
+        kept += [day for own in record.days.values() for days in own.values() for day in days]
+    for contribution in history.debate.contributions:
+        (lost if contribution.hidden_at else kept).extend(_list_proposed(contribution))
+    count = history.last_count.verdict
+    leading = count.winner.parts if count and count.winner else ()
+    for submission in history.get_submissions().values():
+        for issue, ideas in submission.proposed.items() if isinstance(submission, Vote | CandidateAnswer) else ():
+            for idea in ideas:
+                (lost if submission.person == erased and (issue, idea.id) not in leading else kept).append(idea)
+    return [each.model_dump(mode="json") for each in kept], [each.model_dump(mode="json") for each in lost]
 
 
-def _compile(phrases: Iterable[str]) -> re.Pattern[str]:
-    longest_first = "|".join(map(re.escape, sorted(filter(None, phrases), key=len, reverse=True)))
-    return re.compile(rf"(?<!\w)(?:{longest_first or '(?!)'})(?!\w)")
-
-
-def _list_chosen(history: RoomHistory) -> set[str]:
-    """Return the IDs of the candidates with which a room has closed, or that lead now."""
-    chosen = set[str]()
-    for record in (*history.closings, history.last_count, history.current):
-        verdict = record.verdict or record.tally
-        if verdict and verdict.winner:
-            chosen.update(id for _, id in verdict.winner.parts)
-    return chosen
-
-
-def _list_proposals(room: Sequence[Episode]) -> list[tuple[str | None, list[Payload]]]:
-    """Return who brought which candidates into a room. None stands for its organiser."""
-    proposals: list[tuple[str | None, list[Payload]]] = []
-    for episode in room:
-        match episode.event:
-            case RoomOpened():
-                person = None
-            case CandidatesProposed(proposed=given) | Submitted(submission=given):
-                person = given.person
-            case _:
-                continue
-        proposals.append((person, list(_find_candidates(dump_event(episode.event)))))
-    known = {each["id"] for _, candidates in proposals for each in candidates}
-    for episode in select(room, MoveMade):
-        new = [each for each in _find_candidates(dump_event(episode.event)) if each["id"] not in known]
-        known.update(each["id"] for each in new)
-        proposals.append((episode.event.move.speaker, new))
-    return proposals
-
-
-def _make_secret(event: JournalEvent) -> JournalEvent:
-    """The scores of an open answer would still show what was erased."""
-    match event:
-        case CandidatesProposed(proposed=proposed):
-            return CandidatesProposed(proposed=proposed.replace(secret=True))
-        case BallotCast(position=position):
-            return BallotCast(position=position.replace(secret=True))
-        case BallotCounted(ballot=ballot):
-            return BallotCounted(ballot=ballot.replace(secret=True))
+def _list_proposed(contribution: Contribution) -> list[Value]:
+    match contribution.content:
+        case Message() as message:
+            return [message]
+        case Text(option=option) if option:
+            return [option]
         case _:
-            return event
+            return []
 
 
-def _is_date(candidate: Payload) -> bool:
-    """Check whether the label is only a date, which is kept even if a person is called June."""
-    return bool(candidate.get("start")) and not parse_time_pattern(candidate["label"], date(2000, 1, 1)).rest
+def _build_placeholder(lost: Candidate, number: int) -> Candidate:
+    """An ID may spell out its label. The time stays, and with it people's vetoes of that time."""
+    is_opaque = lost.is_mediated or lost.id.startswith("erased-")
+    id = lost.id if is_opaque else f"erased-{uuid4().hex}"
+    label = f"Withdrawn option {number}"
+    return Candidate(id=id, label=label, is_mediated=lost.is_mediated, start=lost.start, end=lost.end)
 
 
-def _get_author(part: Payload) -> str | None:
-    return part.get("person") or part.get("speaker")
+def _blank(sources: Collection[Source]) -> list[Source]:
+    return [each.replace(text=ERASED) for each in sources]
 
 
-def _collect_phrases(part: Payload) -> Iterable[str]:
-    return (
-        text.rstrip(".")
-        for text in collect_strings([part.get(name) for name in _TEXT_FIELDS])
-        if text not in ("", ERASED)
-    )
+def _find_candidates(tree: object) -> Iterator[Payload]:
+    return (each for each in walk_objects(tree) if {"id", "label", "attributes"} <= each.keys())
 
 
-def _find_candidates(tree: object) -> Iterable[Payload]:
-    return filter(_is_candidate, walk_objects(tree))
+def _collect_wordings(tree: object) -> set[str]:
+    return {each["wording"] for each in walk_objects(tree) if "choices" in each and "wording" in each}
 
 
-def _is_candidate(part: Payload) -> bool:
-    return "id" in part and "label" in part
+def _build_replacer(replacements: Mapping[str, str]) -> Callable[[str], str]:
+    """Return a function that replaces whole phrases, the longest first."""
+    phrases = "|".join(map(re.escape, sorted(filter(None, replacements), key=len, reverse=True)))
+    pattern = re.compile(rf"(?<!\w)(?:{phrases or '(?!)'})(?!\w)")
+    return lambda text: pattern.sub(lambda found: replacements[found[0]], text)
+
+
+def _is_date(candidate: Candidate) -> bool:
+    """Whether the label is only a date, which is kept even if a person is called June."""
+    return bool(candidate.start) and not parse_time_pattern(candidate.label, date(2000, 1, 1)).rest

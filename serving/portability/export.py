@@ -3,52 +3,51 @@
 import asyncio
 import json
 import re
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Iterable
+from dataclasses import dataclass, field
 from functools import partial
-from typing import IO, Any
-from uuid import UUID
+from typing import IO, Any, Self
 from zipfile import ZIP_DEFLATED, ZipFile
 
 from actors.directory import TwinHandle
 from actors.twin import Twin
-from memory.erasure.export import RowsByTable, export_rows, export_shared_events
+from memory.erasure.export import RowsByTable, export_rows, export_shared_events, list_shared_streams
 from memory.files.originals import OriginalStore
-from negotiation.visibility import Reader
+from negotiation.state import RoomHistory
+from parley.events import JournalEvent
 from parley.events.chat import MessageAnswered
-from parley.events.room import ResultReached, RoomOpened
-from parley.events.twin import Explained, PositionDrafted
-from parley.identity import room_address, twin_address
+from parley.events.project import MessageWithdrawn
+from parley.events.room import TwinReplied
+from parley.events.twin import ChoiceMade, Explained, Recommended
+from parley.identity import parse_owner, twin_address
 from parley.journal import Episode, select
 from serving.composition import Adapters
 from serving.erasure.dependents import blank_answer
+from serving.erasure.redaction import HiddenWords
 from serving.portability import markdown
 from serving.portability.manifest import JOURNAL, MANIFEST, ExportedFile, ExportedUpload, Manifest
-from serving.projection.recounts import read_stream
-from serving.views.room_view import RoomView
+from serving.projection.recounts import read_rooms
 
 
-async def write_export(adapters: Adapters, get_twin: Callable[[str], TwinHandle], uid: str, file: IO[bytes]) -> None:
+async def write_export(adapters: Adapters, twin: TwinHandle, uid: str, file: IO[bytes]) -> None:
     """Write a person's export to `file`. Raises SyncError, and OSError when the disk is full.
 
     Args:
-        get_twin: Returns the twin of a person ID.
         file: Receives the export as a ZIP archive.
     """
-    person, profile = await adapters.registry.get_person(uid), await get_twin(uid).call(Twin.profile)
+    person, profile = await adapters.registry.get_person(uid), await twin.call(Twin.profile)
     tables = await adapters.postgres.run(
         partial(export_rows, person.uid)
     )  # Before the journal, which then covers them.
-    elsewhere, outdated = await _read_events_elsewhere(adapters, get_twin, uid)
+    withdrawn = await _Withdrawn.load(adapters, uid)
+    elsewhere = withdrawn.remove_from(await adapters.postgres.run(partial(export_shared_events, uid)))
     with ZipFile(file, "w", ZIP_DEFLATED, compresslevel=3) as archive:
         rendered, after = list[Episode](), 0
         with archive.open(JOURNAL, "w", force_zip64=True) as journal:
             while episodes := await adapters.journal.read(twin_address(person.uid), after=after):
-                episodes = [_hide_report(each, outdated) for each in episodes]
-                # These can name an option that another person has since withdrawn.
-                left_out = Explained | PositionDrafted
-                exported = [each for each in episodes if not isinstance(each.event, left_out)]
+                exported = withdrawn.remove_from(episodes)
                 await asyncio.to_thread(journal.write, _to_jsonl(exported).encode())
-                rendered += select(episodes, *markdown.RENDERED_KINDS)
+                rendered += select(exported, *markdown.RENDERED_KINDS)
                 after = episodes[-1].version
         uploads = await _add_uploads(archive, tables, adapters.originals)
         unread = {row["version"]: row["state"] for row in tables["text_queue"]}
@@ -61,35 +60,54 @@ async def write_export(adapters: Adapters, get_twin: Callable[[str], TwinHandle]
             await asyncio.to_thread(archive.writestr, name, text)
 
 
-async def _read_events_elsewhere(
-    adapters: Adapters, get_twin: Callable[[str], TwinHandle], uid: str
-) -> tuple[list[Episode], set[str]]:
-    """Read a person's part in other streams, without what others no longer disclose.
+@dataclass
+class _Withdrawn:
+    """What others have taken back in a person's rooms and projects, and so must not be in their export.
 
-    Returns:
-        Their events, and the IDs of the verdicts of rooms in which something was taken back.
+    Attributes:
+        rooms: By address, the rooms that have hidden words.
+        projects: The IDs of the projects with such a room, or with a withdrawn message.
+        ids: The journal IDs of those messages, and of all events of those rooms.
     """
-    outdated = set[str]()
-    memberships = await adapters.registry.get_memberships(uid)
-    stored = await adapters.postgres.run(partial(export_shared_events, uid))
-    visible: dict[UUID, Episode | None] = {each.id: each for each in stored}
-    for room in {each.stream for each in stored if each.stream.startswith(room_address(""))}:
-        visible |= {each.id: None for each in stored if each.stream == room}
-        if episodes := await read_stream(adapters.journal, room):  # it may have been deleted since
-            is_guest = episodes[0].narrow(RoomOpened).event.config.proposal.project not in memberships
-            view = await RoomView.load(episodes, Reader(uid, insider=True, is_guest=is_guest), get_twin)
-            visible |= {each.id: view.publish_own_event(each) for each in view.episodes if each.id in visible}
-            if not view.taken_back.is_empty:
-                outdated.update(str(each.id) for each in select(episodes, ResultReached))
-    return [each for each in visible.values() if each], outdated
 
+    rooms: dict[str, HiddenWords] = field(default_factory=dict)
+    projects: set[str] = field(default_factory=set)
+    ids: set[str] = field(default_factory=set)
 
-def _hide_report(episode: Episode, verdicts: Collection[str]) -> Episode:
-    """Blank a chat answer that explains one of these verdicts: it may quote the reasons of others."""
-    event = episode.event
-    if isinstance(event, MessageAnswered) and any(each.id in verdicts for each in event.answer.evidence):
-        return episode.with_event(blank_answer(event))
-    return episode
+    @classmethod
+    async def load(cls, adapters: Adapters, uid: str) -> Self:
+        found = cls()
+        projects, rooms = await adapters.postgres.run(partial(list_shared_streams, uid))
+        for project in projects:
+            for each in await adapters.journal.read_kinds(project, [MessageWithdrawn]):
+                found.projects.add(parse_owner(project))
+                found.ids.add(each.event.message)
+        async for episodes in read_rooms(adapters.journal, rooms):
+            history = RoomHistory(episodes)
+            if any(each.hidden_at for each in history.debate.contributions):
+                found.rooms[episodes[0].stream] = HiddenWords(history)
+                found.projects.add(history.get_config().proposal.project)
+                found.ids.update(str(each.id) for each in episodes)
+        return found
+
+    def remove_from(self, episodes: Iterable[Episode]) -> list[Episode]:
+        """Return the person's events without those words. What they have withdrawn themselves stays."""
+        return [each.with_event(event) for each in episodes if (event := self._redact(each))]
+
+    def _redact(self, episode: Episode) -> JournalEvent | None:
+        event = episode.event
+        room = event.decision.subject.partition("#")[0] if isinstance(event, ChoiceMade) else episode.stream
+        match event:
+            case Explained():
+                return None
+            case Recommended(recommendation=advice) if advice.request.project in self.projects:
+                return None
+            case MessageAnswered(answer=answer) if any(each.id in self.ids for each in answer.evidence):
+                return blank_answer(event)
+            case TwinReplied() if room in self.rooms:
+                return self.rooms[room].redact(episode)
+            case _:
+                return self.rooms[room].remove_options(event) if room in self.rooms else event
 
 
 def _to_jsonl(episodes: Iterable[Episode]) -> str:

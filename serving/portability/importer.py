@@ -32,11 +32,9 @@ from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
     Disclosed,
-    DraftDiscarded,
     EntriesReviewed,
     Explained,
     Forgotten,
-    PositionDrafted,
     Recommended,
     TimeBooked,
     TwinEvent,
@@ -63,8 +61,6 @@ _LOCAL_KINDS = {
         Disclosed,
         EntriesReviewed,
         Explained,
-        PositionDrafted,
-        DraftDiscarded,
         TimeBooked,
     )
 }

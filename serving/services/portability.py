@@ -28,7 +28,7 @@ async def export_person(replica: Replica, access: Access, uid: Uid) -> IO[bytes]
         translate_errors(SyncError, "The export cannot be written", OSError, retryable=True),
     ):
         file = cleanup.enter_context(tempfile.TemporaryFile())  # Unnamed, so a crash leaves nothing behind.
-        await write_export(replica.adapters, replica.twin, uid, file)
+        await write_export(replica.adapters, replica.twin(uid), uid, file)
         cleanup.pop_all()
     return file
 

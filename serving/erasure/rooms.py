@@ -1,0 +1,140 @@
+"""Carry an erasure into the rooms that used what is erased: withdraw it there, and delete the words that this hides."""
+
+import json
+from collections.abc import Collection, Sequence
+
+from memory.erasure.rewrite import JournalRewrite
+from negotiation.state import RoomHistory
+from parley.events import JournalEvent
+from parley.events.room import BallotCast, RoomOpened, Submitted
+from parley.identity import new_pseudonym, parse_owner
+from parley.journal import Draft, Episode, select, select_events
+from parley.messages import Withdrawal
+from serving.erasure.dependents import erase_answers
+from serving.erasure.payloads import collect_strings, dump_event, get_event_id, map_texts, walk_objects
+from serving.erasure.redaction import ERASED, HiddenWords, Pseudonym, remove_limits
+
+
+async def erase_sources(rewrite: JournalRewrite, stream: str, person: str, erased: Collection[str]) -> None:
+    """Erase what a person's twin gave the room `stream` from the events with these IDs."""
+    room = await rewrite.fetch_events("stream_events", stream=stream)
+    history = RoomHistory(room)
+    if not history.is_settled:  # The twin's answer may be on its way.
+        await rewrite.fence([stream])
+    used = _collect_ids(history, person)
+    for cast in select_events(room, BallotCast):
+        if cast.ballot.person == person:
+            used.update(cast.ballot.sum_limits, collect_strings(dump_event(cast)))
+    sources = sorted(id for id in used if get_event_id(id) in erased)
+    if sources:
+        for episode in room:
+            await rewrite.replace(episode, remove_limits(episode.event, person, sources))
+        await _withdraw(rewrite, stream, Withdrawal(person=person, sources=tuple(sources)))
+
+
+async def erase_participant(rewrite: JournalRewrite, stream: str, person: str) -> None:
+    """Erase all words of a person and their twin in the room `stream`, and replace their identity."""
+    history = RoomHistory(await rewrite.fetch_events("stream_events", stream=stream))
+    pseudonym = Pseudonym(history, person, new_pseudonym())
+    withdrawal = Withdrawal(person=person, sources=tuple(sorted(_collect_ids(history, person))))
+    await _withdraw(rewrite, stream, withdrawal, erased=person)
+    for episode in (*await rewrite.fetch_events("stream_events", stream=stream), *await _load_copies(rewrite, stream)):
+        await _replace(rewrite, episode, pseudonym.apply(episode.event))
+
+
+async def erase_notes(rewrite: JournalRewrite, rooms: list[str], notes: Collection[str]) -> None:
+    """Erase project notes, given by their text, from the configurations of these rooms."""
+    for episode in select(await rewrite.fetch_events("openings_quoting", rooms=rooms, notes=list(notes)), RoomOpened):
+        config = episode.event.config
+        context = [text for text in config.proposal.context if text not in notes]
+        description = "" if config.proposal.description in notes else config.proposal.description
+        redacted = config.replace(proposal=config.proposal.replace(context=context, description=description))
+        await _replace(rewrite, episode, RoomOpened(config=redacted))
+        await _erase_prose(rewrite, episode)
+
+
+async def erase_citations(rewrite: JournalRewrite, projects: list[str], sources: Collection[str]) -> None:
+    """Erase every quote of these entries, passages and results. Options that were voted on remain.
+
+    Args:
+        projects: The addresses of the projects that the sources belong to.
+        sources: The journal IDs of erased or redacted events.
+    """
+    if not sources:
+        return
+    rooms = await rewrite.fetch_ids("rooms_of", person="", projects=projects)
+    citing = await rewrite.fetch_events("citing", ids=list(sources), streams=rooms)
+    for room in {each.stream for each in citing if _uses(each.event, sources)}:
+        events = await rewrite.fetch_events("stream_events", stream=room)
+        for episode, redacted in zip(events, _redact(events, sources), strict=True):
+            await _replace(rewrite, episode, redacted)
+        await erase_answers(rewrite, [str(each.id) for each in events])  # A twin's report on a room has its quotes.
+        await _erase_prose(rewrite, events[0].narrow(RoomOpened))
+
+
+async def _erase_prose(rewrite: JournalRewrite, opening: Episode[RoomOpened]) -> None:
+    """Whatever an LLM wrote for a room may repeat the project's context."""
+    if opening.event.config.model:
+        await _withdraw(rewrite, opening.stream, Withdrawal(person=None))
+
+
+async def _withdraw(rewrite: JournalRewrite, stream: str, withdrawal: Withdrawal, erased: str | None = None) -> None:
+    """Append a withdrawal, and delete all hidden words from the room and from twins' events about it."""
+    room = await rewrite.fetch_events("stream_events", stream=stream)
+    key, event = f"submission:erasure:{room[-1].version}", Submitted(submission=withdrawal)
+    room.append(await rewrite.append(Draft(stream=stream, key=key, occurred_at=room[-1].occurred_at, event=event)))
+    hidden = HiddenWords(RoomHistory(room), erased)
+    for episode in room[1:]:
+        await rewrite.replace(episode, hidden.redact(episode))
+    for episode in await _load_copies(rewrite, stream):
+        await rewrite.replace(episode, hidden.remove_options(episode.event))
+    await erase_answers(rewrite, [str(each.id) for each in room])
+
+
+def _collect_ids(history: RoomHistory, person: str) -> set[str]:
+    """Return the IDs of a person's messages and notes, and of all that their twin wrote from."""
+    return {id for each in history.debate.contributions if each.person == person for id in each.ids}
+
+
+async def _load_copies(rewrite: JournalRewrite, stream: str) -> list[Episode]:
+    twins = await rewrite.fetch_ids("twins_of_room", stream=stream)
+    return await rewrite.fetch_events("twin_events_of_room", room=parse_owner(stream), twins=twins)
+
+
+async def _replace(rewrite: JournalRewrite, episode: Episode, event: JournalEvent) -> None:
+    """A room's configuration keeps its original hash."""
+    if isinstance(event, RoomOpened) and event != episode.event:
+        original = episode.narrow(RoomOpened).event.config
+        event = RoomOpened(config=event.config.replace(redacted_from=original.hash))
+    await rewrite.replace(episode, event)
+
+
+def _uses(event: JournalEvent, sources: Collection[str]) -> bool:
+    """A room that was only checked against a decision has nothing of it, and keeps its prose."""
+    payload = dump_event(event)
+    for part in walk_objects(payload):
+        if "digest" in part:
+            part["checked"] = []
+    text = json.dumps(payload)
+    return any(id in text for id in sources)
+
+
+def _redact(events: Sequence[Episode], sources: Collection[str]) -> list[JournalEvent]:
+    payloads = [dump_event(each.event) for each in events]
+    cited = [each for each in walk_objects(payloads) if "origin" in each and each.get("source") in sources]
+    quotes = {each["quote"]: each["source_file"] for each in cited}
+    for part in walk_objects(payloads):
+        if "digest" in part and "unread" in part:
+            part["unread"] = [each for each in part["unread"] if each not in cited]
+            part["rules"] = [each for each in part["rules"] if each not in cited]
+    for citation in cited:
+        citation |= {"source": "", "quote": ERASED, "source_file": None}
+
+    def replace(field: str, text: str) -> str:
+        for quote, file in quotes.items():
+            text = text.replace(f"“{quote}” ({file})", ERASED).replace(f"“{quote}”", ERASED)
+        return ERASED if field == "facts" and text in quotes else text
+
+    return [
+        map_texts(each.event.model_validate(payload), replace) for each, payload in zip(events, payloads, strict=True)
+    ]
