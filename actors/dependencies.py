@@ -16,6 +16,7 @@ from parley.journal import Draft, Episode
 from parley.matching import OptionMatcher
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, Recall, Snapshots
 from parley.records import Fence
+from parley.rooms.debate import SpeakingMode
 
 Publish = Callable[[str, *tuple[str, ...]], Awaitable[object]]
 """Sends partial text to a channel, on a best-effort basis."""
@@ -127,11 +128,12 @@ class TwinDependencies:
     matcher: OptionMatcher
     answerer: AnswerGenerator
     model: ChatModel | None = None
+    default_mode: SpeakingMode = "show_me_first"  # of a member who has not chosen
     move_policy: MovePolicy | None = None
     get_description: Callable[[str], Awaitable[str]] = _describe_nothing  # of a project
     load_decision_log: Callable[[str], Awaitable[ProjectLog]] | None = None  # of a project
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing
     queue_messages: Callable[[str, Sequence[str]], Awaitable[None]] = _queue_nothing  # for `Twin.read_messages`
     list_open_rooms: Callable[[str], Awaitable[Mapping[str, str]]] = _list_no_rooms  # the project of each, by room ID
-    schedule_values: Callable[[str], Awaitable[None]] = _schedule_nothing  # `Twin.do_background_work`
+    schedule_values: Callable[[str], Awaitable[None]] = _schedule_nothing  # `Twin.refresh_values`
     open_workspace: Callable[[], Awaitable[Workspace]] = _open_no_workspace

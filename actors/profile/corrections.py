@@ -69,8 +69,8 @@ def find_entry(profile: Profile, entry_id: str) -> ProfileEntry:
 
 
 def find_repetitions(profile: Profile, entry: ProfileEntry) -> list[str]:
-    """Return the IDs of the entry and of all others that make the same claim."""
-    return [other.id for other in profile.entries if is_repetition(entry, other)]
+    """Return the ID of the entry, then those of all others that make the same claim."""
+    return [entry.id, *(other.id for other in profile.entries if other.id != entry.id and is_repetition(entry, other))]
 
 
 def build_correction(fold: ProfileFold, ids: Sequence[str], change: Change, key: str, at: datetime) -> list[Draft]:
@@ -78,13 +78,16 @@ def build_correction(fold: ProfileFold, ids: Sequence[str], change: Change, key:
 
     Args:
         fold: The person's folded journal.
-        ids: The journal IDs of the entries to correct, or of one decision.
+        ids: The journal IDs of the entries to correct, or of one decision. Only the first can get a wider audience,
+            because the person has not seen the wordings of its repetitions.
         key: The idempotency key of the events.
     """
     statements = {entry_id: fold.statements[entry_id] for entry_id in ids if entry_id in fold.statements}
     correction = Corrected(ids=tuple(ids), change=change)
     if change != "not_me":
         statements = {entry_id: _change_statement(each, change, at) for entry_id, each in statements.items()}
+        if ids[0] in statements and change in ("group", "mediator"):
+            statements[ids[0]] = statements[ids[0]].replace(audience=change)
         decision = fold.profile.decisions.get(ids[0])
         decision = decision and _change_decision(decision, change, at)
         correction = Corrected(ids=tuple(ids), change=change, statements=statements, decision=decision)
@@ -102,16 +105,28 @@ def _change_statement(statement: Statement, change: Change, at: datetime) -> Sta
     match change:
         case "confirm":
             has_ended = statement.is_ending or (until is not None and until <= at)
-            return statement.replace(status="confirmed", valid_until=None if has_ended else until)
+            confirmed = statement.replace(status="confirmed")
+            return confirmed.replace(valid_until=None, wording="") if has_ended else confirmed
         case "not_any_more":
             return statement.replace(valid_until=min(at, until or at))
         case "stronger" | "weaker":
-            regraded = statement.replace(value=_regrade_value(statement.value, change))
+            regraded = statement.replace(value=_regrade_value(statement.value, change), wording="")
             return regraded.restate() if statement.origin == "form" else regraded
         case "do_not_use" | "use":
             return statement.replace(unused=change == "do_not_use")
         case _:
-            return statement.replace(private=change == "private", confidential=change == "private")
+            return _change_audience(statement, change)
+
+
+def _change_audience(statement: Statement, change: Change) -> Statement:
+    """A wider audience releases only the wording: a private sentence may hold the cause."""
+    match change:
+        case "group":
+            return statement.replace(confidential=False)
+        case "mediator" | "self":
+            return statement.restrict(change).replace(private=True, confidential=True)
+        case _:
+            return statement.make_private(confidential=True)
 
 
 def _change_decision(decision: Decision, change: Change, at: datetime) -> Decision:
@@ -123,9 +138,9 @@ def _change_decision(decision: Decision, change: Change, at: datetime) -> Decisi
         case "stronger" | "weaker":
             return decision.replace(strength=_regrade(decision.strength, change))
         case "do_not_use" | "use":
-            raise RequestError("A choice cannot be switched off here.", 422, "Use a project's disclosure settings.")
+            raise RequestError("A choice cannot be switched off.", 422, "End it with `not_any_more`.")
         case _:
-            return decision.replace(private=change == "private")
+            return decision.replace(private=change != "group")
 
 
 def _regrade_value(value: BaseValue, change: Change) -> ProfileValue:

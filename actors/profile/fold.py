@@ -10,7 +10,6 @@ from actors.profile.bookings import find_event_uid
 from actors.profile.occasions import Occasions
 from actors.profile.validity import resolve_entries
 from actors.profile.voice import derive_tuning, extract_own_writing
-from parley.disclosure import DisclosureChange, DisclosureSettings, Relevance, Screening
 from parley.events.base import ProjectScoped
 from parley.events.chat import AnswerRated, MessageSent
 from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImported, ItemImported
@@ -18,12 +17,9 @@ from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
     Corrected,
-    DraftDiscarded,
-    EntriesReviewed,
     Explained,
     ExtractionFinished,
     Forgotten,
-    PositionDrafted,
     PreferenceStated,
     Retracted,
     TimeBooked,
@@ -38,6 +34,8 @@ from parley.profile.decisions import Decision
 from parley.profile.entries import Change, Profile, Statement
 from parley.profile.ratings import AnswerRating
 from parley.profile.unread import Unread, UnreadSentence
+from parley.profile.wording import word_statement
+from parley.rooms.debate import SpeakingMode
 from parley.style import StyleTally
 from parley.text.credentials import has_credentials
 
@@ -127,12 +125,7 @@ class FoldState(BaseModel):
     undo_buffer: UndoBuffer | None = None
     forgotten_version: int = 0  # of the latest event that forgot anything
     explained: dict[str, str] = Field(default_factory=dict)  # the latest `Explained` event since then, by room
-    drafts: dict[str, str] = Field(default_factory=dict)  # the latest event about a draft, by room
-    discarded_drafts: set[str] = Field(default_factory=set)  # their rooms
-    empty_drafts: set[str] = Field(default_factory=set)  # their rooms, until the next statement
-    disclosure: dict[str, DisclosureSettings] = Field(default_factory=dict)  # by project
-    screenings: dict[str, Screening] = Field(default_factory=dict)
-    relevance: dict[str, dict[str, Relevance]] = Field(default_factory=dict)  # by project first
+    modes: dict[str, SpeakingMode] = Field(default_factory=dict)  # by project
     account: AccountState = Field(default_factory=AccountState)
     occasions: Occasions = Field(default_factory=Occasions)
 
@@ -217,10 +210,6 @@ class ProfileFold:
             )
         return self._profile
 
-    def list_speaking_projects(self) -> set[str]:
-        """Return the IDs of the projects in which the person has chosen `speak_for_me`."""
-        return {project for project, settings in self.state.disclosure.items() if settings.mode == "speak_for_me"}
-
     def build_profile_without(self, entry_ids: Collection[str]) -> Profile:
         """Return the profile as if these entries had never been stated. It has no account, and one-offs last."""
         return self._build_profile(lambda entry_id: entry_id not in entry_ids)
@@ -239,18 +228,23 @@ class ProfileFold:
 
         state = self.state
         withdrawn = {entry_id for entry_id, change in state.corrected.items() if change == "not_any_more"}
+        statements = {id: self._fill_wording(each) for id, each in select(self._hide_repeated_secrets()).items()}
         return Profile(
             person=self.person,
             name=self.name,
             timezone=self.timezone,
             position=state.position,
-            entries=resolve_entries(select(self._hide_repeated_secrets()), state.read_at, withdrawn),
+            entries=resolve_entries(statements, state.read_at, withdrawn),
             busy=self._list_appointments(is_visible),
             calendars=self._list_calendars(is_visible),
             decisions=dict(sorted(select(state.decisions).items(), key=lambda item: (item[1].at, item[0]))),
             corrected=select(state.corrected),
             tuning=derive_tuning(state.ratings),
         )
+
+    def _fill_wording(self, statement: Statement) -> Statement:
+        """Code's wording is never stored, so it follows the value and the person's time zone."""
+        return statement if statement.wording else statement.replace(wording=word_statement(statement, self.timezone))
 
     def _hide_repeated_secrets(self) -> dict[str, Statement]:
         """Return the statements, with each repetition of a confidential one made confidential, whatever its date.
@@ -264,10 +258,10 @@ class ProfileFold:
             return statements
         for entry_id, statement in list(statements.items()):
             secret = secrets.get(identify_claim(statement))
-            if secret is None or entry_id in self.projects:
+            if secret is None or statement.confidential or entry_id in self.projects:
                 continue
             if statement.origin != "form" or statement.stated_at < secret.stated_at:
-                statements[entry_id] = statement.inherit_privacy([secret])
+                statements[entry_id] = statement.inherit_privacy([secret]).restrict(secret.audience)
         return statements
 
     def _list_unread(self) -> list[UnreadSentence]:
@@ -339,11 +333,7 @@ class ProfileFold:
             case UnreadDismissed(fingerprints=fingerprints):
                 state.dismissed |= frozenset(fingerprints)
             case ConsentChanged(change=change):
-                settings = state.disclosure.get(change.project, DisclosureSettings())
-                state.disclosure[change.project] = change.apply(settings)
-            case EntriesReviewed():
-                state.screenings.update(event.screenings)
-                state.relevance.setdefault(event.project, {}).update(event.relevance)
+                state.modes[change.project] = change.mode
             case Retracted(sha256=str()):
                 _move_imported(event.ids, state, state.replaced)
                 _move_imported(event.restores, state.replaced, state)
@@ -356,16 +346,6 @@ class ProfileFold:
                 state.forgotten_version, state.explained = episode.version, {}
             case Explained(room=room):
                 state.explained[room] = event_id
-            case PositionDrafted(room=room, draft=draft):
-                state.drafts[room] = event_id
-                state.discarded_drafts.discard(room)
-                if draft.text:
-                    state.empty_drafts.discard(room)
-                else:
-                    state.empty_drafts.add(room)
-            case DraftDiscarded(room=room):
-                state.drafts[room] = event_id
-                state.discarded_drafts.add(room)
             case _:
                 pass
         if isinstance(event, ProjectScoped) and event.project:
@@ -403,9 +383,7 @@ class ProfileFold:
     def _add_statement(self, episode: Episode, statement: Statement) -> None:
         state, entry_id = self.state, str(episode.id)
         state.statements[entry_id] = statement
-        if not statement.private:
-            state.empty_drafts.clear()
-        is_unmarked_secret = not statement.private and has_credentials(statement.quote)
+        is_unmarked_secret = not statement.confidential and has_credentials(statement.quote)
         if is_unmarked_secret or episode.transaction_id in state.confidential_transactions:
             self._make_confidential(entry_id)
         if state.last_message and state.last_message.transaction == episode.transaction_id:
@@ -439,8 +417,6 @@ class ProfileFold:
         state = self.state
         for entry_id in correction.ids:
             state.corrected[entry_id] = correction.change
-            if correction.change == "private":
-                self._revoke_consent(entry_id)
             if correction.decision and entry_id in state.decisions:
                 state.decisions[entry_id] = correction.decision
         for entry_id in correction.statements.keys() & state.statements.keys():
@@ -515,15 +491,6 @@ class ProfileFold:
     def _make_confidential(self, entry_id: str) -> None:
         if statement := self.statements.get(entry_id):
             self.state.statements[entry_id] = statement.make_private(confidential=True)
-            self._revoke_consent(entry_id)
-
-    def _revoke_consent(self, entry_id: str) -> None:
-        """Making an entry private overrides what the person allowed for it before."""
-        for project, settings in self.state.disclosure.items():
-            if entry_id in settings.entries:
-                self.state.disclosure[project] = DisclosureChange(project=project, entries={entry_id: None}).apply(
-                    settings
-                )
 
 
 def drop_credential_entries(profile: Profile) -> Profile:

@@ -12,14 +12,14 @@ from parley.profile.entries import Statement
 class StatementMerger:
     """Merges a second reading into a profile. What the person has decided always wins.
 
-    An entry that they corrected, removed or gave a disclosure level blocks its subject everywhere. It also blocks its
+    An entry that they corrected or removed blocks its subject everywhere. It also blocks its
     quote, which the LLM might word differently, unless they only confirmed it.
     """
 
     def __init__(self, fold: ProfileFold, events: Sequence[Episode]) -> None:
         stated = {str(each.id): each.event.statement for each in select(events, PreferenceStated)}
         changed = {id for id, change in fold.state.corrected.items() if change != "confirm"}
-        changed.update(fold.forgotten, *(each.entries for each in fold.state.disclosure.values()))
+        changed.update(fold.forgotten)
         decided = changed.union(fold.state.corrected, (id for id, each in stated.items() if each.origin == "form"))
         self._keys = {each.value.key for id, each in stated.items() if id in decided}
         self._settled = [each for id, each in stated.items() if id in changed]
@@ -49,8 +49,8 @@ def _share_words(one: Statement, other: Statement) -> bool:
 
 
 def _is_same(one: Statement, other: Statement) -> bool:
-    fields = {"value", "valid_from", "valid_until", "supersedes", "private", "confidential", "about_person"}
-    fields |= {"reason", "only_for"}
+    fields = {"value", "valid_from", "valid_until", "supersedes", "private", "confidential"}
+    fields |= {"audience", "wording", "reason", "only_for"}
     return _share_words(one, other) and one.model_dump(include=fields) == other.model_dump(include=fields)
 
 

@@ -5,7 +5,7 @@ from typing import Literal
 from pydantic import AwareDatetime, Field
 
 from parley.cost import Cost
-from parley.disclosure import DisclosureChange, DisclosureRecord, Relevance, Screening
+from parley.disclosure import DisclosureChange, DisclosureRecord
 from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.chat import ChatEvent
 from parley.events.imports import ImportEvent, Revision
@@ -215,19 +215,10 @@ class Explained(Event):
 
 
 class ConsentChanged(Event):
-    """The person changed what their twin may disclose in a project."""
+    """The person chose how their twin represents them in a project."""
 
     kind: Literal["consent_changed"] = "consent_changed"
     change: DisclosureChange
-
-
-class EntriesReviewed(Event):
-    """An LLM judged how sensitive entries are, or whether they bear on a `project`. The findings are by entry ID."""
-
-    kind: Literal["entries_reviewed"] = "entries_reviewed"
-    screenings: dict[EventId, Screening] = Field(default_factory=dict)
-    project: str = ""
-    relevance: dict[EventId, Relevance] = Field(default_factory=dict)
 
 
 class Disclosed(Event):
@@ -268,7 +259,6 @@ TwinEvent = (
     | ValueRejected
     | Recommended
     | ConsentChanged
-    | EntriesReviewed
     | Disclosed
     | Explained
     | TimeBooked

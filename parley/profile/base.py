@@ -14,11 +14,13 @@ from parley.options import Candidate
 from parley.records import Value
 from parley.text.quotation import quote_text
 
+Audience = Literal["self", "mediator", "group"]
+"""Who may hear an entry's wording, from the narrowest to the widest. Every entry counts in sealed ballots."""
+
 DisclosureCategory = Literal["food", "access", "time", "money", "work", "notes"]
 """`notes` is everything else, such as tastes and facts."""
 
 ConstraintTopic = Literal["food", "access", "time", "money", "travel", "other"]
-PrivateMatter = Literal["health", "money", "beliefs", "law", "other"]
 Importance = Literal["low", "high"]
 EdgeKind = Literal["like", "dislike", "dealbreaker", "skill", "relation", "availability", "fact"]
 

@@ -20,6 +20,31 @@ def list_outdated(profile: Profile) -> list[ProfileEntry]:
     return [entry for entry in profile.entries if entry.superseded_at and identify_claim(entry) not in claims]
 
 
+def list_standing(profile: Profile) -> list[ProfileEntry]:
+    """Return the current entries, and earlier statements of the same claims that add to them, oldest first.
+
+    Repeating a view in a diary does not unsay what the group was told, nor the reasons given then. A change of mind or
+    the person's own edit does.
+    """
+    standing, successors = list[ProfileEntry](), dict[str, ProfileEntry]()
+    for entry in reversed(profile.entries):
+        key = entry.value.key
+        if entry.superseded_at is None:
+            standing.append(entry)
+            successors[key] = entry
+        elif later := successors.get(key):
+            if later.origin == "form" or entry.valid_until or identify_claim(later) != identify_claim(entry):
+                del successors[key]
+            elif entry.audience not in ("self", later.audience) or _may_add_reason(entry, later):
+                standing.append(entry)
+    return standing[::-1]
+
+
+def _may_add_reason(entry: Statement, later: Statement) -> bool:
+    is_corrected = entry.value.key in later.supersedes
+    return entry.origin == "llm" and entry.audience != "self" and not (entry.value.is_hard or is_corrected)
+
+
 def find_earlier_reasons(profile: Profile) -> dict[str, ProfileEntry]:
     """Return, by the ID of each current entry that repeats a view without its reason, the entry that gave one.
 

@@ -2,27 +2,41 @@
 
 from collections.abc import Iterable
 from datetime import datetime
-from typing import Annotated, Literal, Self
+from typing import Annotated, Any, Literal, Self, get_args
 
 from pydantic import AwareDatetime, Field
 
 from parley.profile.account import ValueStatement
-from parley.profile.base import Constraint, PrivateMatter
+from parley.profile.base import Audience, Constraint
 from parley.profile.calendars import CalendarSpan, KnownBusy
-from parley.profile.conditions import Conditional, Offer
 from parley.profile.decisions import Decision
-from parley.profile.facts import Knowledge
 from parley.profile.ratings import Manner
 from parley.profile.unread import Unread, UnreadSentence
 from parley.profile.values import ProfileValue
 from parley.records import Span, Value
 
 Change = Literal[
-    "confirm", "not_me", "not_any_more", "stronger", "weaker", "private", "not_private", "do_not_use", "use"
+    "confirm",
+    "not_me",
+    "not_any_more",
+    "stronger",
+    "weaker",
+    "group",
+    "mediator",
+    "self",
+    "private",
+    "do_not_use",
+    "use",
 ]
+"""An audience sets who may hear an entry. `private` is a request for secrecy: `self`, or a bare hard limit."""
+
 DatedBy = Literal["message", "header", "upload", "calendar"]
 EntryStatus = Literal["suggested", "confirmed"]
 EntryOrigin = Literal["form", "llm", "offline"]
+
+
+def _choose_default_audience(fields: dict[str, Any]) -> Audience:
+    return "mediator" if "value" in fields and fields["value"].is_hard else "self"
 
 
 class Statement(Value):
@@ -40,13 +54,12 @@ class Statement(Value):
         supersedes: Keys of earlier values that it ends, in addition to its own key.
         source_file: The name of the file that the quote is in.
         span: The position of the quote in that file.
-        private: It is never named to anybody else.
-        confidential: If `private`: the person asked for confidentiality, as opposed to the topic being sensitive.
-        private_about: The sensitive topic.
-        about_person: It says what they think of somebody. None unless an LLM judged that.
+        audience: Who may hear its `wording`. By default nobody, or the mediator if it is a hard limit.
+        wording: What that audience gets, in the first person. If it is empty, a profile has code's wording instead.
+        private: Its sentence is withheld even from a project with which its file is shared.
+        confidential: The person asked to keep it from the group, which also holds for its repetitions.
         unused: The person said not to use it, so it counts in no room.
-        reason: Why, in the person's words, which are part of `quote`. It can be more sensitive than the value, so
-            others read it only through `DisclosurePolicy.find_words`.
+        reason: Why, in the person's words, which are part of `quote`.
         only_for: If it holds "only this time", the IDs of the rooms in which it counts. Empty while it waits for the
             person's next decision. None if it is lasting.
     """
@@ -62,10 +75,10 @@ class Statement(Value):
     supersedes: tuple[str, ...] = ()
     source_file: str | None = None
     span: Span | None = None
+    audience: Audience = Field(default_factory=_choose_default_audience)
+    wording: str = ""
     private: bool = False
     confidential: bool = False
-    private_about: PrivateMatter | None = None
-    about_person: bool | None = None
     unused: bool = False
     reason: str | None = None
     only_for: tuple[str, ...] | None = None
@@ -89,11 +102,6 @@ class Statement(Value):
     def is_unread(self) -> bool:
         """Whether it only marks a sentence that was not understood."""
         return isinstance(self.value, Unread)
-
-    @property
-    def is_term(self) -> bool:
-        """Whether it is a fact, a condition or an offer, which a twin can put to a room in typed form."""
-        return isinstance(self.value, Knowledge | Conditional | Offer)
 
     @property
     def is_ending(self) -> bool:
@@ -126,25 +134,29 @@ class Statement(Value):
         """Return a copy that does not say why, in `reason` or in `quote`."""
         return self.hide_words() if self.reason else self
 
-    def make_private(self, *, confidential: bool = False, about: PrivateMatter | None = None) -> Self:
-        """Return a private copy. It stays `confidential` if it was, and keeps the topic that it is private `about`."""
-        return self.replace(
-            private=True, confidential=self.confidential or confidential, private_about=self.private_about or about
-        )
+    def restrict(self, audience: Audience) -> Self:
+        """Return a copy whose audience is no wider than this one."""
+        return self.replace(audience=min(self.audience, audience, key=get_args(Audience).index))
+
+    def keep_back(self) -> Self:
+        """Return a copy that nobody hears, except that the mediator gets a hard limit in code's bare wording."""
+        return self.replace(wording="").restrict("mediator" if self.value.is_hard else "self")
+
+    def make_private(self, *, confidential: bool = False) -> Self:
+        """Return a copy whose sentence is withheld, and which is kept back unless an LLM has judged its audience.
+
+        `confidential` means that the person asked for secrecy, which overrules the LLM too.
+        """
+        marked = self.replace(private=True, confidential=self.confidential or confidential)
+        return marked.keep_back() if confidential or self.origin != "llm" else marked
 
     def inherit_privacy(self, sources: Iterable["Statement"]) -> Self:
         """Return a copy that is at least as private as each of the statements that it could give away."""
         result = self
         for source in sources:
             if source.private:
-                result = result.make_private(confidential=source.confidential, about=source.private_about)
+                result = result.make_private(confidential=source.confidential)
         return result
-
-    def copy_privacy(self, source: "Statement") -> Self:
-        """Return a copy that is exactly as private as another statement."""
-        return self.replace(
-            private=source.private, confidential=source.confidential, private_about=source.private_about
-        )
 
     def holds_during(self, start: datetime, end: datetime) -> bool:
         """Whether its validity dates include some time in [start, end)."""

@@ -6,11 +6,10 @@ Written tokens are the slow and expensive ones. So each kind has only the fields
 
 from datetime import date
 from decimal import Decimal
-from typing import Literal
 
 from pydantic import AliasChoices, Field
 
-from parley.profile.base import Importance, PrivateMatter
+from parley.profile.base import Audience, Importance
 from parley.records import Value
 
 _YEARS = range(1900, 2200)
@@ -36,14 +35,13 @@ class More(Value):
     once: bool = Field(default=False, description="It holds only for the decision at hand")
 
 
-type Privacy = bool | PrivateMatter | Literal["people"]
-
-
 class ExtractedClaim(Value):
     """The fields that every kind has."""
 
     quote: str
-    private: Privacy = Field(default=False, validation_alias=_PRIVACY_MARKS)
+    audience: Audience | None = None
+    wording: str | None = None
+    private: bool = Field(default=False, validation_alias=_PRIVACY_MARKS)
     more: More = Field(default_factory=More)
 
 

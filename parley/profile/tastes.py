@@ -9,7 +9,7 @@ from parley.attributes import Category, Phrase
 from parley.profile.base import LAST_IN_FORM, BaseValue, Edge, Importance, label_choices, make_key
 from parley.profile.extracted import ExtractedClaim
 
-_STRONG_SCORE = 0.85
+STRONG_SCORE = 0.85
 _TOLERATED_SCORE = 0.2  # and below
 _FEELINGS = {1: "Love it", 0.6: "Like it", 0.1: "Do not mind it", -0.6: "Dislike it", -1: "Hate it"}
 _VIEWS = {1: "Agree", 0.5: "Tend to agree", -0.5: "Tend to disagree", -1: "Disagree"}
@@ -88,7 +88,7 @@ class Preference(Leaning, title="Like or dislike"):
         if self.over and self.score > 0:
             return f"Prefers {self.subject} to {self.over}"
         mild, strong = ("Likes", "Loves") if self.score > 0 else ("Dislikes", "Hates")
-        return f"{strong if abs(self.score) >= _STRONG_SCORE else mild} {self.subject}"
+        return f"{strong if abs(self.score) >= STRONG_SCORE else mild} {self.subject}"
 
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:

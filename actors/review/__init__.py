@@ -1,1 +1,0 @@
-"""An LLM judges which entries “Speak for me” covers in a project."""

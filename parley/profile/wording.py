@@ -1,0 +1,86 @@
+"""Code's wording of a statement, for when no LLM has written one. It uses the typed value, never the quote."""
+
+from datetime import timedelta
+from zoneinfo import ZoneInfo
+
+from parley.profile.access import ACCESS_LABELS, AccessNeed
+from parley.profile.base import BaseValue
+from parley.profile.conditions import Conditional, Offer, TextConstraint
+from parley.profile.description import capitalise, join_phrases
+from parley.profile.entries import Statement
+from parley.profile.food import Allergy, Diet
+from parley.profile.money import PriceLimit
+from parley.profile.tastes import STRONG_SCORE, Leaning, Opinion, Preference
+from parley.profile.time import Availability
+from parley.profile.work import Capacity, Skill
+
+_IMPORTANCE = {"high": " That matters a lot to me.", "low": " That matters little to me."}
+_LEVELS = {"none": "I have no experience of", "beginner": "I am new to", "expert": "I am an expert in"}
+
+
+def word_statement(statement: Statement, timezone: str) -> str:
+    """Return a statement in the first person and without its reason, with times in an IANA zone."""
+    value, zone = statement.value, ZoneInfo(timezone)
+    if isinstance(value, TextConstraint | Conditional) and (statement.private or statement.origin != "form"):
+        text = _word_without_free_text(value)
+    else:
+        text = _word_value(value, timezone).rstrip(".")
+    if statement.begins_later:
+        text += f" from {statement.valid_from.astimezone(zone):%Y-%m-%d}"
+    if statement.valid_until:
+        text += f" until {(statement.valid_until - timedelta(seconds=1)).astimezone(zone):%Y-%m-%d}"
+    if not isinstance(value, Leaning):
+        return f"{text}."
+    if value.condition:
+        text += f", if {value.condition}"
+    return f"{text}.{_IMPORTANCE[value.importance] if value.importance else ''}"
+
+
+def _word_without_free_text(limit: TextConstraint | Conditional) -> str:
+    """Free text may hold the cause, as in "No ladders until the knee has healed"."""
+    if isinstance(limit, Conditional):
+        return f"I can do {limit.subject} only under a condition"
+    if limit.excludes:
+        return f"I have to rule out {join_phrases(limit.excludes)}"
+    return "I have a hard limit" if limit.topic == "other" else f"I have a hard limit on {limit.topic}"
+
+
+def _word_value(value: BaseValue, timezone: str) -> str:
+    description = value.describe(timezone)
+    continued = description[0].lower() + description[1:]
+    match value:
+        case Preference():
+            text = _word_taste(value)
+        case Opinion():
+            text = _word_opinion(value)
+        case Skill():
+            text = f"{_LEVELS.get(value.level, 'I am good at')} {value.name}"
+        case Allergy():
+            text = f"I {'would rather avoid' if value.soft else 'cannot have any'} {value.allergen}"
+        case Diet():
+            text = f"My diet is {continued}" if value.name else f"{description} for me"
+        case AccessNeed():
+            text = f"I need {ACCESS_LABELS[value.need]}"
+        case PriceLimit(soft=False):
+            text = f"I can pay at most {value.describe_amount()}"
+        case Availability():
+            text = f"{_TIMES[value.state]} {value.describe_times(timezone)}"
+        case _:
+            text = f"I {continued}" if isinstance(value, PriceLimit | Capacity | Offer) else description
+    return text
+
+
+def _word_taste(taste: Preference) -> str:
+    if taste.is_tolerance or taste.score == 0:
+        return f"I do not mind {taste.subject}"
+    if taste.over and taste.score > 0:
+        return f"I prefer {taste.subject} to {taste.over}"
+    mild, strong = ("like", "love") if taste.score > 0 else ("do not like", "strongly dislike")
+    return f"I {strong if abs(taste.score) >= STRONG_SCORE else mild} {taste.subject}"
+
+
+def _word_opinion(opinion: Opinion) -> str:
+    claim = opinion.statement.rstrip(".")
+    if opinion.agreement > 0:
+        return capitalise(claim)
+    return f"I {'disagree with' if opinion.agreement else 'am undecided about'} “{claim}”"
