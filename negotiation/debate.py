@@ -37,6 +37,7 @@ class Contribution[Content]:
         ids: The message, entries and posts that take them along when they are withdrawn.
         is_own: The person chose the words.
         is_derived: An LLM wrote them after reading the room.
+        is_withdrawn: They are hidden because their person took them back.
     """
 
     content: Content
@@ -46,6 +47,7 @@ class Contribution[Content]:
     is_own: bool = False
     is_derived: bool = False
     hidden_at: int | None = None
+    is_withdrawn: bool = False
 
     @property
     def is_generated(self) -> bool:
@@ -131,14 +133,18 @@ class Debate:
         held = [each for each in self.passes if not (each.start.is_rewrite or (each.end and each.end.is_postponed))]
         return max(0, MAX_PASSES - len(held))
 
-    def list_messages(self) -> list[Message]:
-        """Return the posted messages that stand, with one position for each person."""
+    def list_messages(self, *, with_withdrawn: bool = False) -> list[Message]:
+        """Return the posted messages that stand, with one position for each person.
+
+        Args:
+            with_withdrawn: Also those that their people took back, for a caller that leaves out their words.
+        """
         latest = {each.person: each.content for each in self.messages if each.content.kind == "position"}
         standing: dict[str, Message] = {}
         for posted in sorted(self.messages, key=self._place):
             message = posted.content
             is_replaced = message.kind == "position" and not self._is_current(message, latest[message.person])
-            if posted.hidden_at is None and not is_replaced:
+            if (posted.hidden_at is None or (with_withdrawn and posted.is_withdrawn)) and not is_replaced:
                 standing[message.id] = message
         return list(standing.values())
 
@@ -296,7 +302,7 @@ class Debate:
             is_named = _is_named(each, cause)
             is_tainted = is_tainted or is_named
             if is_named or (is_tainted and each.is_derived):
-                each.hidden_at = version
+                each.hidden_at, each.is_withdrawn = version, is_named and isinstance(cause, Withdrawal)
                 if each.is_generated:
                     self._request_pass(by_organiser=cause.person is None)
 

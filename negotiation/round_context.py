@@ -7,10 +7,10 @@ from dataclasses import dataclass
 from typing import Protocol
 from weakref import WeakValueDictionary
 
-from negotiation.advice.editor import advise_planner
 from negotiation.context.plans import read_plan_context
 from negotiation.context.reader import ContextReader, compute_digest, list_decision_ids
 from negotiation.journal import RoomJournal, RoundSuperseded
+from negotiation.plans.review import advise_planner
 from negotiation.tally import Count
 from parley.context import UNCHECKED_DECISIONS, ContextSource, DecisionSource, Precedent, ProjectContext
 from parley.events.room import ContextRead, Submitted

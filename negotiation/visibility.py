@@ -1,33 +1,50 @@
-"""Whose part in a round one reader may see, and which of its evidence.
+"""What one reader may see of a room: the only way from its sealed state to the types of `parley.public`.
 
-A ballot is visible to its owner. Other participants and the opener see it if it was open when cast and still is. Of the
-other ballots, a reader learns which options they rule out, and coarse totals in larger rooms. A public poll also shows
-them the votes that were cast by hand.
+A twin's ballot, an unsent position and a note are for their person. Participants and the opener also get the
+conversation, coarse totals and, in a public poll, the votes cast by hand. Everybody gets the result.
+What the debate hides is left out of every round, together with the options that only it had proposed.
 """
 
-from collections.abc import Iterable, Mapping
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from functools import cached_property
+from statistics import fmean
 
-from parley.debate import MEDIATOR
-from parley.terms import Term
-
-from negotiation.context.guests import hide_context
-from negotiation.people.submissions import Submissions
-from negotiation.state import RoundRecord
-from parley.ballots import Ballot, CountedBallot, Move
-from parley.disclosure import Permissions, collect_evidence, collect_named, list_ratings, seal_ratings
+from negotiation.context.guests import hide_citations, hide_context
+from negotiation.debate import Contribution
+from negotiation.options.tasks.planning import sum_hours
+from negotiation.people.ballot_form import find_answer, list_ballot_issues
+from negotiation.people.own_input import OwnInput
+from negotiation.state import RoomHistory, RoundRecord
+from parley.context import ContextRule
+from parley.context_checks import fill_shortlists
 from parley.messages import Message
-from parley.public.base import UNDISCLOSED
-from parley.public.moves import PublicArgument, PublicSource
+from parley.options import NO_OPINION, Candidate, Option
+from parley.outcomes import Attendance, PendingCheck
+from parley.proposals import Proposal, format_option
+from parley.public.messages import OwnPart, PublicMessage, publish_message
+from parley.public.results import (
+    DatedTask,
+    GridCell,
+    GridRow,
+    OptionTotal,
+    PublicAttendance,
+    PublicBallot,
+    PublicMember,
+    PublicResult,
+    PublicTally,
+    TaskShare,
+    VoteGrid,
+)
+from parley.questions import Issue
+from parley.results import Result
 from parley.rooms.config import RoomConfig
-from parley.rooms.submissions import Reopened, Submission, Vote, is_signed
-
-type RoomPermissions = Mapping[int, Mapping[str, Permissions]]
-"""What each participant allows now, by round number and person. A missing person allows nothing."""
+from parley.rooms.debate import Text
+from parley.rooms.submissions import MAX_SCORE, CandidateAnswer, Submission, Vote, is_signed
 
 _TOTAL_STEPS = ((10, 0.1), (3, 1.0))
-"""From this many secret ballots, mean scores are published in these steps. With fewer, they are not published."""
+"""From this many sealed ballots, mean scores are published in these steps. With fewer, they are not published."""
 
 
 @dataclass(frozen=True)
@@ -43,202 +60,375 @@ class Reader:
     insider: bool = False
     is_guest: bool = False
 
-    def restrict_config(self, config: RoomConfig) -> RoomConfig:
-        """Return as much of a room's configuration as the reader may see."""
-        return hide_context(config) if self.is_guest else config
 
-
-@dataclass(frozen=True)
 class Visibility:
-    """What `reader` may see of one round, under the `permissions` that each person gives now."""
+    """A room as `reader` may see it.
 
-    config: RoomConfig
-    record: RoundRecord
-    submissions: Submissions
-    permissions: Mapping[str, Permissions]
-    reader: Reader
+    Attributes:
+        round: The latest count. It is empty before the first, and while a secret poll is open.
+        shows_prose: The reader may see what twins and the mediator wrote.
+        shows_votes: The reader sees the votes that were cast by hand.
+    """
 
-    def get_permissions(self, person: str, *, secret: bool = False) -> Permissions:
-        """Return what a person allows. What was `secret` when it was sent stays so."""
-        return Permissions() if secret else self.permissions.get(person, Permissions())
+    def __init__(self, history: RoomHistory, reader: Reader) -> None:
+        self.history, self.reader = history, reader
+        self._debate, self._config = history.debate, history.get_config()
+        self._is_admitted = self._config.proposal.admits_guests or not reader.is_guest
+        self.round = history.published or RoundRecord(history.current.number, history.version)
+        self.shows_prose = reader.insider and self._is_admitted
+        self.shows_votes = reader.insider and not history.is_secret
 
-    def is_open(self, person: str) -> bool:
-        """Return whether the person's ballot is open, and the reader is among those to whom it is."""
-        if self.config.is_secret:
-            return False
-        if not (self.reader.insider and person in self.permissions and self.permissions[person].open_ballot):
-            return False
-        return not any(answer.secret for answer in self.record.list_answers(person))
+    # Words
 
-    def shows(self, person: str | None) -> bool:
-        """Return whether the reader may see this participant's scores. False if `person` is None."""
-        return person is not None and (person == self.reader.person or self.is_open(person))
+    def list_messages(self) -> list[PublicMessage]:
+        """Return the conversation, oldest first. A message that its author took back leaves a placeholder."""
+        listed = self._debate.list_messages(with_withdrawn=True)
+        standing = {each.id for each in self._debate.list_messages()}
+        return [self._publish(x, is_withdrawn=x.id not in standing) for x in listed if self._shows_message(x)]
 
-    def names(self, person: str | None) -> bool:
-        """Return whether to name a person for what is not a score, such as an absence. A secret poll names nobody."""
-        return not self.config.is_secret or person == self.reader.person
+    def find_own_part(self) -> OwnPart | None:
+        """Return the reader's position and note, if they take part in a debate."""
+        person = self.reader.person
+        if person is None or person not in self._config.proposal.participants or not self._config.has_debate:
+            return None
+        posted = next((x for x in self._debate.list_messages() if (x.person, x.kind) == (person, "position")), None)
+        position = self._debate.find_unsent(person) or posted
+        return OwnPart(
+            mode=self._debate.get_mode(person),
+            position=self._publish(position) if position else None,
+            is_posted=posted is not None and position is posted,
+            note="\n".join(each.text for each in self._debate.get_note(person)),
+        )
 
     def shows_author(self, submission: Submission) -> bool:
         """Return whether the reader may know whose submission this is."""
         if isinstance(submission, Vote):
             return self.shows_votes or submission.person == self.reader.person
-        return is_signed(submission) or (self.shows(submission.person) and not isinstance(submission, Reopened))
+        return is_signed(submission)
 
-    def shows_answering(self, person: str) -> bool:
-        """Return whether to show that this person's twin answered."""
-        return not self.config.is_secret or self.shows(person)
+    def _shows_message(self, message: Message) -> bool:
+        """Somebody who has left still sees their own, so that they can withdraw them."""
+        return message.person == self.reader.person or (self.shows_prose if message.by_twin else self.reader.insider)
 
-    def shows_move(self, move: Move) -> bool:
-        """Return whether the reader may see a move. Of a secret speaker, they see only what changes the proposal."""
-        if not self._may_follow(move) or (move.need and not self.may_name(move.need)):
-            return False
-        if move.is_withdrawn or (move.kind == "argue" and self.get_argument(move) is None):
-            return False
-        if self.shows_speaker(move) or move.claim or move.commitment:
-            return True
-        return bool(move.choices) and (move.secret or move.key in {each.key for each in self.record.changes})
+    def _publish(self, message: Message, *, is_withdrawn: bool = False) -> PublicMessage:
+        name = self._config.format_names([message.person])
+        return publish_message(message, name, self.reader.person, is_withdrawn=is_withdrawn)
 
-    def shows_speaker(self, move: Move) -> bool:
-        """Return whether the reader may know who made a move. With a secret ballot, only an argument is signed."""
-        if move.speaker in (MEDIATOR, self.reader.person):
-            return True
-        is_argued = self.get_argument(move) is not None and move.kind not in (
-            "object",
-            "accept",
-        )  # those show the ballot
-        return not move.secret and (is_argued or self.is_open(move.speaker))
+    # Options
 
-    def get_argument(self, move: Move) -> PublicArgument | None:
-        """Return as much of a move's argument as the reader may see, or None if that is nothing."""
-        argument = move.argument
-        if argument is None or move.secret or not self._may_follow(move):
-            return None
-        text = argument.text if self.shows_prose else ""
-        quotes = tuple(each for each in argument.citations if self.may_read(move.speaker, each.id))
-        has_no_answer = move.kind == "answer" and not argument.citations
-        if not (text or quotes or has_no_answer):
-            return None
-        return PublicArgument(text=text, citations=PublicSource.pick_each(quotes), replies_to=argument.replies_to)
+    def restrict_config(self, config: RoomConfig) -> RoomConfig:
+        """Return a configuration without what its context says of hidden options, or without any for a guest."""
+        context = config.proposal.project_context
+        rules, precedents = map(self._restrict_rule, context.rules), map(self._restrict_rule, context.precedents)
+        context = context.replace(rules=tuple(rules), precedents=tuple(precedents), judged=None)
+        config = config.replace(proposal=config.proposal.with_context(context))
+        return hide_context(config) if self.reader.is_guest else config
+
+    def list_issues(self) -> list[Issue]:
+        """Return what the round voted on or, while its count is secret, what is on everybody's ballot."""
+        history, asked = self.history, self.history.get_config(self.round).proposal
+        if history.is_withheld(self.round):
+            return list_ballot_issues(asked, history.build_proposal(history.current).issues)
+        issues = {issue.name: issue for issue in asked.issues}
+        for issue in history.build_proposal(self.round).issues if self._is_counted else ():
+            issues[issue.name] = issue.with_candidates(filter(self._shows_candidate, issue.candidates))
+        return list(issues.values())
 
     @cached_property
-    def shows_prose(self) -> bool:
-        """Whether the reader may see what LLMs wrote, which may repeat the debate and the project's notes."""
-        if not (self.reader.insider and self.reader.is_guest):
-            return self.reader.insider
-        for move in self.record.moves:
-            read = (*move.argument.read, *move.argument.source_ids) if move.argument else ()
-            if not all(self.may_read(move.speaker, id) for id in read):
-                return False
-        return not self.config.proposal.background
+    def options(self) -> list[Option]:
+        """Those that the round counted."""
+        return list(filter(None, map(self.publish_option, self.round.options))) if self._is_counted else []
 
-    def may_name(self, term: Term) -> bool:
-        """Return whether the reader may see the words of a claim, a need or a commitment."""
-        if term.excerpt:  # It is shown as long as the quote that it comes from.
-            return any(self.get_argument(each) for each in self.record.moves if each.term and each.term.key == term.key)
-        return term.person == self.reader.person or term.evidence_id in self.get_permissions(term.person).named
+    def publish_option(self, option: Option | None) -> Option | None:
+        """Return an option of any round, or None if it is hidden."""
+        if option is None or not all(map(self._shows_candidate, _list_candidates(option))):
+            return None
+        if option.wording and option.id not in self._standing_proposals:
+            return None
+        return option if self._is_admitted else option.replace(wording="")
 
-    def mask(self, evidence_id: str) -> str:
-        """Return the ID if the reader may see it, otherwise `UNDISCLOSED`."""
-        return evidence_id if evidence_id in self._named else UNDISCLOSED
+    def _restrict_rule[Rule: ContextRule](self, rule: Rule) -> Rule:
+        return rule.replace(judgements=[each for each in rule.judgements if self._shows_label(each.label)])
 
-    def keep_named(self, ids: Iterable[str]) -> tuple[str, ...]:
-        """Return the evidence IDs that the reader may see."""
-        return tuple(id for id in ids if id in self._named)
+    def _shows_candidate(self, candidate: Candidate) -> bool:
+        if candidate.is_mediated:
+            return any(candidate.id == id for option in self._standing_proposals.values() for _, id in option.parts)
+        return candidate.label.casefold() not in self._hidden_labels
+
+    def _shows_label(self, label: str) -> bool:
+        """A label may join those of several candidates."""
+        parts = f" · {label.casefold()} · "
+        return not any(f" · {each} · " in parts for each in self._hidden_labels)
+
+    def _stands(self, contribution: Contribution) -> bool:
+        return contribution.hidden_at is None and (contribution.is_own or self._is_admitted)
 
     @property
-    def shows_limits(self) -> bool:
-        """Whether the reader may still know every limit on work that was named when the round was counted."""
-        for person, position in self.record.positions.items():
-            is_named = self.is_open(person) and self.get_permissions(person).named.issuperset(position.named_limits)
-            if position.named_limits and not is_named and person != self.reader.person:
-                return False
-        return True
-
-    @property
-    def shows_votes(self) -> bool:
-        """Whether the reader sees the votes that were cast by hand."""
-        return self.reader.insider and not self.config.is_secret
+    def _is_counted(self) -> bool:
+        """A failed or cancelled round has only inherited its options and ballots."""
+        return self.round.verdict is not None and self.round.verdict.outcome not in ("failed", "cancelled")
 
     @cached_property
-    def public_voters(self) -> list[str]:
-        """The participants whose votes by hand the reader sees."""
-        return list(filter(self.submissions.list_votes, self.config.proposal.participants)) if self.shows_votes else []
+    def _standing_proposals(self) -> dict[str, Option]:
+        """The mediator's checked proposals that are not hidden, and all that the room has ever adopted, by ID."""
+        options = [x.content.option for x in self._debate.texts if x.content.is_proposal and self._stands(x)]
+        options += [each.verdict.winner for each in self.history.closings if each.verdict]
+        return {each.id: each for each in options if each}
 
     @cached_property
-    def hidden(self) -> frozenset[str]:
-        """The participants whose part the reader may not see. In a public poll, an absent twin has none."""
-        involved = {*self.record.candidates, *self.record.positions, *self.record.counted}
-        if self.config.is_secret:
-            involved.update(self.config.proposal.participants)
-        return frozenset(person for person in involved if not self.shows(person))
+    def _hidden_labels(self) -> set[str]:
+        """Those of the candidates that only hidden messages, hidden texts or unchecked drafts have put forward."""
+        proposed, kept = list[Candidate](), list[Candidate]()
+        for each in self._debate.messages:
+            for candidates in each.content.proposed.values():
+                (kept if self._stands(each) else proposed).extend(candidates)
+        for each in self._debate.contributions:
+            if isinstance(each.content, Text) and each.content.option:
+                proposed += [one for one in _list_candidates(each.content.option) if one.is_mediated]
+        if proposed:
+            kept += self._list_lasting_candidates()
+        return {each.label.casefold() for each in proposed} - {each.label.casefold() for each in kept}
 
-    @property
-    def shows_everything(self) -> bool:
-        """Whether the reader may see all that was counted, and so the texts that were written from it."""
-        return not (self.config.is_secret or self.hidden or self._has_withdrawn_reasons)
+    def _list_lasting_candidates(self) -> Iterator[Candidate]:
+        for issue in fill_shortlists(self._config.proposal).issues:
+            yield from issue.candidates
+        for option in self._standing_proposals.values():
+            yield from _list_candidates(option)
+        ideas = [x.proposed for x in self.history.get_submissions().values() if isinstance(x, Vote | CandidateAnswer)]
+        for added in (*ideas, *self.history.current.days.values()):
+            for candidates in added.values():
+                yield from candidates
+
+    # Ballots
 
     @cached_property
-    def shows_own_words(self) -> bool:
-        """Whether moves keep their speakers' words, which may echo anything that was said before, and project notes."""
-        if self.reader.is_guest and self.config.proposal.project_context.rules:
-            return False
-        for move in self.record.moves:
-            if move.speaker != MEDIATOR and not self.get_permissions(move.speaker).named.issuperset(move.evidence):
-                return False
-        return self._are_speakers_open and not self._has_withdrawn_reasons
+    def votes(self) -> "HandVotes":
+        """The round's votes by hand, or none if the reader does not see them."""
+        return HandVotes(self, self.round)
 
-    @cached_property
-    def total_step(self) -> float | None:
-        """The precision of mean scores: 0 if they are exact, None if they are not published.
-
-        The opener chooses who votes on what, so the issue with the fewest secret voters decides. A vote in the grid
-        could be subtracted from a mean, so it hides nobody.
-        """
-        if not self.hidden:
-            return 0.0
-        if not self.reader.insider:
+    def find_own_ballot(self) -> PublicBallot | None:
+        """Return the reader's ballot as the round counted it."""
+        ballot, shown = self.round.counted.get(self.reader.person or ""), {each.id for each in self.options}
+        if ballot is None or not shown:
             return None
-        secret = self.hidden.intersection(self.record.counted).difference(self.public_voters)
-        voters = secret.difference(self.config.removed)
-        fewest = min((sum(map(issue.concerns, voters)) for issue in self.config.proposal.issues), default=0)
-        return next((step for least, step in _TOTAL_STEPS if fewest >= least), None)
+        return PublicBallot.pick(ballot.replace(ratings=[each for each in ballot.ratings if each.option in shown]))
 
-    def may_read(self, person: str, source: str) -> bool:
-        """Return False if the reader is a guest, and the person shared this source only with the project's members."""
-        if not self.reader.is_guest or person == self.reader.person or self.get_permissions(person).speaks_freely:
-            return True
-        return any(source == each.id or source in each.entry_ids for each in self.submissions.select(Message))
-
-    def _may_follow(self, move: Move) -> bool:
-        """Somebody who has left still sees their twin's moves, so that they can withdraw them."""
-        return self.reader.insider or move.speaker == self.reader.person
-
-    @cached_property
-    def _are_speakers_open(self) -> bool:
-        speakers = {move.speaker for move in self.record.moves if not move.secret} - {MEDIATOR}
-        return all(map(self.is_open, speakers))
-
-    @cached_property
-    def _visible_answers(self) -> list[Ballot | CountedBallot]:
-        answers = (*self.record.positions.values(), *self.record.counted.values())
-        return [answer for answer in answers if self.shows(answer.person)]
-
-    @cached_property
-    def _has_withdrawn_reasons(self) -> bool:
-        for answer in self._visible_answers:
-            stored = tuple(list_ratings(answer))
-            if seal_ratings(stored, self.get_permissions(answer.person, secret=answer.secret)) != stored:
-                return True
-        return False
-
-    @cached_property
-    def _named(self) -> frozenset[str]:
-        """The evidence IDs that the reader may see: the named ones, and their own."""
-        named = {x.term.evidence_id for x in self.record.moves if x.term and x.speaker == self.reader.person}
-        for answer in self._visible_answers:
-            if answer.person == self.reader.person:
-                named |= collect_evidence(list_ratings(answer))
+    def list_totals(self) -> list[OptionTotal]:
+        """Return one total per option. Those of task splits would show who cannot do what."""
+        proposal = self.history.get_config(self.round).proposal
+        if proposal.tasks:
+            return []
+        voters, totals = self.round.counted.keys() & set(proposal.participants), []
+        step = self._find_step(voters, proposal)
+        for option in self.options:
+            ratings = {person: each.find_rating(option.id) for person, each in self.round.counted.items()}
+            scores = [each.score for person, each in ratings.items() if each and person in voters]
+            if any(each and each.veto for each in ratings.values()):
+                totals.append(OptionTotal(option=option.id, ruled_out=True))
+            elif step and scores:
+                mean = round(NO_OPINION + step * round((fmean(scores) - NO_OPINION) / step), 3)
+                totals.append(OptionTotal(option=option.id, ruled_out=False, mean_score=mean, step=step))
             else:
-                permissions = self.permissions[answer.person]
-                named |= permissions.named | collect_named(seal_ratings(list_ratings(answer), permissions))
-        return frozenset(named)
+                totals.append(OptionTotal(option=option.id, ruled_out=False, mean_score=self.votes.find_mean(option)))
+        return totals
+
+    def _find_step(self, voters: set[str], proposal: Proposal) -> float | None:
+        """A known ballot could be subtracted from a mean, so it hides nobody. The issue with the fewest decides."""
+        sealed = voters.difference(self.votes.voters, [self.reader.person])
+        fewest = min((sum(map(issue.concerns, sealed)) for issue in proposal.issues), default=0)
+        return next((step for least, step in _TOTAL_STEPS if fewest >= least and self.reader.insider), None)
+
+    # Results
+
+    @cached_property
+    def result(self) -> PublicResult | None:
+        """The result of the latest count."""
+        return self.publish_result(self.round)
+
+    def publish_result(self, record: RoundRecord) -> PublicResult | None:
+        """Return a round's result, unless a secret poll withholds it. If its winner is hidden, it is `incomplete`."""
+        result = record.verdict
+        if result is None or self.history.is_withheld(record):
+            return None
+        absences = [each for each in result.certificate.absences if self._may_name(each.person)]
+        tally = PublicTally.pick(result.certificate).replace(absences=absences)
+        winner, asked = self.publish_option(result.winner), self.history.get_config(record).proposal
+        if result.winner and winner is None:
+            return PublicResult(round=record.number, outcome="incomplete", winner=None, certificate=tally)
+        hidden = {each.id for each in record.options if self.publish_option(each) is None}
+        checks = tuple(each for each in result.context if self._shows_label(each.label))
+        tasks = {task.name for task in asked.tasks}  # their candidates are people
+        ineligible = [x for x in result.ineligible if x.issue not in tasks and (x.issue or not tasks)]
+        offers = [each for each in result.best_attended if each.option not in hidden]
+        return PublicResult(
+            round=record.number,
+            outcome=result.outcome,
+            winner=winner,
+            certificate=tally,
+            turnout=result.turnout,
+            provisional=result.provisional,
+            best_guess=result.is_best_guess,
+            pending=self._publish_pending(result),
+            llm_failure=result.llm_failure,
+            questions=tuple(x for x in result.questions if x.person == self.reader.person and not hidden),
+            members=PublicMember.pick_each(each for each in result.members if self._shows_label(each.label)),
+            ruled_out=self._list_ruled_out(record, result),
+            ineligible=tuple(x for x in ineligible if x.id not in hidden and self._shows_label(x.label)),
+            best_attended=tuple(self._publish_attendance(each, record) for each in offers),
+            accepted=self._publish_attendance(result.accepted, record) if result.accepted else None,
+            context=hide_citations(checks) if self.reader.is_guest else checks,
+            tasks=tuple(_list_task_shares(asked, winner)) if winner else (),
+            timeline=_build_timeline(asked, winner) if winner else (),
+        )
+
+    def _may_name(self, person: str | None) -> bool:
+        """Whether to name a person for a technical gap, such as an absent twin. A secret poll names nobody."""
+        return not self.history.is_secret or person == self.reader.person
+
+    def _publish_pending(self, result: Result) -> tuple[PendingCheck, ...]:
+        """Neither the number nor the order of anonymous doubts may tell whose they are."""
+        checks = set[PendingCheck]()
+        for each in result.pending:
+            is_technical = each.kind in ("import", "absent") and self._may_name(each.person)
+            is_named = is_technical or each.person == self.reader.person
+            checks.add(PendingCheck(kind=each.kind, person=each.person if is_named else None))
+        return tuple(sorted(checks, key=lambda each: (each.kind, each.person or "")))
+
+    def _list_ruled_out(self, record: RoundRecord, result: Result) -> tuple[str, ...]:
+        """Name the smallest vetoed parts. Tasks are left out: people veto only their own, so a part would name them."""
+        vetoes = result.certificate.vetoes
+        if not vetoes:
+            return ()
+        proposal, labels = self.history.build_proposal(record), set[str]()
+        parts = {(part.issue, part.candidate) for veto in vetoes for part in veto.parts}
+        for issue in proposal.shared_issues:
+            labels.update(x.label for x in issue.candidates if (issue.name, x.id) in parts and self._shows_candidate(x))
+        wholes = {veto.option for veto in vetoes if not proposal.tasks}
+        for option in record.options:
+            if option.id in wholes and parts.isdisjoint(option.parts) and self.publish_option(option):
+                labels.add(_label_whole(option, proposal))
+        return tuple(sorted(labels))
+
+    def _publish_attendance(self, attendance: Attendance, record: RoundRecord) -> PublicAttendance:
+        votes = self.votes if record is self.round else HandVotes(self, record)
+        option, absent = self.history.get_option(attendance.option, record), attendance.cannot_come
+        named = tuple(person for person in absent if votes.has_refused_time(person, option))
+        return PublicAttendance(
+            option=option.id, label=attendance.label, cannot_come=named, misses_others=named != absent
+        )
+
+
+class HandVotes:
+    """The scores (0 to 5) that the `voters` of one round gave by hand. Answers to private questions are left out."""
+
+    def __init__(self, visibility: Visibility, record: RoundRecord) -> None:
+        self._visibility, self._asked = visibility, visibility.history.get_config(record).proposal
+        submissions = visibility.history.get_submissions(record)
+        self.voters = tuple(filter(submissions.list_votes, self._asked.participants)) if visibility.shows_votes else ()
+        self._inputs = {person: OwnInput(person, submissions) for person in self.voters}
+
+    def collect_scores(self, issue: Issue, candidate: Candidate) -> dict[str, float]:
+        """Return the scores of one candidate, by person ID."""
+        scores = {person: _find_score(own.cast, issue, candidate) for person, own in self._inputs.items()}
+        return {person: score for person, score in scores.items() if score is not None}
+
+    def collect_whole_scores(self, option: Option) -> dict[str, float]:
+        """Return the scores of a combination or of the mediator's proposal, by person ID."""
+        return {person: own.scores[option.id].score for person, own in self._inputs.items() if option.id in own.scores}
+
+    def find_mean(self, option: Option) -> float | None:
+        """Return an option's mean score if every participant scored it by hand."""
+        parts, scores = self._asked.list_parts(option), self.collect_whole_scores(option)
+        if len(parts) == 1 and not option.wording:
+            scores = self.collect_scores(*parts[0])
+        return round(fmean(scores.values()), 3) if scores and len(scores) == len(self._asked.participants) else None
+
+    def has_refused_time(self, person: str, option: Option) -> bool:
+        """Return whether the grid shows the person's no to an option as a whole, or to its time."""
+        rows = [self.collect_scores(issue, x) for issue, x in self._asked.list_parts(option) if issue.decides_time]
+        return any(find_answer(scores.get(person)) == "no" for scores in (*rows, self.collect_whole_scores(option)))
+
+    def build_grid(self) -> VoteGrid:
+        """Return who answered what, with the counts."""
+        rows = []
+        for issue in list_ballot_issues(self._asked, self._visibility.list_issues()):
+            rows += [_build_row(issue.name, *key, scores) for key, scores in self._collect_rows(issue).items()]
+        for option in self._visibility.options:
+            if scores := self.collect_whole_scores(option):
+                rows.append(_build_row("", option.id, _label_whole(option, self._asked), scores))
+        return VoteGrid(voters=self.voters, rows=tuple(rows))
+
+    def _collect_rows(self, issue: Issue) -> dict[tuple[str, str], dict[str, float]]:
+        """Return the scores by a row's ID and label, and by person."""
+        rows = defaultdict[tuple[str, str], dict[str, float]](dict)
+        for person, own in self._inputs.items():
+            on_ballot = issue.list_ballot_rows(person, self._asked.participants)
+            for candidate in (each for each in issue.candidates if not each.is_mediated):
+                shown, score = on_ballot.get(candidate.id), _find_score(own.cast, issue, candidate)
+                cell = {} if score is None else {person: score}
+                if shown:
+                    rows[shown.id, shown.label] |= cell
+                elif cell and not issue.declines(candidate):  # such as a task for somebody else
+                    rows[candidate.id, issue.describe_choice(issue.choose(candidate))] |= cell
+        return rows
+
+
+def _find_score(cast: Mapping[tuple[str, str], float], issue: Issue, candidate: Candidate) -> float | None:
+    for id in (candidate.id, candidate.label.lower()):  # a person's idea may stand under a twin's ID
+        if (issue.name, id) in cast:
+            return cast[issue.name, id]
+    for refusal in () if issue.judges_candidates else filter(issue.declines, issue.candidates):
+        if (issue.name, refusal.id) in cast:
+            return MAX_SCORE - cast[issue.name, refusal.id]
+    return None
+
+
+def _build_row(issue: str, id: str, label: str, scores: Mapping[str, float]) -> GridRow:
+    votes = {person: GridCell(score=score, answer=find_answer(score)) for person, score in scores.items()}
+    given = Counter(cell.answer for cell in votes.values())
+    return GridRow(
+        issue=issue,
+        option=id,
+        label=label,
+        votes=votes,
+        yes=given["yes"],
+        if_need_be=given["if_need_be"],
+        no=given["no"],
+    )
+
+
+def _list_candidates(option: Option) -> list[Candidate]:
+    return [each for choice in option.choices for each in choice.candidates]
+
+
+def _label_whole(option: Option, proposal: Proposal) -> str:
+    label = format_option(option, proposal.issues)
+    return f"{label} (the mediator's proposal)" if option.wording else label
+
+
+def _list_task_shares(proposal: Proposal, winner: Option) -> Iterator[TaskShare]:
+    """Yield a row for everybody who could have got a task."""
+    hours, parts = sum_hours(proposal, winner.choices), winner.parts
+    names = {each.id: each.label for task in proposal.tasks for each in task.candidates}
+    for person, name in names.items():
+        own = [task for task in proposal.tasks if (task.name, person) in parts]
+        total = hours.get(person) if all(task.hours for task in own) else None
+        yield TaskShare(person=person, name=name, tasks=tuple(task.name for task in own), hours=total)
+
+
+def _build_timeline(proposal: Proposal, winner: Option) -> tuple[DatedTask, ...]:
+    tasks, rows = {task.name: task for task in proposal.tasks}, list[DatedTask]()
+    for choice in winner.choices:
+        if choice.dates and choice.issue in tasks:
+            task, owner = tasks[choice.issue], choice.candidates[0]
+            row = DatedTask(
+                task=task.name,
+                person=owner.id,
+                name=owner.label,
+                hours=task.hours,
+                start=choice.dates.start,
+                end=choice.dates.end,
+                after=task.after,
+            )
+            rows.append(row)
+    return tuple(sorted(rows, key=lambda each: (each.start, each.end)))

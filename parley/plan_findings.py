@@ -12,13 +12,6 @@ class Blocker(Value):
     cause: Literal["constraint", "unavailable", "opposed"]
 
 
-class Quote(Value):
-    """Words of its person that a twin brings to the review of a plan."""
-
-    evidence_id: str
-    text: str
-
-
 class Suggestion(Value):
     """An LLM's change to the item with the ID `item` or, without one, an addition to the plan.
 
@@ -32,7 +25,7 @@ class Suggestion(Value):
 
 
 class PlanAdvice(Value):
-    """How to revise a plan. `digest` hashes all that the LLM read, which a reader must still be allowed to see."""
+    """How to revise a plan. `digest` hashes all that the LLM read, so that it is not asked the same twice."""
 
     digest: str
     suggestions: tuple[Suggestion, ...]

@@ -1,4 +1,4 @@
-"""Operations for the planner's loop: submit a plan, read the responses, submit a revision."""
+"""Operations for the planner's loop: submit a plan, read the findings, submit a revision."""
 
 from functools import partial
 
@@ -21,7 +21,7 @@ from serving.services.rooms import WaitSeconds, create_room, load_room, wait_for
 async def submit_plan(replica: Replica, access: Access, body: PlanIn, idempotency_key: str | None = None) -> PlanReview:
     """Put a whole plan, or a revision of one, to the twins. Returns once the plan has been read.
 
-    Each version is a room, in which people can vote and answer questions. GET /rooms/{id} has the responses in
+    Each version is a room, in which people can vote and answer questions. GET /rooms/{id} has the findings in
     `review`. Repeating a request with the same `Idempotency-Key` returns the same room.
     """
     config = await create_room(body, partial(_configure, body, replica), replica, access, idempotency_key)

@@ -1,7 +1,4 @@
-"""Operations for the entry points that put rooms into their own words: chat tools and A2A.
-
-These views leave out even the open ballots of other people, so they may be quoted after a consent has been withdrawn.
-"""
+"""Operations for the entry points that put rooms into their own words: chat tools and A2A."""
 
 from collections.abc import AsyncGenerator, Sequence
 

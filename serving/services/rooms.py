@@ -11,12 +11,11 @@ from pydantic import BaseModel, Field
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import build_opening
-from negotiation.results.headline import describe_progress
 from negotiation.state import RoomHistory
 from negotiation.understanding import describe_understanding
 from negotiation.visibility import Reader
 from parley.errors import RequestError
-from parley.events.room import RoomOpened, VotesTallied
+from parley.events.room import RoomOpened
 from parley.identity import PersonId, derive_id, new_transaction, room_address
 from parley.journal import Episode
 from parley.llm.cause import bind_cause, current_cause
@@ -44,10 +43,15 @@ from serving.services.operation import operation
 from serving.services.reopening import may_reopen
 from serving.services.room_setup import configure_room, require_group
 from serving.views.room_view import RoomView, identify_reader
-from serving.views.unsent_drafts import count_unsent_drafts
 
 WaitSeconds = Annotated[float, Field(ge=0, le=50, description="Seconds to wait until everything is counted.")]
-ReadAs = Annotated[PersonId | None, Field(description="Without sign-in: also show this participant's secret ballot.")]
+ReadAs = Annotated[PersonId | None, Field(description="Without sign-in: show this participant's ballot and note.")]
+_PROGRESS = {
+    "positions": "The twins are writing their positions",
+    "debate": "The twins are debating",
+    "ballots": "The twins are voting",
+    "check": "The twins are checking the mediator's text",
+}
 
 
 @operation(in_project("body.project") & if_present(shares_project, "body.participants"), limit="rooms")
@@ -147,7 +151,7 @@ async def get_room(
     person: ReadAs = None,
     wait_s: WaitSeconds = 0,
 ) -> RoomState:
-    """Get a room's status, options, totals, visible ballots, debate and verdict, and the `review` of a plan."""
+    """Get a room's status, options, conversation, result and record, and the `review` of a plan."""
     if wait_s:
         async with access.hold_stream():
             await wait_for_room(replica, access, id, wait_s)
@@ -163,11 +167,10 @@ async def get_room(
         state.cost = cost if access.caller.owner else cost.round_up()
     state.may_reopen = not as_of and await may_reopen(view.history, access, replica.adapters.clock.now())
     if not as_of:
-        now = replica.adapters.clock.now()
-        state.unsent_drafts = await count_unsent_drafts(view.history, state.participants, replica.twin, now)
         state.sequel = await replica.adapters.decisions.describe_sequel(view.history, with_quotes=not state.is_guest)
         if not view.history.is_settled:
-            state.progress = describe_progress(view.history, await replica.adapters.llm.read_state())
+            is_slow = (await replica.adapters.llm.read_state()).status in ("limited", "down")
+            state.progress = _PROGRESS.get(state.phase, "Counting") + ("; waiting for the LLM." if is_slow else ".")
     return state
 
 
@@ -180,7 +183,7 @@ async def stream_room_events(replica: Replica, access: Access, id: Uid, after: i
 
 @operation(manages_room("id"), limit="erasures")
 async def delete_room(replica: Replica, access: Access, id: Uid) -> ErasureReceipt:
-    """Erase a room with its ballots, debate and verdicts."""
+    """Erase a room with its ballots, debate and results."""
     return await replica.hosts.erase(ErasureTarget(what="room", name=id))
 
 
@@ -196,20 +199,18 @@ async def _follow_while_allowed[T](room: str, events: AsyncGenerator[T], access:
 
 
 async def _follow_events(room: str, after: int, reader: Reader, replica: Replica) -> AsyncGenerator[StreamEvent]:
-    """Yield events until a verdict covers all submissions, or the room is deleted."""
+    """Yield events until a result covers all submissions, or the room is deleted."""
     journal, address, seen = replica.adapters.journal, room_address(room), 0
     async for _ in replica.notifier.watch(address):
         if not (head := await journal.head(address)):
             return
         if head == seen or not (episodes := await read_stream(journal, address)):
             continue
-        view = await RoomView.load(episodes, reader, replica.twin)
-        for episode in view.list_observable()[after:]:
-            if isinstance(episode.event, VotesTallied) and episode.version == view.history.version:
-                break  # Its wording depends on the verdict, which comes next.
+        view = RoomView(episodes, reader)
+        for name, episode in view.list_observable()[after:]:
             after += 1
             if (published := view.publish_event(episode)) is not None:
-                yield StreamEvent(episode.event.kind, published.model_dump(mode="json"), str(after))
+                yield StreamEvent(name, published.model_dump(mode="json"), str(after))
         seen = view.history.version
         if view.history.is_settled:
             return
@@ -244,17 +245,17 @@ async def load_room(id: str, replica: Replica, access: Access, person: str | Non
     Args:
         person: Read the room as this person. Only the owner of a server without sign-in may name somebody else.
     """
-    episodes = await load_room_events(id, replica)
-    reader = await identify_reader(RoomHistory(episodes).get_config(), access, person)
-    return await RoomView.load(episodes, reader, replica.twin)
+    view = RoomView(await load_room_events(id, replica))
+    view.reader = await identify_reader(view.history.get_config(), access, person)
+    return view
 
 
 async def load_own_room(person: str, id: str, replica: Replica) -> RoomView:
     """Return a room as one of its participants may see it. Raises RequestError (404)."""
-    episodes = await load_room_events(id, replica)
-    if person not in RoomHistory(episodes).get_config().proposal.participants:
+    view = RoomView(await load_room_events(id, replica), Reader(person, insider=True))
+    if person not in view.history.get_config().proposal.participants:
         raise RequestError(f"{person} is not a participant of this room.", 404, f"Its participants: GET /rooms/{id}.")
-    return await RoomView.load(episodes, Reader(person, insider=True), replica.twin)
+    return view
 
 
 async def load_history(id: str, replica: Replica) -> RoomHistory:

@@ -1,0 +1,514 @@
+"""The decision record: the only wording of a result. It is put together each time that it is read.
+
+The mediator's checked lines are used as they are. Without them, code writes the same sections from what is public.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
+from string import digits
+from zoneinfo import ZoneInfo
+
+from negotiation.context.supersession import describe_effects
+from negotiation.goals import describe_assumption
+from negotiation.outcomes.turnout import get_turnout
+from negotiation.people.ballot_form import find_answer
+from negotiation.rules.registry import describe_win
+from negotiation.state import RoomHistory
+from negotiation.understanding import describe_ignored_dates
+from negotiation.visibility import Reader, Visibility
+from parley.context import ContextStatus, describe_checks
+from parley.errors import LlmFailure
+from parley.messages import Message
+from parley.options import Candidate, Option
+from parley.outcomes import Outcome, PendingReason, Turnout
+from parley.profile.hours import FULL_DAY_HOURS
+from parley.proposals import Proposal, format_option
+from parley.public.record import DecisionRecord, RecordSection, SectionName
+from parley.public.results import PublicAttendance, PublicResult
+from parley.questions import Issue
+from parley.questions.assignment import ASSUMED_TASK_HOURS, PERIOD_QUESTION
+from parley.results import Result
+from parley.rooms.pool import Shortfall, TaskReport
+from parley.text.quotation import quote_text
+
+_MAX_LISTED = 6
+_MAX_QUOTE_LENGTH = 240
+_ESCAPES = str.maketrans({mark: f"\\{mark}" for mark in "\\`*_[]<>#|~&"})
+_TITLES: dict[SectionName, str] = {
+    "decision": "Decision",
+    "reasons": "Reasons",
+    "alternatives": "Rejected alternatives",
+    "dissent": "Dissent",
+    "positions": "What was said",
+    "open_points": "Open points",
+    "next_steps": "Next steps",
+    "notes": "Notes",
+}
+_OPEN_TITLES = _TITLES | {"decision": "Not decided yet", "alternatives": "Other options"}
+_OUTCOMES: dict[Outcome, str] = {
+    "decided": "Decided",
+    "decided_by_few": "Decided by fewer than half",
+    "tied": "Chosen at random after a tie",
+    "no_opinion": "Nothing was decided: nobody has given an opinion on this yet",
+    "no_candidates": "Nothing was decided: there was nothing to decide between",
+    "all_vetoed": "Nothing was decided: there is no option that everybody can accept",
+    "none_acceptable": "Nothing was decided: none of these options will do",
+    "no_quorum": "Nothing was decided: too few ballots came in",
+    "incomplete": "Nothing was decided: the count is incomplete",
+    "failed": "Nothing was decided: the room stopped after repeated errors",
+    "cancelled": "The room was cancelled",
+}
+_WITHOUT_LEADER: dict[Outcome, str] = {
+    "tied": "No option is ahead so far.",
+    "all_vetoed": "So far, no option suits everybody.",
+    "none_acceptable": "So far, none of these options will do.",
+}
+_LLM_FAILURES: dict[LlmFailure, str] = {
+    "unavailable": "The LLM was unavailable for this count.",
+    "failed": "The LLM refused a part of this count, or its answer was unusable.",
+}
+_PENDING: dict[PendingReason, str] = {
+    "constraint": "It may not be possible for somebody.",
+    "import": "Some files or messages of {people} had not been read at the time of the count.",
+    "unrated": "For at least one person, only limits such as allergies, prices and appointments were checked.",
+    "unchecked": "Not all of the plan could be checked for everybody.",
+    "absent": "No twin has checked it for {people}.",
+    "unread": "Somebody has yet to check their profile for missing limits.",
+    "context": "The project's context may rule it out; whoever asked can confirm it.",
+    "unused": "Not taken into account: {unused}.",
+}
+_PLAIN_RULES = {
+    "star": "It came first when the two best rated options were compared.",
+    "approval": "No other possible option has more support.",
+}
+
+
+def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
+    """Return the record of a room in any state. It is meant to be passed on, so it lacks the reader's own part."""
+    shown = Visibility(history, replace(reader, person=None))
+    record = DecisionRecord(
+        question=history.get_config().proposal.question,
+        status=history.status,
+        byline=_write_byline(history),
+        headline=_write_headline(shown),
+    )
+    sealed, result = shown.round.verdict, shown.result
+    if sealed is None or result is None or history.is_cancelled or result.outcome != sealed.outcome:
+        return record
+    writer, lines = _Writer(shown, result), defaultdict[SectionName, list[str]](list)
+    text = history.debate.find_text(writer.winner) if shown.shows_prose and result.outcome != "failed" else None
+    if text:
+        for line in text.lines:
+            lines[line.section].append(line.text)
+    else:
+        lines.update(writer.write_sections())
+    if writer.winner and writer.winner.wording:
+        lines["decision"] = writer.winner.wording.splitlines()
+    lines["open_points"], lines["notes"] = list(writer.list_open_points()), list(writer.list_notes(sealed))
+    sections = []
+    for name, title in (_OPEN_TITLES if history.status == "open" else _TITLES).items():
+        if kept := tuple(filter(None, dict.fromkeys(lines[name]))):
+            sections.append(RecordSection(name=name, title=title, lines=kept))
+    return record.replace(count=writer.state_count(), sections=sections, written_by="mediator" if text else "code")
+
+
+def state_result(history: RoomHistory, result: Result, *, is_open: bool) -> str:
+    """Return a headline that may be stored or mailed, because it has no words that anybody can withdraw."""
+    if not is_open:
+        return _state_outcome(history.get_config().proposal, result)
+    if history.is_secret:
+        return f"The result is secret until the poll closes. {_describe_wait(result.turnout, result)}"
+    is_withdrawable = result.winner and (result.winner.wording or _list_proposing(history, result.winner))
+    return _state_lead(history, result, "a proposal from the debate" if is_withdrawable else "")
+
+
+def label_winner(winner: Option, asked: Proposal) -> str:
+    """Return the label of a result. Several tasks are only counted."""
+    tasks = {task.name for task in asked.tasks}
+    if len(tasks) < 2:
+        return format_option(winner, asked.issues)
+    others = (each.label for each in winner.choices if each.issue not in tasks)
+    return " · ".join([*others, f"a split of {len(tasks)} tasks"])
+
+
+def format_markdown(record: DecisionRecord) -> str:
+    """Return a record as CommonMark. Nobody's text can add a heading, a list, a link, an image or HTML."""
+    blocks = [f"# {_escape(record.question)}", _escape(record.byline), f"**{_escape(record.headline)}**"]
+    for section in record.sections:
+        blocks += [f"## {section.title}", "\n".join(f"- {_escape(line)}" for line in section.lines)]
+    return "\n\n".join(filter(None, [*blocks, _escape(record.count)])) + "\n"
+
+
+# The headline
+
+
+def _write_byline(history: RoomHistory) -> str:
+    closing = history.current.verdict_episode if history.status == "closed" else None
+    config = history.get_config(history.current if closing else None)
+    proposal = config.proposal
+    verb, at = ("Closed", closing.occurred_at) if closing else ("Asked", proposal.asked_at)
+    day = at.astimezone(ZoneInfo(proposal.timezone))
+    return f"{verb} on {day.day} {day:%B %Y}. Participants: {config.format_names(proposal.participants or ['none'])}."
+
+
+def _write_headline(shown: Visibility) -> str:
+    history, result = shown.history, shown.round.verdict
+    if history.status == "draft":
+        return "This is a draft. Nobody has been asked yet."
+    if history.is_cancelled:
+        return "The room was cancelled."
+    if result is None:
+        wait = _describe_wait(get_turnout(history), history.last_count.verdict)
+        return f"The result is secret until the poll closes. {wait}" if history.is_secret else wait
+    if result.winner and not shown.publish_option(result.winner):
+        return "What led has been withdrawn, so the room counts again."
+    config, is_open = history.get_config(shown.round), history.status == "open"
+    headline = _state_lead(history, result) if is_open else _state_outcome(config.proposal, result)
+    if result.winner is None or (is_open and result.outcome == "tied"):
+        return headline
+    people = {each.person for each in history.debate.list_crossed(result.winner)}
+    if not people:
+        return headline
+    if not shown.shows_prose:
+        return f"This crosses a participant's red line. {headline}"
+    names = config.format_names(people)
+    crossed = f"{names}'s red line" if len(people) == 1 else f"the red lines of {names}"
+    return f"This crosses {crossed}. {headline}"
+
+
+def _state_outcome(asked: Proposal, result: Result) -> str:
+    if result.outcome == "all_vetoed" and not asked.shared_issues:
+        return "Nothing was decided: the work could not be shared out."
+    if result.winner is None:
+        return f"{_OUTCOMES[result.outcome]}."
+    status = "Best guess" if result.is_best_guess else _OUTCOMES[result.outcome]
+    if result.provisional:
+        status = "Provisional, and chosen at random after a tie" if result.outcome == "tied" else "Provisional"
+    if asked.plan and (_is_refusal(result.winner, asked) or result.outcome == "tied"):
+        return "The plan needs changes."
+    if asked.plan:
+        return "The plan is accepted." if status == "Decided" else f"{status}: the plan is accepted."
+    return f"{status}: {label_winner(result.winner, asked).removesuffix('.')}."
+
+
+def _state_lead(history: RoomHistory, result: Result, label: str = "") -> str:
+    """Say what leads in an open room, under another `label` if one is given, and what the room waits for."""
+    asked, winner = history.get_config().proposal, result.winner
+    if result.outcome == "failed":
+        return "The count failed, so nothing has changed. It will be tried again."
+    if winner is None or result.outcome == "tied":
+        lead = _WITHOUT_LEADER.get(result.outcome, "Nothing leads yet.")
+    elif not label and _is_refusal(winner, asked):
+        lead = "So far, the answer is no."
+    elif not label and (len(winner.parts) > 1 or asked.tasks):
+        lead = f"In the lead: {label_winner(winner, asked)}."
+    else:
+        lead = f"{_capitalise(label or winner.label)} leads."
+    return f"{lead} {_describe_wait(result.turnout, result)}"
+
+
+def _describe_wait(turnout: Turnout | None, result: Result | None) -> str:
+    awaited = result.waiting_for if result else None
+    if awaited == "llm":
+        return "Waiting for the LLM, which is unavailable."
+    if awaited == "text" and (turnout is None or turnout.is_complete):
+        return "Waiting until everybody's files and messages have been read."
+    if turnout is None:
+        return "The twins are still at work."
+    missing = (turnout.expected or 0) - turnout.answered
+    if missing <= 0:
+        return f"{turnout.describe()}." if turnout.answered else "Nobody has answered yet."
+    number = f"{missing} more" if turnout.answered else missing
+    return f"Waiting for {number} {'person' if missing == 1 else 'people'}."
+
+
+# The sections
+
+
+class _Writer:
+    """Words a published result. A sentence that does not apply is empty. While a tie is open, it has no `winner`."""
+
+    def __init__(self, shown: Visibility, result: PublicResult) -> None:
+        self._shown, self._history, self._result = shown, shown.history, result
+        self._config = shown.restrict_config(self._history.get_config(shown.round))
+        self._asked, self._is_open = self._config.proposal, self._history.status == "open"
+        self._tasks = shown.round.pool.tasks if shown.round.pool and result.outcome != "failed" else TaskReport()
+        visible = {each.id for each in shown.list_messages()}
+        self._messages = [each for each in self._history.debate.list_messages() if each.id in visible]
+        self.winner = None if self._is_open and result.outcome == "tied" else result.winner
+
+    def state_count(self) -> str:
+        """Return one line on the ballots, which says nothing of what a twin has rated."""
+        present, by_hand = self._result.certificate.present, len(self._shown.votes.voters)
+        if not present:
+            return ""
+        counted = "1 ballot was counted" if present == 1 else f"{present} ballots were counted"
+        if not self._shown.shows_votes:
+            return f"{counted}."
+        if by_hand >= present:
+            return f"{counted}, cast by hand."
+        return f"{counted}: {by_hand} cast by hand, the rest by twins." if by_hand else f"{counted}, cast by twins."
+
+    def write_sections(self) -> dict[SectionName, list[str]]:
+        """Return the sections that the mediator would write."""
+        winner, alternatives = self.winner, list(self._list_rejected())
+        if winner is None:
+            reasons = [self._explain_no_winner()]
+            return {"reasons": reasons, "alternatives": alternatives, "positions": self._quote(self._messages)}
+        proposing = [each for each in self._messages if each in _list_proposing(self._history, winner)]
+        crossed = {each.message: each.words for each in self._history.debate.list_crossed(winner)}
+        refusals = [each.replace(text=crossed[each.id]) for each in self._messages if crossed.get(each.id)]
+        others = [each for each in self._messages if each not in proposing and each.text != crossed.get(each.id)]
+        support = self._report_votes(winner, {"yes": "{} voted for {}.", "if_need_be": "{} can accept {} if need be."})
+        return {
+            "decision": list(self._state_decision(winner)),
+            "reasons": [self._explain_winner(winner), *support, *self._quote(proposing), *self._cite_context("met")],
+            "alternatives": alternatives,
+            "dissent": [*self._quote(refusals), *self._report_votes(winner, {"no": "{} did not vote for {}."})],
+            "positions": self._quote(others),
+        }
+
+    def list_open_points(self) -> Iterator[str]:
+        """Yield what keeps the room from a firm result, and then what to do about it."""
+        result, unused = self._result, ", ".join(map(quote_text, self._config.unused))
+        if result.llm_failure:
+            yield _LLM_FAILURES[result.llm_failure]
+        for reason, sentence in _PENDING.items():
+            if people := [each.person or "somebody" for each in result.pending if each.kind == reason]:
+                yield sentence.format(people=self._config.format_names(people), unused=unused)
+        yield from self._cite_context("unknown")
+        if result.best_guess and self.winner:
+            yield "Twins had to guess, and people's own answers could change the result."
+        if result.best_attended and not self.winner:
+            yield f"Best attended: {'; '.join(map(self._format_attendance, result.best_attended))}."
+        yield self._suggest_repair() or ("" if result.winner else self._suggest_next_step())
+        if self._history.list_late_removals():
+            yield "This result counted somebody who has since been removed. The organiser can reopen it to count again."
+
+    def list_notes(self, sealed: Result) -> Iterator[str]:
+        """Yield what the result does to earlier ones, and what the count assumed."""
+        config, asked = self._config, self._asked
+        yield self._compare_with_last_closing()
+        if not self._is_open:
+            yield from describe_effects(asked.project_context, sealed)
+        if config.discarded:
+            yield "Somebody was removed, and their answers and any vetoes were discarded."
+        if config.removed:  # the same words whether or not they had a veto
+            yield "Somebody was removed. What they had ruled out stays out, but new options are not checked for them."
+        yield from describe_ignored_dates(config)
+        yield from self._cite_context("not_applied")
+        yield from self._list_task_assumptions()
+        if self.winner:
+            twins_count = len(self._shown.votes.voters) < len(asked.participants) or bool(self._result.ruled_out)
+            yield describe_assumption(asked.issues, is_guessed=config.is_read_offline and twins_count)
+
+    def _state_decision(self, winner: Option) -> Iterator[str]:
+        asked, chosen = self._asked, {each.issue: each for each in winner.choices}
+        for issue in () if asked.plan else asked.shared_issues:
+            choice = chosen.get(issue.name)
+            label = choice.label if choice else "left open, because nobody proposed anything"
+            yield _capitalise(f"{issue.name}: {label}" if len(asked.issues) > 1 else label)
+            yield from (each.text for each in (choice.candidates if choice else ()))
+        optional = [each.label for each in self._result.members if each.status == "optional"]
+        yield _list_labels("Optional, for those who want it", optional)
+        for share in self._result.tasks:
+            tasks = [f"{x} ({dates.describe()})" if (dates := chosen[x].dates) else x for x in share.tasks]
+            hours = f" ({share.hours:g} h)" if share.hours else ""
+            yield f"{share.name}{hours}: {'; '.join(tasks)}" if tasks else ""
+
+    def _explain_winner(self, winner: Option) -> str:
+        result, asked = self._result, self._asked
+        if result.accepted:
+            offer = self._format_attendance(result.accepted)
+            return f"No time suits everybody, so the organiser accepted the best attended: {offer}."
+        if result.outcome == "tied":
+            return "The ballots do not separate the best options."
+        if winner.wording:
+            return "The mediator proposed it, and most ballots accept it."
+        if asked.plan:
+            return "The plan was counted item by item. Its review has the findings."
+        if asked.counting_note:
+            return asked.counting_note
+        barred = {each.option for each in self._shown.list_totals() if each.ruled_out} | {winner.id}
+        ineligible = {(each.issue, each.id) for each in result.ineligible}
+        rivals = [x for x in self._shown.options if x.is_choice and x.id not in barred]
+        if _is_refusal(winner, asked) and not result.ruled_out and not self._cite_context("violated"):
+            return "" if any(x.reason == "past" for x in result.ineligible) else "There is no majority for it."
+        if all(ineligible & {("", each.id), *each.parts} for each in rivals):
+            return "It is the only option that nobody ruled out." if result.ruled_out and not rivals else ""
+        if all(_is_refusal(each, asked) for each in rivals):
+            return "On balance, the ballots are for it."
+        return _PLAIN_RULES.get(self._config.rule) or describe_win(self._config.rule)
+
+    def _explain_no_winner(self) -> str:
+        result, pool = self._result, self._shown.round.pool
+        if result.outcome == "incomplete" and pool and not (pool.exact or pool.options):
+            return "The search reached its limit before it found a plan. There may still be one."
+        if result.outcome == "all_vetoed" and self._tasks.shortfall:
+            return self._tasks.shortfall.bottleneck
+        if result.outcome == "no_quorum" and result.certificate.absences:
+            return f"No twin answered for {self._config.format_names(x.person for x in result.certificate.absences)}."
+        return ""
+
+    def _report_votes(self, winner: Option, sentences: Mapping[str, str]) -> list[str]:
+        """Name who gave each of these answers by hand. A vote on a listed option is none on the mediator's wording."""
+        votes, parts = self._shown.votes, [] if winner.wording else self._asked.list_parts(winner)
+        rows = [("it", votes.collect_whole_scores(winner))]
+        for issue, candidate in parts:
+            rows.append((self._name_part(issue, candidate), votes.collect_scores(issue, candidate)))
+        subjects = defaultdict[tuple[str, str], list[str]](list)
+        for answer, sentence in sentences.items():
+            for subject, scores in rows:
+                if people := [person for person, score in scores.items() if find_answer(score) == answer]:
+                    subjects[sentence, self._config.format_names(people)].append(subject)
+        lines = [sentence.format(names, _join(listed)) for (sentence, names), listed in subjects.items()]
+        return lines if len(lines) <= _MAX_LISTED else [*lines[:_MAX_LISTED], "The room shows all votes cast by hand."]
+
+    def _name_part(self, issue: Issue, candidate: Candidate) -> str:
+        label = issue.describe_choice(issue.choose(candidate))
+        if issue in self._asked.lists:
+            return label
+        needs_subject = len(self._asked.issues) > 1 and issue not in self._asked.tasks
+        return quote_text(f"{issue.name}: {label}" if needs_subject else label)
+
+    def _list_rejected(self) -> Iterator[str]:
+        """Name each option that could not win once, under the first reason that applies."""
+        result = self._result
+        reasons = {
+            "Over budget": [each.label for each in self._asked.list_over_budget()],
+            "Already past": [each.label for each in result.ineligible if each.reason == "past"],
+            "Not possible for somebody": [] if result.accepted or self._asked.plan else result.ruled_out,
+            "Refused on most ballots": [each.label for each in result.ineligible if each.reason == "refused"],
+        }
+        named = {each.label for each in result.members if each.status != "out"}
+        for reason, labels in reasons.items():
+            yield _list_labels(reason, [f"“{x}”" if x == "yes" else x for x in labels if x not in named])
+            named.update(labels)
+        yield from self._cite_context("violated")
+
+    def _suggest_repair(self) -> str:
+        """Say what to do about a count that lacked an answer of the LLM or of a twin."""
+        result, gaps = self._result, {each.kind for each in self._result.pending}
+        if result.llm_failure == "unavailable" and self._is_open:
+            return "People can vote meanwhile. The room counts again by itself when the LLM is back."
+        if self._is_open:
+            return "People can vote themselves." if result.outcome == "incomplete" and gaps else ""
+        if result.llm_failure or gaps & {"import", "absent", "unrated", "unread"}:
+            return "The organiser can reopen the room to count again."
+        return ""
+
+    def _suggest_next_step(self) -> str:
+        if self._result.best_attended:
+            which = "it" if len(self._result.best_attended) == 1 else "one of these"
+            return f"The organiser can accept {which}, or offer other times. Nobody who cannot come will be booked."
+        match self._result.outcome:
+            case "no_opinion" | "no_quorum" if not self._is_open:
+                is_final = self._config.wait_for_people
+                return "The organiser can reopen the poll." if is_final else "A vote or an answer will reopen the room."
+            case "no_candidates" if self._asked.open_issues:
+                return "Anybody in the room can suggest an option on their ballot."
+            case "incomplete" if self._asked.is_left_to_solver:
+                return "The organiser can allow more time, or plan fewer tasks at once."
+            case "all_vetoed" if self._asked.tasks:
+                return _suggest_fit(self._tasks.shortfall) or "The organiser can drop a task, or add somebody."
+            case "no_candidates" | "all_vetoed" | "none_acceptable":
+                return "The organiser can offer other options."
+            case "failed" if not self._is_open:
+                return "See the server log, or ask again with fewer issues or options."
+            case _:
+                return ""
+
+    def _compare_with_last_closing(self) -> str:
+        earlier = [each for each in self._history.closings if self._is_open or each is not self._shown.round]
+        before = earlier[-1].verdict.winner if earlier and earlier[-1].verdict else None
+        if before is None:
+            return ""
+        label = label_winner(before, self._history.get_config(earlier[-1]).proposal)
+        if self._is_open:
+            return f"The room was reopened. Its earlier result holds until it closes again: {label}."
+        dates = [each.dates for each in before.choices]
+        if self.winner and self.winner.id == before.id and [each.dates for each in self.winner.choices] == dates:
+            return "The room was counted again, and the result is unchanged."
+        return f"The room was counted again. This replaces its earlier result: {label}."
+
+    def _list_task_assumptions(self) -> Iterator[str]:
+        if self._tasks.assumed:
+            yield f"Where no working hours are known, {FULL_DAY_HOURS:g} h a working day were assumed."
+        unmeasured = [quote_text(task.name) for task in self._asked.tasks if not (task.hours or task.is_fixed)]
+        if self._asked.period and unmeasured:
+            yield f"No hours were given for {_join(unmeasured)}, so {ASSUMED_TASK_HOURS:g} h a task was assumed."
+        if self._asked.lacks_period and self.winner:
+            yield f"The tasks have an order, but no dates. {PERIOD_QUESTION}"
+
+    def _format_attendance(self, attendance: PublicAttendance) -> str:
+        if not attendance.cannot_come:
+            return f"{attendance.label} (not everybody can come)"
+        others = ", among others" if attendance.misses_others else ""
+        return f"{attendance.label} (without {self._config.format_names(attendance.cannot_come)}{others})"
+
+    def _cite_context(self, status: ContextStatus) -> list[str]:
+        return describe_checks(each for each in self._result.context if each.status == status)[:_MAX_LISTED]
+
+    def _quote(self, messages: list[Message]) -> list[str]:
+        lines = []
+        for message in messages[:_MAX_LISTED]:
+            name, text = self._config.format_names([message.person]), " ".join(message.text.split())
+            if len(text) > _MAX_QUOTE_LENGTH:
+                text = f"{text[:_MAX_QUOTE_LENGTH].rsplit(' ', 1)[0]}…"
+            speaker = f"{name}'s twin" if message.by_twin else name
+            lines.append(f"{speaker} wrote {quote_text(text)}")
+        return [*lines, "The room has the whole conversation."] if len(messages) > len(lines) else lines
+
+
+def _suggest_fit(shortfall: Shortfall | None) -> str:
+    if shortfall is None:
+        return ""
+    if shortfall.lacks_period:
+        return PERIOD_QUESTION
+    changes, who = list(shortfall.changes), "one particular person" if len(shortfall.helpers) == 1 else "everybody"
+    if shortfall.extra_hours:
+        changes.insert(0, f"{who} had {shortfall.extra_hours} h more in all")
+    return f"The tasks would fit if {'; or if '.join(changes)}." if changes else ""
+
+
+def _list_proposing(history: RoomHistory, option: Option) -> list[Message]:
+    """Return the posted messages, hidden or not, that put a part of an option forward."""
+    labels = {each.label.casefold() for choice in option.choices for each in choice.candidates}
+    found = []
+    for posted in history.debate.messages:
+        if any(each.label.casefold() in labels for added in posted.content.proposed.values() for each in added):
+            found.append(posted.content)
+    return found
+
+
+def _is_refusal(option: Option, asked: Proposal) -> bool:
+    parts = asked.list_parts(option)
+    return bool(parts) and all(issue.declines(candidate) for issue, candidate in parts)
+
+
+def _list_labels(heading: str, labels: list[str]) -> str:
+    return f"{heading}: {_join(labels)}." if labels else ""
+
+
+def _join(items: Iterable[str]) -> str:
+    """Join one or more items, and only count the end of a long list: "a, b, c and 2 more"."""
+    *others, last = dict.fromkeys(items)
+    if len(others) > _MAX_LISTED:
+        others, last = others[:_MAX_LISTED], f"{len(others) + 1 - _MAX_LISTED} more"
+    return f"{', '.join(others)} and {last}" if others else last
+
+
+def _capitalise(label: str) -> str:
+    """Return a label as it begins a sentence. "iPad" keeps its spelling."""
+    return label[0].upper() + label[1:] if label.partition(" ")[0].islower() else label
+
+
+def _escape(text: str) -> str:
+    """Put text on one line, and disarm its inline markup and any list marker at its start."""
+    line = " ".join(text.split())
+    line = "".join(each for each in line if each >= " ").translate(_ESCAPES)  # a terminal would obey control characters
+    rest = line.lstrip(digits)
+    if line.startswith(("-", "+")) or rest.startswith((". ", ") ")):
+        return f"{line.removesuffix(rest)}\\{rest}"
+    return line
