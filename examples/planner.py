@@ -185,11 +185,11 @@ async def schedule(title: str, members: list[str], planner: PlanningAgent, team:
     """Get owners and dates. If the work does not fit even after a correction, the team chooses what gives way."""
     work = await planner.write(Work, SPLIT)
     room = await assign(title, work, members, team)
-    if not room["verdict"]["summary"]["timeline"]:
+    if not room["verdict"]["timeline"]:
         corrected = await planner.write(Work, RESPLIT, result=summarise(room))
         if corrected != work:
             room = await assign(title, corrected, members, team)
-    timeline = room["verdict"]["summary"]["timeline"]
+    timeline = room["verdict"]["timeline"]
     if timeline:
         show("Timeline", ["{start} to {end}  {name}: {task} ({hours:g} h)".format(**x) for x in timeline])
     if not timeline or room["verdict"]["provisional"]:
@@ -210,9 +210,12 @@ async def assign(title: str, work: Work, members: list[str], team: Team) -> Json
 
 
 def summarise(room: Json) -> list[str]:
-    """Return a room's result, its reasons and what is still to do."""
-    summary = room["verdict"]["summary"]
-    return list(filter(None, [summary["decision"], summary["wording"], *summary["why"], summary["next_step"]]))
+    """Return a room's record as lines."""
+    record = room["record"]
+    lines = [record["headline"], record["count"]]
+    for section in record["sections"]:
+        lines += [f"{section['title']}:", *(f"- {line}" for line in section["lines"])]
+    return list(filter(None, lines))
 
 
 def show(heading: str, lines: list[str]) -> None:

@@ -6,7 +6,6 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Annotated, Literal
 
-from rich.table import Table
 from typer import Argument, Option, Typer
 
 from serving.cli.console import (
@@ -23,7 +22,6 @@ from serving.cli.console import (
 
 if TYPE_CHECKING:
     from parley.client import Client, models
-    from parley.public.verdicts import VerdictSummary
 
 _PANEL = "Twins and decisions"
 _PROGRESS_INTERVAL_S = 5
@@ -180,31 +178,13 @@ def _wait_for_count(client: "Client", room_id: str) -> "models.RoomState":
     return room
 
 
-def _describe_room(room: "models.RoomState") -> Iterator[str | Table]:
-    """Yield the result with its reasons, and what is still open."""
-    if (verdict := room.verdict) is None:
-        yield room.headline
-    else:
-        summary = verdict.summary
-        yield from filter(None, (summary.decision, summary.wording))
-        yield from _describe_tasks(summary)
-        yield from filter(None, (summary.works_for, *summary.why, summary.next_step, summary.assumption))
-        if verdict.provisional or (verdict.best_guess and room.closed_by == "twins"):
-            yield from (f"Open question: {each}" for each in verdict.open_questions)
+def _describe_room(room: "models.RoomState") -> Iterator[str]:
+    """Yield the room's record, the decisions that it touches, and its deadline."""
+    yield from filter(None, (room.record.headline, room.record.count))
+    for section in room.record.sections:
+        yield f"\n{section.title}"
+        yield from (f"- {line}" for line in section.lines)
     for warning in room.understanding.decisions:
         yield warning.text
     if room.closes_at:
         yield f"The room is open until {room.closes_at.astimezone():%Y-%m-%d %H:%M %Z}."
-
-
-def _describe_tasks(summary: "VerdictSummary") -> Iterator[Table]:
-    """Yield a table of who does which task, if the room split any."""
-    rows = list[tuple[object, ...]]()
-    if summary.timeline:
-        for task in summary.timeline:
-            rows.append((task.task, task.name, f"{task.hours:g}" if task.hours else "", task.start, task.end))
-        yield build_table(("Task", "Owner", "Hours", "From", "To"), rows)
-    elif summary.tasks:
-        for share in summary.tasks:
-            rows.append((share.name, "\n".join(share.tasks) or "-", f"{share.hours:g}" if share.hours else ""))
-        yield build_table(("Person", "Tasks", "Hours"), rows)

@@ -11,7 +11,8 @@ from starlette.requests import Request
 from starlette.types import Receive, Scope, Send
 
 from parley.errors import RequestError, TwinError
-from serving.integrations.operations import INSTRUCTIONS, OPERATIONS, OperationCall, get_operation
+from serving.integrations.agent_operation import OperationCall
+from serving.integrations.operations import INSTRUCTIONS, OPERATIONS, get_operation
 from serving.schemas.problems import Problem
 
 log = logging.getLogger(__name__)
@@ -43,7 +44,7 @@ async def _call_tool(context: ServerRequestContext[Any], params: CallToolRequest
     call = OperationCall(request.scope["replica"], request.scope["access"])
     try:
         operation = get_operation(params.name)
-        result = await operation.function(operation.parse_arguments(params.arguments or {}), call)
+        result = await operation.run(operation.parse_arguments(params.arguments or {}), call)
     except (RequestError, TwinError) as error:
         return CallToolResult(content=[TextContent(text=Problem.from_error(error).summary)], is_error=True)
     except Exception:  # The SDK would send its message to the caller.

@@ -7,7 +7,8 @@ from typing import Any
 from a2a.server.request_handlers.response_helpers import agent_card_to_dict
 from a2a.types import AgentCapabilities, AgentCard, AgentInterface, AgentSkill
 
-from serving.integrations.operations import INSTRUCTIONS, OPERATIONS, AgentOperation
+from serving.integrations.agent_operation import AgentOperation
+from serving.integrations.operations import INSTRUCTIONS, OPERATIONS
 
 _MEDIA_TYPES = ("application/json", "text/plain")
 _USAGE = (

@@ -17,7 +17,7 @@ from parley.errors import RequestError, TwinError
 from serving.auth.access import Access
 from serving.integrations.a2a.messages import handle_message
 from serving.integrations.a2a.tasks import OPEN_STATES, list_tasks, load_task
-from serving.integrations.operations import OperationCall
+from serving.integrations.agent_operation import OperationCall
 from serving.replica import Replica
 from serving.schemas.problems import Problem
 from serving.services.room_submissions import cancel_room
@@ -103,7 +103,7 @@ class _Handler(RequestHandler):
         with _convert_errors():
             task = await load_task(params.id, self._call)
             if task.status.state not in (*OPEN_STATES, types.TaskState.TASK_STATE_CANCELED):
-                raise errors.TaskNotCancelableError("The task has ended. The skill cancel_room withdraws its verdict.")
+                raise errors.TaskNotCancelableError("The task has ended. The skill cancel_room withdraws its result.")
             await cancel_room(self._call.replica, self._call.access, task.id)
             return await self._wait(task.id)
 

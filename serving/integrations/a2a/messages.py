@@ -15,7 +15,8 @@ from a2a.utils.errors import ContentTypeNotSupportedError, InvalidParamsError, U
 
 from parley.identity import derive_id
 from serving.integrations.a2a.tasks import OPEN_STATES, load_task
-from serving.integrations.operations import OperationCall, get_operation
+from serving.integrations.agent_operation import OperationCall
+from serving.integrations.operations import get_operation
 from serving.services.projects import list_accessible_projects
 from serving.services.rooms import get_room
 
@@ -34,14 +35,14 @@ async def handle_message(message: Message, call: OperationCall) -> Task | Messag
     operation, call = get_operation(skill), replace(call, key=key)
     arguments = operation.parse_arguments(values)
     if operation.effect == "reads" or skill == "ask_twin":  # a twin repeats its stored answer
-        return _reply(message, key, (await operation.function(arguments, call)).model_dump(mode="json"))
+        return _reply(message, key, (await operation.run(arguments, call)).model_dump(mode="json"))
     receipts = call.replica.receipts
     receipt = await receipts.claim(key, _hash_content(message))
     if receipt.done:
         return await load_task(receipt.task, call) if receipt.task else _reply(message, key, {"repeated": True})
     if message.task_id and (await load_task(message.task_id, call)).status.state not in OPEN_STATES:
         raise UnsupportedOperationError("The task has ended. Leave out `taskId`, and name it in `referenceTaskIds`.")
-    result = (await operation.function(arguments, call)).model_dump(mode="json")
+    result = (await operation.run(arguments, call)).model_dump(mode="json")
     task, context = (result["room_id"], message.context_id) if skill in _STARTS_TASK else (message.task_id, "")
     await receipts.complete(key, task, context)
     return await load_task(task, call) if task else _reply(message, key, result)

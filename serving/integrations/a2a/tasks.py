@@ -7,9 +7,11 @@ from a2a.types import Artifact, ListTasksRequest, ListTasksResponse, Message, Ro
 from a2a.utils.errors import InvalidParamsError, TaskNotFoundError
 from a2a.utils.task import validate_page_size
 
+from negotiation.record import format_markdown
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, derive_id
-from serving.integrations.operations import OperationCall, build_room_report
+from serving.integrations.agent_operation import OperationCall
+from serving.integrations.operations import build_room_report
 from serving.schemas.rooms import RoomState
 from serving.services.projects import list_accessible_projects
 from serving.services.room_views import view_project_rooms
@@ -98,14 +100,6 @@ async def _build_task(state: RoomState, call: OperationCall) -> Task:
 
 
 def _describe_result(state: RoomState) -> str:
-    """Put the result into words, for agents that read only text."""
-    if state.status == "open":
-        return "The room has been reopened, so its result may change."
-    lines = state.verdict.summary.lines if state.verdict else [state.headline]
-    if state.winner and state.winner not in lines[0]:  # a headline only counts the tasks of a split
-        lines.insert(1, state.winner)
-    if review := state.review:
-        lines = [f"Status: {review.status}. {review.explanation}"]
-        lines += (f"{each.person}: {each.response}" for each in review.responses)
-        lines += review.report
-    return "\n".join(lines)
+    """Return the record, and any findings on a plan, for agents that read only text."""
+    findings = state.review.report if state.review else ()
+    return "\n".join([format_markdown(state.record), *findings])
