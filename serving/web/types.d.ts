@@ -25,7 +25,6 @@ declare global {
   interface Room extends Api.RoomState {
     me: Session;
     isParticipant: boolean;
-    action?: Api.ActionOut;
     fingerprint: string;
     name: (uid: string) => string;
   }

@@ -1,103 +1,113 @@
-// A live conversation with a comment box. It knows nothing of rooms or projects.
+// A live conversation with a box to write in. It knows nothing of rooms or projects.
 
 import { h, redraw } from "../lib/dom.js";
-import { actions, field, form, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
-import { offerEntryEdits } from "./entries.js";
-import { describeReply, renderRemark } from "./remark.js";
+import { formatTime } from "../lib/format.js";
+import { actions, avatar, button, field, form, hue, openFormDialog, quietButton } from "../lib/widgets.js";
 
 const MAX_LENGTH = 4000;
 
 /**
+ * @typedef {Api.PublicMessage & { at?: string }} Message
+ *
  * @typedef {object} Channel Where the reader's words go.
  * @property {string} noun What they are called, such as "comment".
  * @property {string} notice Who will read them.
- * @property {string} withdrawal What withdrawing them does.
- * @property {(remark: Api.Remark) => Child} [renderActions] Further controls on a remark.
- * @property {(body: Api.CommentIn) => Promise<unknown>} post
- * @property {(remark: string, text: string) => Promise<unknown>} correct
- * @property {(remark: string) => Promise<unknown>} withdraw
- *
- * @typedef {object} Line A remark, with a tag on it and the dividers after it.
- * @property {Api.Remark} remark
- * @property {TagStyle} [status]
- * @property {{ remark: Api.Remark, status?: TagStyle }[]} [facts] The remarks that are `part_of` it.
- * @property {string[]} [dividers]
- * @property {string} [at] When it was said.
+ * @property {(body: Api.MessageIn) => Promise<unknown>} post
+ * @property {(message: Message) => Child} renderActions The controls on a message, apart from "Reply".
  */
 
 /**
- * Return the `log`, the `composer` and `show()`. A remark is redrawn only if it changes, and the composer never.
- * @param {Session} me @param {Channel} channel
+ * Return the `log`, the `composer` and `show()`. A message is redrawn only if it changes, and the composer never.
+ * @param {Channel} channel
  */
-export function createConversation(me, channel) {
-  const log = h(".stack.remarks", { role: "log", "aria-label": "Conversation" });
+export function createConversation(channel) {
+  const log = h(".stack", { role: "log", "aria-label": "Conversation" });
   const composer = createComposer(channel);
   /** @type {Map<string, HTMLElement>} */
   const rows = new Map();
 
-  /** @param {Api.Remark} remark @param {boolean} mayWrite */
-  const renderControls = (remark, mayWrite) => [
-    mayWrite && !remark.is_yours && quietButton("Reply", () => composer.replyTo(remark)),
-    mayWrite && remark.is_yours && remark.author && quietButton("Correct", () => correct(me, remark, channel)),
-    remark.is_yours && quietButton("Withdraw", () => withdraw(me, remark, channel)),
-    channel.renderActions?.(remark),
-  ];
-
-  /** @param {Line[]} lines @param {string[]} people In the order of their colours. @param {boolean} mayWrite */
-  const show = (lines, people, mayWrite) => {
-    const remarks = new Map(
-      lines.flatMap((line) => [line, ...(line.facts ?? [])]).map(({ remark }) => [remark.id, remark]),
-    );
+  /** @param {Message[]} messages @param {string[]} people In the order of their colours. @param {boolean} mayWrite */
+  const show = (messages, people, mayWrite) => {
+    const byId = new Map(messages.map((message) => [message.id, message]));
     for (const [id, row] of rows) {
-      if (remarks.has(id) && !remarks.get(id).part_of) continue;
+      if (byId.has(id)) continue;
       row.remove();
       rows.delete(id);
     }
-    for (const [position, line] of lines.entries()) {
-      const { id, author, replies_to } = line.remark;
-      const [index, answered] = [people.indexOf(author), replies_to.map((each) => remarks.get(each))];
-      if (!rows.has(id)) rows.set(id, h(".stack"));
-      const row = rows.get(id);
-      row.classList.toggle("continued", continuesTurn(lines[position - 1], line));
-      if (log.children[position] !== row) log.insertBefore(row, log.children[position] ?? null);
-      redraw(row, [line, index, answered, mayWrite], () => [
-        renderRemark(line, { index, answered }, (remark) => renderControls(remark, mayWrite)),
-        line.dividers?.map((text) => h("p.divider", text)),
-      ]);
+    for (const [place, message] of messages.entries()) {
+      if (!rows.has(message.id)) rows.set(message.id, h("div"));
+      const [row, colour, answered] = [
+        rows.get(message.id),
+        people.indexOf(message.author),
+        byId.get(message.replies_to),
+      ];
+      if (log.children[place] !== row) log.insertBefore(row, log.children[place] ?? null);
+      redraw(row, [message, colour, answered, mayWrite], () => {
+        const reply = mayWrite && !message.is_yours && quietButton("Reply", () => composer.replyTo(message));
+        return renderMessage(message, colour, answered, actions(reply, channel.renderActions(message)));
+      });
     }
     composer.element.hidden = !mayWrite;
-    composer.refresh(remarks);
+    composer.refresh(byId);
   };
   return { log, composer: composer.element, show };
 }
 
-/**
- * The quotes of one twin share a bubble.
- * @param {Line | undefined} before @param {Line} line
- */
-function continuesTurn(before, { remark }) {
-  if (!before || before.dividers?.length || !remark.author) return false;
-  return [before.remark, remark].every(
-    (each) => each.voice === "twin" && !each.text && each.author === remark.author && !each.is_withdrawn,
+/** @param {Message} message @param {number} colour @param {Message | undefined} answered @param {Child} controls */
+function renderMessage({ id, label, voice, kind, text, at, replies_to, is_withdrawn }, colour, answered, controls) {
+  const origin = at ? formatTime(at) : kind;
+  return h(
+    "article.said",
+    {
+      id: `message-${id}`,
+      class: `${is_withdrawn ? "withdrawn" : `by-${voice}`} ${hue(colour)}`,
+      tabindex: -1,
+      "aria-label": label,
+    },
+    avatar(label, colour),
+    h(
+      ".speech",
+      h("header", h("b", label), h("small", is_withdrawn ? "withdrawn" : origin), !is_withdrawn && controls),
+      replies_to && renderReference(answered),
+      text && h("p", { dir: "auto" }, text),
+    ),
   );
 }
 
-/** @param {string} text */
-const textBox = (text = "") =>
-  h("textarea", { name: "text", rows: 3, maxlength: MAX_LENGTH, required: true, dir: "auto" }, text);
+/** @param {Message} answered */
+const describeReply = ({ label, text }) => `Replying to ${label} · ${text || "withdrawn"}`;
+
+/** @param {Message} [answered] Missing if it is not loaded, or was replaced. */
+function renderReference(answered) {
+  if (!answered) return h("span.reference", "Replying to an earlier message");
+  const reveal = () => document.getElementById(`message-${answered.id}`).focus();
+  return button(describeReply(answered), reveal, { class: "reference" });
+}
+
+/** @param {string} text @param {Attributes} attributes */
+export const textBox = (text = "", attributes = {}) =>
+  h("textarea", { name: "text", rows: 3, maxlength: MAX_LENGTH, required: true, dir: "auto", ...attributes }, text);
+
+/** @param {string} noun @param {string} consequence @param {Action} withdraw */
+export function withdrawButton(noun, consequence, withdraw) {
+  const confirm = actions(h("button.primary.bad", `Withdraw ${noun}`));
+  return quietButton("Withdraw", () =>
+    openFormDialog(`Withdraw this ${noun}?`, withdraw, h("p", consequence), confirm),
+  );
+}
 
 /** @param {Channel} channel */
 function createComposer(channel) {
   const [box, reference] = [textBox(), h(".replying")];
-  /** @type {Api.Remark} */
+  /** @type {Message} */
   let answered;
-  /** @param {Api.Remark} [remark] */
-  const setAnswered = (remark) => {
-    answered = remark;
+  /** @param {Message} [message] */
+  const setAnswered = (message) => {
+    answered = message;
     redraw(
       reference,
-      remark,
-      () => remark && [h("span.reference", describeReply(remark)), quietButton("Cancel reply", () => setAnswered())],
+      message,
+      () => message && [h("span.reference", describeReply(message)), quietButton("Cancel reply", () => setAnswered())],
     );
   };
   const send = async () => {
@@ -106,13 +116,13 @@ function createComposer(channel) {
     if (box.value === text) box.value = "";
     setAnswered();
   };
-  /** @param {Api.Remark} remark */
-  const replyTo = (remark) => {
-    setAnswered(remark);
+  /** @param {Message} message */
+  const replyTo = (message) => {
+    setAnswered(message);
     box.focus();
   };
-  /** @param {Map<string, Api.Remark>} remarks */
-  const refresh = (remarks) => setAnswered(remarks.get(answered?.id));
+  /** @param {Map<string, Message>} messages */
+  const refresh = (messages) => setAnswered(messages.get(answered?.id));
   const element = form(
     send,
     reference,
@@ -120,35 +130,4 @@ function createComposer(channel) {
     actions(h("button", `Post ${channel.noun}`)),
   );
   return { element, replyTo, refresh };
-}
-
-/** @param {Session} me @param {Api.Remark} remark @param {Channel} channel */
-function correct(me, remark, channel) {
-  const isTwin = remark.voice === "twin";
-  /** @param {Fields} data */
-  const save = async (data) => {
-    await channel.correct(remark.id, data.get("text"));
-    await offerEntryEdits(me, remark.sources);
-  };
-  openFormDialog(
-    isTwin ? "Correct your twin" : `Correct your ${channel.noun}`,
-    save,
-    h("p", "The remark is withdrawn, and your words are posted instead."),
-    field("What you want to say", textBox(remark.text || remark.quotes.join(" ")), channel.notice),
-    submitButton("Post correction"),
-  );
-}
-
-/** @param {Session} me @param {Api.Remark} remark @param {Channel} channel */
-function withdraw(me, remark, channel) {
-  const save = async () => {
-    await channel.withdraw(remark.id);
-    await offerEntryEdits(me, remark.sources);
-  };
-  openFormDialog(
-    "Withdraw this remark?",
-    save,
-    h("p", channel.withdrawal),
-    actions(h("button.primary.bad", "Withdraw remark")),
-  );
 }

@@ -37,8 +37,9 @@ export function renderScannableLink(label, { url, qr_code }, ...buttons) {
 /**
  * The link to a project or, with `room`, to one of its rooms. `subject` accompanies it in messages.
  * @param {Session} me @param {string} project @param {string} subject @param {string} room
+ * @param {string} warning What creating it does besides.
  */
-export function renderInvitationLink(me, project, subject, room = null) {
+export function renderInvitationLink(me, project, subject, room = null, warning = "") {
   const element = h(".stack");
   /** @param {string} link */
   const revoke = (link) =>
@@ -86,6 +87,7 @@ export function renderInvitationLink(me, project, subject, room = null) {
           h("code", "parley serve --share"),
           ". You keep your twin and your rooms.",
         ),
+      !link && warning && h("p", warning),
       link
         ? renderLink(link)
         : actions(

@@ -1,30 +1,43 @@
 // A project's live conversation.
 
-import { createConversation } from "../conversation/conversation.js";
+import { createConversation, textBox, withdrawButton } from "../conversation/conversation.js";
 import { del, get, path, post, put, streamEvents } from "../lib/api.js";
 import { h, navigate, sleep } from "../lib/dom.js";
 import { formatDate } from "../lib/format.js";
 import { field, openFormDialog, quietButton, submitButton } from "../lib/widgets.js";
 
 const RECONNECT_MS = 2000;
+const NOTICE =
+  "All members and planners see it. Your twin learns from it, and may use it in this project’s rooms and briefs.";
+const WITHDRAWAL =
+  "It disappears for everybody. Your twin forgets what it learned from it, including any hard limit. Questions and decisions that came from it stay.";
 
 /** @param {ViewContext} context @param {string[]} members In the order of their colours. */
 export async function renderMessages({ me, id, signal }, members) {
   let page = await get("/projects/{id}/messages", { id });
   /** @type {Map<string, Api.ProjectMessage>} */
   const known = new Map();
-  const { log, composer, show } = createConversation(me, {
+  /** @param {Api.PublicMessage} own */
+  const renderOwnActions = ({ id: message, text }) => {
+    /** @param {Fields} data */
+    const save = (data) =>
+      put("/projects/{id}/messages/{message}", { id, message, body: { text: data.get("text") } }).then(showOwn);
+    const words = field("What you want to say instead", textBox(text), NOTICE);
+    return [
+      quietButton("Correct", () =>
+        openFormDialog("Correct your message", save, words, submitButton("Post correction")),
+      ),
+      withdrawButton("message", WITHDRAWAL, () => del("/projects/{id}/messages/{message}", { id, message })),
+    ];
+  };
+  const { log, composer, show } = createConversation({
     noun: "message",
-    notice:
-      "All members and planners see it. Your twin learns from it, and may quote it in this project’s rooms and briefs.",
-    withdrawal:
-      "It disappears for everybody. Your twin forgets what it learned from it, including any hard limit. Questions and decisions that came from it stay.",
+    notice: NOTICE,
     post: (body) => post("/projects/{id}/messages", { id, body: { ...body, person: me.uid } }).then(showOwn),
-    correct: (message, text) => put("/projects/{id}/messages/{message}", { id, message, body: { text } }).then(showOwn),
-    withdraw: (message) => del("/projects/{id}/messages/{message}", { id, message }),
-    renderActions: (remark) => [
-      quietButton("Put to a vote", () => raiseQuestion(id, remark, known.get(remark.replies_to[0]))),
-      known.get(remark.id).rooms.map((room) => h("a.button.quiet", { href: path`#/rooms/${room}` }, "Open the vote")),
+    renderActions: (message) => [
+      message.is_yours && renderOwnActions(message),
+      quietButton("Put to a vote", () => raiseQuestion(id, message, known.get(message.replies_to))),
+      known.get(message.id).rooms.map((room) => h("a.button.quiet", { href: path`#/rooms/${room}` }, "Open the vote")),
     ],
   });
   const earlier = quietButton("Earlier messages", async () => {
@@ -40,8 +53,7 @@ export async function renderMessages({ me, id, signal }, members) {
       if (each.number >= oldest) known.set(each.id, { ...each, is_yours: each.author === me.uid });
     }
     const ordered = [...known.values()].sort((a, b) => a.number - b.number);
-    const lines = ordered.map((remark) => ({ remark, at: remark.at }));
-    show(lines, members, true);
+    show(ordered, members, true);
     earlier.hidden = !page.older;
     history.hidden = !known.size;
   };
@@ -78,7 +90,7 @@ async function follow(id, position, add, signal) {
   }
 }
 
-/** @param {string} id @param {Api.Remark} message @param {Api.Remark} [answered] */
+/** @param {string} id @param {Api.PublicMessage} message @param {Api.PublicMessage} [answered] */
 function raiseQuestion(id, message, answered) {
   /** @param {Fields} data */
   const ask = async (data) => {

@@ -135,6 +135,7 @@ function renderPreview({ me, question, project: existing, names, guests, isListe
   const project = existing || `${slugify(title) || "project"}-${randomId(4)}`;
   const attempt = randomId(); // A retry finds the same room.
   const others = Object.keys(names).filter((uid) => uid !== me.uid);
+  const sharesLink = !others.length && me.may_invite;
   const editor = createIssueEditor(understanding, { question, zone: preview.timezone, now: preview.asked_at });
   /** @param {Fields} data */
   const ask = async (data) => {
@@ -142,6 +143,7 @@ function renderPreview({ me, question, project: existing, names, guests, isListe
     const request = {
       project,
       question,
+      admits_guests: sharesLink,
       topics: readTopics(data, understanding.topics),
       ...readTerms(data, Object.keys(names)),
     };
@@ -150,7 +152,7 @@ function renderPreview({ me, question, project: existing, names, guests, isListe
       request.issues = editor.read().map((issue) => applyTerms(issue, request.participants, data.has("abstention")));
     if (!existing) await put("/projects/{id}", { id: project, body: { title: data.get("title"), members: [me.uid] } });
     const room = await openRoom(request, understanding.unused, attempt);
-    if (!others.length && me.may_invite) await post("/projects/{id}/links", { id: project, body: { room } });
+    if (sharesLink) await post("/projects/{id}/links", { id: project, body: { room } });
     navigate(path`#/rooms/${room}`);
   };
   const groupName = input("title", { required: true, maxlength: 200, value: title || `${me.name}’s group` });

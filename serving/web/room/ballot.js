@@ -4,9 +4,9 @@ import { Problem } from "../lib/api.js";
 import { h, randomId, redraw } from "../lib/dom.js";
 import { field, input } from "../lib/widgets.js";
 import { capitalise } from "../lib/format.js";
-import { describeOption, isLong, renderMarks } from "./marks.js";
+import { RATINGS, describeOption, isLong, renderMarks } from "./marks.js";
 
-/** @typedef {Pick<Api.OwnBallot, "sections" | "version" | "secret" | "notice">} Paper */
+/** @typedef {Pick<Api.OwnBallot, "sections" | "proposal" | "version" | "secret" | "notice">} Paper */
 
 /** `show(paper, timezone)` may be called again: what the person entered is kept, unless its option was edited. */
 export function createBallot() {
@@ -20,6 +20,8 @@ export function createBallot() {
   let isSecret = false;
   /** @type {Api.BallotSection[]} */
   let shown = [];
+  /** @type {Paper["proposal"]} */
+  let proposal;
   /** @param {string} issue @param {Api.BallotRow} row */
   const keyOf = (issue, { option }) =>
     JSON.stringify([issue, option.id, option.label, option.start, option.end, option.facts]);
@@ -52,10 +54,22 @@ export function createBallot() {
       renderMarks(name, findAnswer(issue, row)),
     );
   };
+  const findProposalAnswer = () => marked.get(proposal?.id) ?? proposal?.answer;
+  const renderProposal = () => {
+    const { id, wording } = proposal;
+    const title = "The mediator’s proposal";
+    return h(
+      ".mark-row.mediated",
+      { role: "radiogroup", "aria-label": title, onchange: ({ target }) => marked.set(id, target.value) },
+      h("div", h("b", title), h("p.wording", { dir: "auto" }, wording)),
+      renderMarks(id, findProposalAnswer(), RATINGS),
+      h("small", "“Cannot” rules it out."),
+    );
+  };
   /** @param {Api.BallotSection} section */
   const renderIdea = ({ issue, rows }) => {
     if (!ideas.has(issue)) ideas.set(issue, input("ideas", { maxlength: 100 }));
-    return field(rows.length ? "Another idea (optional)" : "What do you suggest?", ideas.get(issue));
+    return field(rows.length || proposal ? "Another idea (optional)" : "What do you suggest?", ideas.get(issue));
   };
 
   /** @param {Api.BallotSection[]} sections @param {string} timezone */
@@ -84,13 +98,14 @@ export function createBallot() {
   const read = () => {
     /** @type {Api.VoteIn} */
     const vote = { answers: {}, ideas: {}, version };
+    vote.proposal = RATINGS.find(({ value }) => value === findProposalAnswer())?.value;
     for (const { issue, rows } of shown) {
       const answers = rows.map((row) => [row.option.id, findAnswer(issue, row)]).filter(([, answer]) => answer);
       if (answers.length) vote.answers[issue] = Object.fromEntries(answers);
       const idea = ideas.get(issue)?.value.trim();
       if (idea) vote.ideas[issue] = idea;
     }
-    if (!Object.keys({ ...vote.answers, ...vote.ideas }).length)
+    if (!vote.proposal && !Object.keys({ ...vote.answers, ...vote.ideas }).length)
       throw new Problem({ detail: "Give at least one answer." });
     return vote;
   };
@@ -98,13 +113,15 @@ export function createBallot() {
   const show = (paper, timezone) => {
     version = paper.version;
     isSecret = paper.secret;
-    redraw(element, [paper.sections, paper.notice], () => [
+    proposal = paper.proposal;
+    redraw(element, [paper.sections, proposal, paper.notice], () => [
+      proposal && renderProposal(),
       render(paper.sections, timezone),
       shown.length > 0 && renderTerms(paper),
     ]);
   };
   const clearIdeas = () => ideas.forEach((control) => (control.value = ""));
-  return { element, show, read, clearIdeas, getVersion: () => version, isEmpty: () => !shown.length };
+  return { element, show, read, clearIdeas, getVersion: () => version, isEmpty: () => !shown.length && !proposal };
 }
 
 /** @param {Paper} paper */
@@ -114,7 +131,7 @@ function renderTerms({ sections, secret, notice }) {
     notice,
     hasSuggestions &&
       !secret &&
-      "The others see every mark, also one from your twin. For what you leave unmarked, your twin answers under your privacy settings.",
+      "The others see every mark, also one from your twin. For what you leave unmarked, your twin answers in secret.",
     sections.some(({ kind }) => kind === "day") &&
       "“No” to a time means “I cannot”. If you would only rather not, choose “If need be”.",
   ];

@@ -53,17 +53,16 @@ export function renderControls(state) {
 }
 
 /**
- * What winning means. With several issues, or none that lists options, the organiser reverses it in the editor.
- * @param {Room} state @param {string} assumption
+ * Reverse what winning is assumed to mean. With several issues, or none that lists options, that takes the editor.
+ * @param {Room} state
  */
-export function renderAssumption(state, assumption) {
+export function renderReversal(state) {
   const [issue, ...others] = state.understanding.issues;
   const reverse = () => {
     if (others.length || !issue.candidates.length) return openCorrectionDialog(state);
     return changeRoom(state, { goal: issue.goal === "give_up" ? "take" : "give_up" });
   };
-  const label = state.status === "closed" ? "Reverse and reopen" : "Reverse and ask again";
-  return assumption && actions(h("small", assumption), state.may_manage && button(label, reverse));
+  return quietButton(`Reverse the assumption and ${state.status === "closed" ? "reopen" : "ask again"}`, reverse);
 }
 
 /** @param {Room} state */
@@ -150,7 +149,7 @@ export function renderEndings(state, remove) {
     quietButton("Delete the room", () =>
       confirm(
         "Delete this room?",
-        "Its question, ballots, debate and verdicts are erased for everybody.",
+        "Its question, ballots, debate and record are erased for everybody.",
         "Delete permanently",
         () => remove(() => del("/rooms/{id}", { id: state.room_id })),
       ),

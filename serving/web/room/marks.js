@@ -10,6 +10,9 @@ export const ANSWERS = [
   { value: "no", label: "No", symbol: "✕", tone: "bad" },
 ];
 
+/** @type {{ value: Api.BallotRow["answer"] | "cannot", label: string, tone: string }[]} */
+export const RATINGS = [...ANSWERS, { value: "cannot", label: "Cannot", tone: "bad veto" }];
+
 /** The label of a day that the server generated: "Monday 4 January 2027, 18:00 to 22:00". */
 const GENERATED_DAY = /^\w+day \d+ \w+ \d{4}(, [\d:]+ to [\d:]+)?$/;
 
@@ -32,7 +35,7 @@ export const describeOption = ({ label, text, facts = [], start, end }, timezone
   const title = generated ? formatWeekday(start, generated[1] ? getViewerZone() : timezone) : capitalise(label);
   return [
     h("b", title),
-    text && h("p.proposal-text", text),
+    text && h("p.wording", text),
     h("small", joinParts(when && !title.includes(when) && when, ...facts)),
   ];
 };

@@ -4,7 +4,6 @@ import { get, put } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { actions, createFoldedCard, form, quietButton, tag, toast } from "../lib/widgets.js";
 import { createBallot } from "./ballot.js";
-import { createDraft } from "./draft.js";
 import { announceChange } from "./status.js";
 import { openVoteDialog } from "./vote.js";
 
@@ -49,39 +48,28 @@ export function createOwnBallot() {
   };
   const scores = quietButton("Give exact scores", giveScores);
   const voting = form(() => cast(ballot.read()), ballot.element, actions(send, scores));
-  voting.hidden = true;
-  const present = () => {
-    const status = draft.getStatus();
-    const awaitsVote = !voting.hidden && wantsVote(current) && !current.voted.includes(current.me.uid);
-    fill(reminder, status === "unsent" && tag("Draft not sent", "fair"));
-    card.present(!voting.hidden || status !== "off", (awaitsVote || status === "unsent") && !showsCard(current));
-  };
-  const [draft, reminder] = [createDraft(present), h("span")];
-  const card = createFoldedCard([h("h2", "Your answer"), " ", progress, " ", reminder], draft.element, voting);
+  const card = createFoldedCard([h("h2", "Your answer"), " ", progress], voting);
 
   /** @param {Room} state */
   const update = async (state) => {
     current = state;
     const { me, room_id, voted, config } = state;
-    draft.update(state); // It may need an LLM, so the ballot does not wait for it.
-    if (!state.isParticipant || !(wantsVote(state) || state.may_reopen)) {
-      voting.hidden = true;
-      return present();
-    }
+    if (!state.isParticipant || !(wantsVote(state) || state.may_reopen)) return card.present(false, false);
     fill(send, wantsVote(state) ? "Send my answer" : "Reopen and send my answer");
     const paper = await get("/rooms/{id}/ballots/{uid}", { id: room_id, uid: me.uid });
     if (state !== current) return;
     ballot.show(paper, config.proposal.timezone);
     const hasVoted = voted.includes(me.uid);
-    fill(progress, hasVoted && renderProgress(paper.sections));
-    voting.hidden = ballot.isEmpty();
-    present();
+    fill(progress, hasVoted && renderProgress(paper));
+    const isAwaited = !hasVoted || (Boolean(paper.proposal) && !paper.proposal.answer);
+    card.present(!ballot.isEmpty(), wantsVote(state) && isAwaited && !showsCard(state));
   };
   return { element: card.element, update, unfold: card.unfold };
 }
 
-/** @param {Api.BallotSection[]} sections */
-function renderProgress(sections) {
+/** @param {Api.OwnBallot} paper */
+function renderProgress({ sections, proposal }) {
+  if (proposal && !proposal.answer) return tag("Proposal not answered", "fair");
   const open = sections
     .flatMap(({ rows }) => rows)
     .filter(({ answer, suggested, option }) => !answer && suggested !== "no" && !option.attributes.stands_for);

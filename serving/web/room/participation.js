@@ -20,7 +20,7 @@ import {
 } from "../lib/widgets.js";
 import { isLong, withSearch } from "../lib/people.js";
 import { renderAttendance } from "./attendance.js";
-import { announceChange, isActive } from "./status.js";
+import { announceChange, hasDebate, isActive } from "./status.js";
 
 const POLL_SECONDS = 5;
 
@@ -48,10 +48,24 @@ export function createParticipation(showsLink) {
     invitation.present(mayInvite, status === "open" && showsLink);
     people.present(isActive(state), false);
     redraw(seatOffer, maySit, () => maySit && renderSeatOffer(state));
-    redraw(link, mayInvite, () => mayInvite && renderInvitationLink(me, project, state.question, room_id));
+    const warning = warnOfGuests(state);
+    redraw(
+      link,
+      [mayInvite, warning],
+      () => mayInvite && renderInvitationLink(me, project, state.question, room_id, warning),
+    );
     redraw(seats, [participants, state.voted, state.optional, state.removed, status], () => renderPeople(state));
   };
   return { seatOffer, invitation: invitation.element, people: people.element, update };
+}
+
+/** @param {Room} state */
+function warnOfGuests(state) {
+  if (state.config.proposal.admits_guests || !(hasDebate(state) || state.review)) return "";
+  const hiding =
+    "A link permanently hides what the twins and the mediator have written here, as it may be for members only.";
+  if (state.status === "closed" || state.review) return `${hiding} Votes and any decision stay.`;
+  return `${hiding} The debate is held again without the project’s posts, notes and members-only records.`;
 }
 
 /** @param {Room} state */

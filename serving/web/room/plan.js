@@ -1,34 +1,16 @@
-// A plan's review: the items that block it, what it omits, the other items, and each twin's response.
+// A plan's review: the items that block it, what it omits, and the other items.
 
 import { path } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { tag } from "../lib/widgets.js";
-import { withSearch } from "../lib/people.js";
 
-/** @type {Record<Api.TwinResponse["response"], TagStyle>} */
-const RESPONSES = {
-  accept: ["accepts", "good"],
-  accept_if: ["accepts with changes", "fair"],
-  reject: ["rejects", "bad"],
-  no_opinion: ["no opinion"],
-  unknown: ["not known yet", "fair"],
-  secret: ["secret ballot"],
-};
-/** @type {Record<Api.PublicObjection["kind"], string>} */
-const OBJECTIONS = {
-  violated: "cannot accept it",
-  hours: "does not have the hours",
-  unknown: "may not be able to accept it",
-  unavailable: "knows that it is not available",
-  dislike: "is against it",
-};
+const OWN_OBJECTION = "Your twin has an objection or a doubt. Only you see this.";
 
 /** @param {Room} state */
 export function renderPlan(state) {
-  const { version, revises, period, items, text, unread, findings = [], omissions = [], responses } = state.review;
+  const { version, revises, period, items, text, unread, findings = [], omissions = [] } = state.review;
   const blocking = items.filter(({ id }) => findings.some(({ item, blocks }) => blocks && item === id));
   const others = items.filter((item) => !blocking.includes(item));
-  const shown = responses.filter(({ response }) => response !== "secret");
   return h(
     "section.stack.plan",
     h("h2", version > 1 ? `The plan, version ${version}` : "The plan"),
@@ -53,13 +35,6 @@ export function renderPlan(state) {
         h("summary", "Full text"),
         text.split("\n").map((line) => h("p", line)),
       ),
-    withSearch(
-      shown.map(({ person }) => state.name(person)),
-      h(
-        "ul.rows",
-        shown.map(({ person, response }) => h("li", state.name(person), " ", tag(...RESPONSES[response]))),
-      ),
-    ),
   );
 }
 
@@ -82,10 +57,9 @@ function renderItem({ id, label, text, facts = [], owner, hours, weekly_hours },
     text && (blocks || hasReservations) && h("p.hint", text),
     summary && h("p", summary),
     citations.map(renderCitation),
-    objections.map(({ person, kind, reason, words }) => {
-      const why = words ? `“${words}”` : reason;
-      return h("blockquote", `${name(person)} ${OBJECTIONS[kind]}${why ? `: ${why}` : "."}`);
-    }),
+    objections.map(({ person, words }) =>
+      h("blockquote", words ? `${name(person)}’s twin: “${words}”` : OWN_OBJECTION),
+    ),
     change && h("p", h("strong", "Change: "), change),
   );
 }
@@ -96,7 +70,7 @@ function renderOmission({ text, quotes, citations }, { name }) {
     "li.stack",
     h("p", text),
     citations.map(renderCitation),
-    quotes.map((quote) => h("blockquote", `${name(quote.person)}: “${quote.text}”`)),
+    quotes.map((quote) => h("blockquote", `${name(quote.person)}’s twin: “${quote.text}”`)),
   );
 }
 

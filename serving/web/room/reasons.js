@@ -1,16 +1,16 @@
-// A person's own full reasons, including those that their twin did not disclose.
+// The ballot of the reader's own twin, with its reasons.
 
-import { get, path } from "../lib/api.js";
+import { get } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { createFoldedCard, tag } from "../lib/widgets.js";
-import { formatList, formatNumber } from "../lib/format.js";
+import { formatNumber } from "../lib/format.js";
 import { renderReasoning } from "../twin/evidence.js";
 import { isActive } from "./status.js";
 
 /** Return the `element` and `update(state)`. The reasons are loaded only while it is open. */
 export function createOwnReasons() {
   const body = h(".stack");
-  const card = createFoldedCard([h("h2", "Your twin’s reasons"), " ", tag("Only you see this")], body);
+  const card = createFoldedCard([h("h2", "Your twin’s ballot"), " ", tag("Only you see this")], body);
   /** @type {Room} */
   let current;
   const load = async () => {
@@ -18,15 +18,10 @@ export function createOwnReasons() {
     const state = current;
     const { ratings } = await get("/rooms/{id}/ballots/{uid}", { id: state.room_id, uid: state.me.uid, reasons: true });
     if (state !== current) return;
-    redraw(body, ratings, () => [
-      ratings.length
-        ? h(
-            "ul.rows",
-            ratings.map((rating) => renderRating(state, rating)),
-          )
-        : h("p.hint", "Your twin has not rated any option yet."),
-      h("p.hint", h("a", { href: path`#/privacy/${state.project}` }, "Choose what your twin may share")),
-    ]);
+    redraw(body, ratings, () => {
+      const rows = ratings.map((rating) => renderRating(state, rating));
+      return rows.length ? h("ul.rows", rows) : h("p", "Your twin has not rated any option yet.");
+    });
   };
   card.element.addEventListener("toggle", load);
   /** @param {Room} state */
@@ -40,7 +35,7 @@ export function createOwnReasons() {
 
 /** @param {Room} state @param {Api.OwnRating} rating */
 function renderRating({ me }, rating) {
-  const { label, score, status, reasons, disclosed } = rating;
+  const { label, score, status, reasons } = rating;
   const evidence = reasons.map((reason) => reason.evidence);
   return h(
     "li.stack.entry",
@@ -52,6 +47,5 @@ function renderRating({ me }, rating) {
       status === "violated" ? tag("ruled out", "bad") : h("small", `${formatNumber(score)} of 5`),
     ),
     renderReasoning(me, rating, evidence),
-    disclosed.length > 0 && h("small", `Shared with others: ${formatList(disclosed)}`),
   );
 }

@@ -1,73 +1,76 @@
-// A closed room's decision record, with a link from each point to its remarks.
+// A room's record, in the server's words, and what the reader can do about its result.
 
-import { revealRemark } from "../conversation/remark.js";
-import { download, get } from "../lib/api.js";
-import { h, redraw } from "../lib/dom.js";
-import { actions, button, createFoldedCard } from "../lib/widgets.js";
+import { download } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { capitalise } from "../lib/format.js";
+import { actions, button, openFormDialog, submitButton, tag } from "../lib/widgets.js";
+import { changeRoom, closeRoom, renderReversal } from "./manage.js";
+import { renderTimeline } from "./timeline.js";
+import { describeTime, isDated } from "./times.js";
 
-/** Return the `element` and `update(state)`. The record is fetched only while it is unfolded. */
-export function createRecord() {
-  const body = h(".stack.record");
-  const card = createFoldedCard(h("h2", "Decision record"), body);
-  /** @type {Room} */
-  let current;
-  const load = async () => {
-    const state = current;
-    const isWanted = () => state === current && card.element.open && !card.element.hidden && body.isConnected;
-    for (let wait_s = 0; isWanted(); wait_s = 30) {
-      const record = await get("/rooms/{id}/record", { id: state.room_id, wait_s });
-      if (isWanted()) redraw(body, record, () => renderRecord(state.room_id, record));
-      if (!record.is_pending) return;
-    }
-  };
-  card.element.addEventListener("toggle", load);
-  /** @param {Room} state */
-  const update = (state) => {
-    current = state;
-    // Without arguments in prose, the verdict above it has said most of it.
-    const hasArguments = state.conversation.some(({ voice, text }) => voice === "twin" && text);
-    card.present(state.status === "closed", hasArguments);
-    load();
-  };
-  return { element: card.element, update };
-}
-
-/** @param {string} id The room's. @param {Api.DecisionRecord} record */
-function renderRecord(id, record) {
-  /** @param {Api.RecordSection} section */
-  const renderSection = ({ title, points }) =>
-    h(
-      "div",
-      h("h3.kicker", title),
-      h(
-        "ul",
-        { "aria-label": title },
-        points.map((point) => renderPoint(point, record.sources)),
-      ),
-    );
-  /** @param {boolean} sources */
-  const save = (sources) => download("/rooms/{id}/record.md", { id, sources }, "decision.md");
-  return [
+/** @param {Room} state */
+export function renderRecord(state) {
+  const { record, verdict, status, room_id: id } = state;
+  const [chosen, action] = [listChosen(state), state.actions.at(-1)];
+  const times = new Set(chosen.map((each) => describeTime(each, state)));
+  const isBooked = status === "closed" && chosen.some(isDated);
+  const saveEvent = () => download("/rooms/{id}.ics", { id }, "decision.ics");
+  return h(
+    ".card.stack.record",
+    { role: "region", "aria-label": "Record", class: status },
+    h("h2.headline", { dir: "auto" }, record.headline),
+    [...times].map((time) => h("p", capitalise(time))),
+    h("p.count", record.count),
     record.sections.map(renderSection),
-    record.is_pending && h("small", { role: "status" }, "An LLM is summing up the conversation…"),
-    record.is_summarised &&
-      h("small", "An LLM summed up the remarks. The decision and the votes are from the ballots."),
+    verdict?.timeline.length > 0 && renderTimeline(state),
+    action && h("p", tag(capitalise(action.status), "good"), " ", action.note),
+    record.written_by === "mediator" && h("small", "Written by the mediator, an AI, and checked by the twins."),
     actions(
-      button("Download as Markdown", () => save(false)),
-      record.sources.length > 0 && button("Download with sources", () => save(true)),
+      isBooked && button("Add to my calendar", saveEvent, { class: "primary" }),
+      verdict && state.may_manage && status !== "cancelled" && renderRemedies(state),
+      record.sections.length > 0 &&
+        button("Download as Markdown", () => download("/rooms/{id}/record.md", { id }, "decision.md")),
     ),
-  ];
+  );
 }
 
-/** @param {Api.RecordPoint} point @param {Api.RecordSource[]} sources */
-function renderPoint({ subject, text, remarks }, sources) {
-  const links = sources.map(
-    ({ remark, label }, index) =>
-      remarks.includes(remark) &&
-      button(`[${index + 1}]`, () => revealRemark(remark), {
-        class: "quiet footnote",
-        "aria-label": `Source ${index + 1}: ${label}`,
-      }),
-  );
-  return h("li", subject && h("b", `${subject}: `), text, " ", links);
+/** @param {Api.RecordSection} section */
+function renderSection({ name, title, lines }) {
+  const items = lines.map((line) => h("li", { dir: "auto" }, line));
+  return h("div", { "data-section": name }, h("h3.kicker", title), h("ul", { "aria-label": title }, items));
+}
+
+/**
+ * The winner's candidates. A "yes" stands for what it agrees to.
+ * @param {Room} state
+ */
+function listChosen({ verdict, issues }) {
+  const motions = issues.filter((each) => each.kind === "yes_no");
+  return (verdict?.winner?.choices ?? []).flatMap(({ issue, candidates }) => {
+    const subject = motions.find(({ name }) => name === issue)?.subject;
+    return candidates.map((each) => (each.id === "yes" && subject ? subject : each));
+  });
+}
+
+/**
+ * The organiser's answers to the record's open points.
+ * @param {Room} state
+ */
+function renderRemedies(state) {
+  const pending = state.verdict.pending.map(({ kind }) => kind);
+  const confirm = () => changeRoom(state, { confirmed: true });
+  /** @param {Api.PublicAttendance} attendance */
+  const accept = ({ option, label }) =>
+    openFormDialog(
+      `Accept ${label}?`,
+      () => closeRoom(state, { accept: option }),
+      h("p", "It becomes the decision. Whoever cannot come is told, and is not booked."),
+      submitButton("Accept this time"),
+    );
+  return [
+    state.verdict.best_attended.map((each) => button(`Accept ${each.label}`, () => accept(each))),
+    pending.includes("unused") && button("Decide without that part", confirm),
+    pending.includes("context") && button("It fits the project’s context", confirm),
+    state.understanding.assumption && renderReversal(state),
+  ];
 }

@@ -2,10 +2,10 @@
 
 import { get, streamEvents } from "../lib/api.js";
 import { fill, h, navigate, sleep } from "../lib/dom.js";
-import { labelOptions } from "./labels.js";
 import { renderDeletionReceipt } from "./manage.js";
 import { watchSeatRequests } from "./participation.js";
 import { createScreen, renderBackLink } from "./screen.js";
+import { isBusy } from "./status.js";
 
 /** @import { Problem } from "../lib/api.js" */
 
@@ -53,8 +53,7 @@ const renderNoAccess = () => [
 ];
 
 /**
- * Return the state with `me`, `isParticipant`, `name(uid)` and the last `action`, or `before` if nothing changed.
- * All of it is compared, because a change of somebody's permissions changes what is shown without adding an event.
+ * Return the state with `me`, `isParticipant` and `name(uid)`, or `before` if nothing changed.
  * @param {Session} me @param {string} id @param {Room} before
  * @returns {Promise<Room>}
  */
@@ -64,16 +63,7 @@ async function loadState(me, id, before) {
   const fingerprint = JSON.stringify(state);
   if (fingerprint === before?.fingerprint) return before;
   const isParticipant = state.participants.includes(me.uid);
-  return {
-    ...state,
-    fingerprint,
-    unsent_drafts: state.unsent_drafts ?? before?.unsent_drafts, // unknown during a count
-    labels: labelOptions(state),
-    me,
-    isParticipant,
-    action: state.actions.at(-1),
-    name: (uid) => state.names[uid] ?? uid,
-  };
+  return { ...state, fingerprint, me, isParticipant, name: (uid) => state.names[uid] ?? uid };
 }
 
 /**
@@ -91,7 +81,7 @@ async function follow(state, refresh, signal) {
   };
   addEventListener("room-changed", () => (changed = true), { signal });
   for (;;) {
-    if (state.status === "open" && state.phase !== "done" && !listening) {
+    if (isBusy(state) && !listening) {
       listening = true;
       listen()
         .catch(ignoreRetryable)

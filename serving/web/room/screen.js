@@ -1,4 +1,4 @@
-// The layout of a room: the ballot while it is open, the result once it is closed, the conversation, and the rest.
+// The layout of a room: the ballot while it is open, the record once it is closed, the conversation, and the rest.
 
 import { renderPersonSwitcher } from "../account/welcome.js";
 import { get, path } from "../lib/api.js";
@@ -6,10 +6,10 @@ import { h, redraw } from "../lib/dom.js";
 import { actions } from "../lib/widgets.js";
 import { createRoomChoiceOffer } from "../privacy/choice.js";
 import { renderNotices } from "../privacy/notices.js";
+import { renderUsage } from "../settings/rereading.js";
 import { renderCard } from "./card.js";
 import { renderConflict } from "./conflicts.js";
 import { createDebate } from "./debate.js";
-import { createDetails } from "./details.js";
 import { renderGrid } from "./grid.js";
 import { renderControls, renderDraft, renderEndings } from "./manage.js";
 import { createNextSteps } from "./next-steps.js";
@@ -18,11 +18,11 @@ import { createOwnReasons } from "./reasons.js";
 import { createParticipation } from "./participation.js";
 import { renderOrigin } from "../projects/messages.js";
 import { renderPlan } from "./plan.js";
+import { createOwnPosition } from "./position.js";
 import { renderPrecedents } from "./precedents.js";
 import { renderQuestions } from "./questions.js";
-import { createRecord } from "./record.js";
+import { renderRecord } from "./record.js";
 import { isActive, renderStatus } from "./status.js";
-import { renderDecision, renderStanding } from "./verdict.js";
 
 /** @param {Room} state */
 export function renderBackLink({ isParticipant, is_guest, project }) {
@@ -37,13 +37,12 @@ export function renderBackLink({ isParticipant, is_guest, project }) {
 export function createScreen(first, remove) {
   const isAlone = first.participants.length === 1; // The organiser has come for the link.
   const [shared, ballot, participation] = [createSharedParts(remove), createOwnBallot(), createParticipation(isAlone)];
-  const [own, nextSteps, details] = [createPrivateParts(ballot.unfold), createNextSteps(), createDetails()];
+  const [own, nextSteps, position] = [createPrivateParts(ballot.unfold), createNextSteps(), createOwnPosition()];
   const choice = createRoomChoiceOffer();
   // The whole ballot asks what the card does.
   ballot.element.addEventListener("toggle", () => (own.card.hidden = ballot.element.open));
   const [reasons, seatRequests] = [createOwnReasons(), h("div")];
   const debate = createDebate(first);
-  const record = createRecord();
   const children = [
     debate.shortcut,
     renderBackLink(first),
@@ -64,10 +63,10 @@ export function createScreen(first, remove) {
         shared.plan,
         ballot.element,
         own.questions,
+        position.element,
         shared.standing,
         own.notices,
         choice.element,
-        record.element,
         reasons.element,
         seatRequests,
         shared.grid,
@@ -75,15 +74,14 @@ export function createScreen(first, remove) {
         nextSteps.element,
       ),
       debate.element,
-      h(".stack.cards", !isAlone && participation.invitation, participation.people),
+      h(".stack.cards", !isAlone && participation.invitation, participation.people, shared.cost),
     ),
     renderOwnerSwitcher(first),
-    details.element,
     shared.endings,
   ];
   /** @param {Room} state */
   const update = (state) => {
-    for (const part of [shared, record, ballot, choice, reasons, own, participation, debate, nextSteps, details])
+    for (const part of [shared, position, ballot, choice, reasons, own, participation, debate, nextSteps])
       part.update(state);
   };
   return { children, seatRequests, update };
@@ -100,36 +98,25 @@ function createSharedParts(remove) {
     grid: h("div"),
     controls: actions(),
     plan: h("div"),
+    cost: h("div"),
     endings: h("div"),
   };
   /** @param {Room} state */
   const update = (state) => {
-    const { status, verdict, understanding, turnout, grid, review } = state;
+    const { status, verdict, understanding, record, grid, review } = state;
     const hasEnded = status === "closed" || status === "cancelled";
     redraw(parts.status, state.fingerprint, () => renderStatus(state));
     redraw(parts.draft, [status, understanding], () => status === "draft" && renderDraft(state));
     redraw(parts.precedents, [status, understanding, state.sequel], () => renderPrecedents(state));
-    redraw(parts.decision, [status, verdict, state.action], () => hasEnded && renderDecision(state));
-    redraw(
-      parts.standing,
-      [status, state.headline, state.progress, turnout, verdict],
-      () => status === "open" && renderStanding(state),
-    );
+    redraw(parts.decision, [record, verdict, state.actions], () => hasEnded && renderRecord(state));
+    redraw(parts.standing, [record, verdict], () => status === "open" && renderRecord(state));
     redraw(parts.grid, grid, () => grid?.voters.length > 0 && renderGrid(state));
-    redraw(
-      parts.controls,
-      [
-        status,
-        state.closed_by,
-        state.may_reopen,
-        state.closes_at,
-        state.config,
-        understanding,
-        review,
-        state.voted.length > 0,
-      ],
-      () => renderControls(state),
-    );
+    const terms = [status, state.closed_by, state.may_reopen, state.closes_at, state.config, state.voted.length > 0];
+    redraw(parts.controls, [terms, understanding, review], () => renderControls(state));
+    redraw(parts.cost, state.cost, () => {
+      const usage = renderUsage(state.cost);
+      return usage && h("details.card.folded-card", { id: "cost" }, h("summary", h("h2", "Cost")), usage);
+    });
     redraw(parts.plan, review, () => review && renderPlan(state));
     redraw(parts.endings, status === "cancelled", () => state.may_manage && renderEndings(state, remove));
   };

@@ -1,26 +1,9 @@
 // Where a room stands: draft, open, closed or cancelled, and what it waits for.
 
 import { h } from "../lib/dom.js";
-import { formatTime, joinParts, pluralise } from "../lib/format.js";
+import { formatTime, joinParts } from "../lib/format.js";
 import { tag } from "../lib/widgets.js";
 
-/**
- * The outcomes of parley/outcomes.py: label and tone.
- * @type {Record<Api.RoomSummary["outcome"], TagStyle>}
- */
-const OUTCOMES = {
-  decided: ["Decided", "good"],
-  decided_by_few: ["Decided, but few had an opinion", "fair"],
-  tied: ["Tied, so picked at random", "fair"],
-  no_opinion: ["Nobody had an opinion", "fair"],
-  no_candidates: ["Nobody proposed anything", "fair"],
-  all_vetoed: ["Nothing works for everybody", "bad"],
-  none_acceptable: ["None of these", "bad"],
-  no_quorum: ["Too few answered", "bad"],
-  incomplete: ["The count is incomplete", "fair"],
-  failed: ["The room failed", "bad"],
-  cancelled: ["Cancelled", "bad"],
-};
 /** @type {Record<Api.RoomState["status"], TagStyle>} */
 const STATUSES = { draft: ["Draft"], open: ["Open", "chosen"], closed: ["Closed"], cancelled: ["Cancelled", "bad"] };
 /** @type {Record<Api.RoomState["closed_by"], string>} */
@@ -41,32 +24,29 @@ export const isActive = ({ status }) => status === "open" || status === "closed"
 export const describeTurnout = ({ answered, expected }) =>
   `${expected ? `${answered} of ${expected}` : answered} ${answered === 1 ? "has" : "have"} answered`;
 
-/**
- * Only a closed room is labelled with its outcome.
- * @param {Api.RoomState["status"]} status @param {{ outcome: Api.RoomSummary["outcome"], provisional?: boolean, best_guess?: boolean }} result
- * @returns {TagStyle}
- */
-export function describeStatus(status, result) {
-  if (status !== "closed" || !result?.outcome) return STATUSES[status];
-  if (result.provisional) return ["Provisional", "fair"];
-  return result.best_guess ? ["Best guess", "fair"] : OUTCOMES[result.outcome];
-}
+/** @param {Room} state */
+export const isBusy = ({ status, phase }) => status === "open" && phase !== "done";
 
 /** @param {Room} state */
-export function renderStatus({ status, verdict, secret, turnout, closes_at, closed_by, phase, unsent_drafts }) {
+export const hasDebate = ({ config, secret, review }) => config.mode !== "poll" && !secret && !review;
+
+/** @param {Pick<Api.RoomSummary, "status">} room */
+export const statusTag = ({ status }) => tag(...STATUSES[status]);
+
+/** @param {Room} state */
+export function renderStatus(state) {
+  const { status, secret, turnout, closes_at, closed_by } = state;
   const facts = joinParts(
-    secret ? "Secret poll" : "Public poll",
+    secret ? "Secret poll" : "Public vote",
     turnout && isActive({ status }) && closed_by !== "answered" && describeTurnout(turnout),
     status === "open" && closes_at && `Closes by ${formatTime(closes_at)}`.replaceAll(" ", "\u00a0"),
     status === "closed" && CLOSE_REASONS[closed_by],
-    unsent_drafts > 0 && `${pluralise(unsent_drafts, "draft")} not sent`,
   );
-  const isCounting = status === "open" && phase !== "done";
   return [
-    tag(...describeStatus(status, verdict)),
+    statusTag(state),
     " ",
     h("small", facts),
     " ",
-    h("small.counting", { class: !isCounting && "idle" }, "Counting…"),
+    h("small.counting", isBusy(state) && (state.progress || "Counting…")),
   ];
 }

@@ -4,7 +4,6 @@ import { Problem } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { checkbox, field, input, openFormDialog, select, submitButton } from "../lib/widgets.js";
 import { capitalise } from "../lib/format.js";
-import { rankOptions } from "./standings.js";
 import { withLocalTimes } from "./times.js";
 
 const SCORES = [["", "Twin’s score"], ...[5, 4, 3, 2, 1, 0].map((score) => [score, `${score} of 5`])];
@@ -22,8 +21,12 @@ export function openVoteDialog(state, send) {
       throw new Problem({ detail: "Pick your favourite, or give some scores." });
     await send({ option, why, scores, post_why: Boolean(post_why) });
   };
-  /** @param {string} id */
-  const favourite = (id) => h("li", checkbox(state.labels[id], { type: "radio", name: "option", value: id }));
+  /** @param {Api.Option} option */
+  const favourite = ({ id, choices }) => {
+    const candidates = choices.flatMap((each) => each.candidates);
+    const label = withLocalTimes(state.labels[id], candidates, state);
+    return h("li", checkbox(label, { type: "radio", name: "option", value: id }));
+  };
   /** @param {Issue} issue */
   const renderScores = ({ name, candidates }) =>
     h(
@@ -50,7 +53,7 @@ export function openVoteDialog(state, send) {
     ),
     state.status === "closed" && h("p", "Casting it reopens the vote."),
     state.options.length > 0 &&
-      h("fieldset", h("legend", "Your favourite"), h("ul.rows.ballot", rankOptions(state).map(favourite))),
+      h("fieldset", h("legend", "Your favourite"), h("ul.rows.ballot", state.options.map(favourite))),
     h(
       "details",
       { open: !state.options.length },

@@ -14,9 +14,8 @@ const formatDays = (start, end) =>
   [...new Set([start, end])].map((day) => formatDay(day, { day: "numeric", month: "short" })).join(" to ");
 
 /** @param {Room} state */
-export function renderTaskPlan({ verdict, participants }) {
-  const { timeline } = verdict.summary;
-  if (!timeline.length) return null;
+export function renderTimeline({ verdict, participants }) {
+  const { timeline } = verdict;
   const days = timeline.flatMap(({ start, end }) => [start, end]).sort();
   const [first, last] = [days.at(0), days.at(-1)];
   /** @param {Api.DatedTask} row */
@@ -41,8 +40,8 @@ export function renderTaskPlan({ verdict, participants }) {
       }),
     );
   return h(
-    ".card.stack.task-plan",
-    h("p.kicker", `Timeline: ${formatDays(first, last)}`),
+    ".stack.task-plan",
+    h("h3.kicker", `Timeline: ${formatDays(first, last)}`),
     h("ol.stack", { "aria-label": "Timeline" }, timeline.map(renderRow)),
   );
 }

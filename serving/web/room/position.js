@@ -1,0 +1,110 @@
+// What a twin says for the reader: their position, and their confidential note to the mediator.
+
+import { textBox, withdrawButton } from "../conversation/conversation.js";
+import { del, path, put } from "../lib/api.js";
+import { fill, h, redraw } from "../lib/dom.js";
+import { actions, button, createFoldedCard, field, openFormDialog, submitButton, tag, toast } from "../lib/widgets.js";
+import { announceChange, isActive } from "./status.js";
+
+const POSTED = "Everybody in this room sees it with your name.";
+const UNSENT = "Your twin wrote this. Until you send it, only you and the mediator can read it.";
+const CONFIDENTIAL = "Only you and the mediator, an AI, can read it. It is told to honour it and never mention it.";
+
+/** Return the `element` and `update(state)`. Words are edited in dialogs, which updates leave alone. */
+export function createOwnPosition() {
+  const [body, reminder] = [h(".stack"), h("span")];
+  const card = createFoldedCard([h("h2", "Your position and note"), " ", reminder], body);
+  /** @param {Room} state */
+  const update = (state) => {
+    const { own, status, room_id } = state;
+    const isUnsent = Boolean(own?.position) && !own.is_posted && mayChange(state);
+    card.present(Boolean(own) && isActive(state), isUnsent);
+    if (!own) return;
+    fill(reminder, isUnsent && tag("Not sent", "fair"));
+    redraw(body, [own, status, mayChange(state), describeEffect(state)], () => [
+      renderPosition(state),
+      renderNote(state),
+      h("small", describeEffect(state)),
+      h("small", h("a", { href: path`#/room-sharing/${room_id}` }, "Choose what your twin may say")),
+    ]);
+  };
+  return { element: card.element, update };
+}
+
+/**
+ * A room that the twins closed alone still takes a person's first position.
+ * @param {Room} state
+ */
+function mayChange({ status, closed_by, voted, own }) {
+  const wasLeftToTwins = closed_by === "twins" || (closed_by === "answered" && !voted.length);
+  return status === "open" || (wasLeftToTwins && own.position?.voice !== "person");
+}
+
+/** @param {Room} state */
+function describeEffect(state) {
+  if (!mayChange(state)) return "You can change these if the vote is reopened.";
+  if (state.status === "closed") return "What you send or correct reopens the vote.";
+  if (!state.passes_left) return "Changes are taken in when the vote closes, or if the organiser starts a debate.";
+  return "What you send or correct starts another debate.";
+}
+
+/** @param {Room} state */
+function renderPosition(state) {
+  const { position, is_posted, mode } = state.own;
+  /** @param {string} text */
+  const send = async (text) => {
+    await put("/rooms/{id}/positions/{uid}", { id: state.room_id, uid: state.me.uid, body: { text } });
+    toast("Your position is sent.");
+    announceChange();
+  };
+  const edit = () => {
+    const words = field("What you want, and why", textBox(position?.text, { rows: 9 }), POSTED);
+    openFormDialog("Your position", (data) => send(data.get("text")), words, submitButton("Send"));
+  };
+  if (!position) {
+    const why = mode === "only_vote" ? "Your twin only votes here." : "You have no position here.";
+    return renderPart("Position", "", why, mayChange(state) && button("Write my position", edit));
+  }
+  return renderPart("Position", position.text, is_posted ? POSTED : UNSENT, [
+    mayChange(state) && !is_posted && button("Send my position", () => send(position.text), { class: "primary" }),
+    mayChange(state) && button("Correct my position", edit),
+    renderWithdrawal(state.room_id, position),
+  ]);
+}
+
+/** @param {Room} state */
+function renderNote(state) {
+  const { note } = state.own;
+  /** @param {Fields} data */
+  const save = async (data) => {
+    await put("/rooms/{id}/notes/{uid}", { id: state.room_id, uid: state.me.uid, body: { text: data.get("text") } });
+    toast("Your note is saved.");
+    announceChange();
+  };
+  const edit = () => {
+    const hint = "It applies only here, and is no veto. To rule something out, add a limit to your profile.";
+    const words = field("Your limits and wishes, without their causes", textBox(note, { required: false }), hint);
+    openFormDialog("Your confidential note", save, words, submitButton("Save"));
+  };
+  const audience = state.config.model
+    ? CONFIDENTIAL
+    : "Without an LLM, no mediator reads it. The limits in your profile still count.";
+  const control = mayChange(state) && button(note ? "Correct my note" : "Write a note", edit);
+  return renderPart("Confidential note", note, [!note && "Your note is empty. ", audience], control);
+}
+
+/** @param {string} title @param {string} text @param {Child} hint @param {Child} controls */
+function renderPart(title, text, hint, controls) {
+  const parts = [h("h3.kicker", title), h("p.wording", { dir: "auto" }, text), h("small", hint), actions(controls)];
+  return h(".stack.own-part", { role: "group", "aria-label": title }, parts);
+}
+
+/** @param {string} room @param {Api.PublicMessage} message */
+export function renderWithdrawal(room, { id, kind, voice }) {
+  const silence = voice === "twin" ? ` Your twin writes no other ${kind} here.` : "";
+  return withdrawButton(
+    kind,
+    `It disappears, with what an AI wrote after it, and the record is written again. Votes and an adopted decision stay.${silence}`,
+    () => del("/rooms/{id}/messages/{message}", { id: room, message: id }).finally(announceChange),
+  );
+}
