@@ -1,4 +1,4 @@
-"""Store a project's decisions, their items and reasons, and what they supersede as temporal facts."""
+"""Store a project's decisions, their items, and what they supersede as temporal facts."""
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
@@ -19,10 +19,6 @@ _BATCH_FACTS = 200
 _CACHED_PROJECTS = 64
 _READ_DIGESTS = "MATCH (p:LogPage {group_id: $group}) RETURN collect([p.key, p.digest]) AS pages"
 _READ_PAGES = "MATCH (p:LogPage {group_id: $group}) WHERE p.digest IN $digests RETURN p.digest AS id, p.content AS page"
-_READ_REASONS = """
-MATCH (d:Decision {group_id: $group})-[:BECAUSE]->(r:Reason) WHERE d.key IN $decisions
-RETURN d.key AS decision, collect(DISTINCT r.key) AS remarks
-"""
 
 
 class LogPage(Value):
@@ -81,11 +77,6 @@ class DecisionGraph:
             relations=(Relation.DECIDED, Relation.INCLUDES),
         )
 
-    async def read_reasons(self, decisions: list[str]) -> dict[str, list[str]]:
-        """Return the IDs of the remarks on which each of these decisions rests, if it has any."""
-        rows = await self.graph.cypher(project_group(self.project), _READ_REASONS, decisions=decisions)
-        return {row["decision"]: row["remarks"] for row in rows}
-
     def _build_facts(self, pages: Mapping[str, LogPage]) -> dict[str, Fact]:
         succession, facts = join_pages(pages.values()), list[Fact]()
         for decision in succession.list_decisions(None):
@@ -111,9 +102,6 @@ class DecisionGraph:
         for position, item in enumerate(entry.decision.items):
             included = self._link(held, Relation.INCLUDES, _build_node(held, position), item)
             facts.append(included.replace(invalid_at=ends.get(item, end)))
-        for remark in entry.reasons:
-            reason = Entity(label=Label.REASON, key=remark, name="a remark")
-            facts.append(self._link(held, Relation.BECAUSE, reason, "because of a remark"))
         return facts
 
     def _link(self, decision: LoggedDecision, relation: Relation, target: Entity, text: str) -> Fact:

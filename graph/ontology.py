@@ -13,8 +13,6 @@ class Label(StrEnum):
     USER = "User"
     DIGITAL_TWIN = "DigitalTwin"
     PROPOSAL = "Proposal"
-    PROPOSAL_VERSION = "ProposalVersion"
-    MOVE = "Move"
     VOTE = "Vote"
     POLICY_TOPIC = "PolicyTopic"
     DOCUMENT = "Document"
@@ -22,7 +20,6 @@ class Label(StrEnum):
     PROJECT = "Project"
     DECISION = "Decision"
     ITEM = "Item"
-    REASON = "Reason"
     LOG_PAGE = "LogPage"
 
 
@@ -32,10 +29,6 @@ class Relation(StrEnum):
     HAS_TWIN = "HAS_TWIN"
     VOTED = "VOTED"
     ON = "ON"
-    HAS_VERSION = "HAS_VERSION"
-    MADE = "MADE"
-    DEBATES = "DEBATES"
-    LED_TO = "LED_TO"
     AUTHORED = "AUTHORED"
     MENTIONS = "MENTIONS"
     REVISES = "REVISES"
@@ -49,7 +42,6 @@ class Relation(StrEnum):
     KNOWS = "KNOWS"
     DECIDED = "DECIDED"
     INCLUDES = "INCLUDES"
-    BECAUSE = "BECAUSE"
     SUPERSEDES = "SUPERSEDES"
 
 
@@ -64,10 +56,6 @@ ALLOWED_ENDPOINTS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] 
     Relation.HAS_TWIN: (frozenset({Label.USER}), _TWIN),
     Relation.VOTED: (_TWIN, frozenset({Label.VOTE})),
     Relation.ON: (frozenset({Label.VOTE}), frozenset({Label.PROPOSAL})),
-    Relation.HAS_VERSION: (frozenset({Label.PROPOSAL}), frozenset({Label.PROPOSAL_VERSION})),
-    Relation.MADE: (_TWIN, frozenset({Label.MOVE})),
-    Relation.DEBATES: (frozenset({Label.MOVE}), frozenset({Label.PROPOSAL_VERSION})),
-    Relation.LED_TO: (frozenset({Label.MOVE}), frozenset({Label.PROPOSAL_VERSION})),
     Relation.AUTHORED: (frozenset({Label.USER, Label.DIGITAL_TWIN}), frozenset({Label.DOCUMENT, Label.PROPOSAL})),
     Relation.MENTIONS: (frozenset({Label.DOCUMENT, Label.PROPOSAL}), _ANY_TOPIC),
     Relation.REVISES: (frozenset({Label.PROPOSAL}), frozenset({Label.PROPOSAL})),
@@ -81,15 +69,11 @@ ALLOWED_ENDPOINTS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] 
     Relation.KNOWS: (_TWIN, frozenset({Label.USER, Label.POLICY_TOPIC})),
     Relation.DECIDED: (frozenset({Label.PROJECT}), _DECISION),
     Relation.INCLUDES: (_DECISION, frozenset({Label.ITEM})),
-    Relation.BECAUSE: (_DECISION, frozenset({Label.REASON})),
     Relation.SUPERSEDES: (_DECISION, frozenset({Label.DECISION, Label.ITEM})),
 }
 """The source labels and target labels that each relation allows."""
 
-DEBATE_RELATIONS = frozenset({Relation.HAS_VERSION, Relation.MADE, Relation.DEBATES, Relation.LED_TO, Relation.REVISES})
-"""Never searched, because only a room can tell who may see its debate."""
-
-LOG_RELATIONS = frozenset({Relation.DECIDED, Relation.INCLUDES, Relation.BECAUSE, Relation.SUPERSEDES})
+LOG_RELATIONS = frozenset({Relation.DECIDED, Relation.INCLUDES, Relation.SUPERSEDES})
 """Searched only by the decision log, which knows what has been superseded."""
 
 PREFERENCE_RELATIONS = (Relation.LIKES, Relation.DISLIKES, Relation.DEALBREAKER, Relation.INTERESTED_IN)
@@ -117,15 +101,7 @@ def describe_entity(entity: Entity) -> str:
 
     Twins, votes and the decision log's nodes are never searched by meaning, so their text is empty.
     """
-    if entity.label in (
-        Label.DIGITAL_TWIN,
-        Label.VOTE,
-        Label.PROJECT,
-        Label.DECISION,
-        Label.ITEM,
-        Label.REASON,
-        Label.LOG_PAGE,
-    ):
+    if entity.label in (Label.DIGITAL_TWIN, Label.VOTE, Label.PROJECT, Label.DECISION, Label.ITEM, Label.LOG_PAGE):
         return ""
     description = ENTITY_DESCRIPTIONS.get(str(entity.attributes.get("type")))
     return f"{entity.name} ({description})" if description else entity.name
@@ -136,7 +112,7 @@ def describe_fact(fact: Fact) -> str:
 
     A search selects the voter, so the name is left out and equal votes share a vector.
     """
-    if fact.relation in (Relation.ON, Relation.BECAUSE, Relation.SUPERSEDES):
+    if fact.relation in (Relation.ON, Relation.SUPERSEDES):
         return ""
     return fact.text.removeprefix(f"{fact.source.name} ") if fact.relation == Relation.VOTED else fact.text
 
@@ -201,7 +177,7 @@ def vote(
     attributes["options"] = tuple(option for option, _ in scores)
     attributes["scores"] = tuple(float(score) for _, score in scores)
     key = f"{person}:{proposal_id}:{number}"
-    return Entity(label=Label.VOTE, key=key, name=f"{person}'s {round} vote", attributes=attributes)
+    return Entity(label=Label.VOTE, key=key, name=f"{person}'s vote", attributes=attributes)
 
 
 def topic(name: str) -> Entity:

@@ -34,11 +34,6 @@ class ProjectLog:
                 found |= {each: held[each] for each in self.succession.list_relatives(id) if each in held}
         return list(found.values())[:limit]
 
-    async def read_reasons(self, decisions: list[str]) -> dict[str, list[str]]:
-        """Return the IDs of the remarks on which decisions rest, by decision ID. Raises RetrievalError."""
-        newer = {each.decision.id: list(each.reasons) for each in self.unprojected}
-        return await self.graph.read_reasons(decisions) | newer
-
     async def _list_matches(self, query: str, limit: int) -> list[str]:
         """Return decision IDs, best first. With unprojected entries, only similarity can rank them all."""
         matches = [(fact.evidence_id, fact.text) for fact in await self.graph.search(query, limit)]

@@ -7,7 +7,6 @@ outcomes and shared documents, with journal IDs as evidence and never quotes.
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime
 
-from graph.debates import build_debate_facts
 from graph.mentions import build_mention_facts
 from graph.ontology import Relation, document, proposal, topic, twin, user, vote
 from graph.rows import AS_OF, PRECEDENCE
@@ -16,7 +15,7 @@ from parley.events.base import Event
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, CalendarCovered, DocumentImported, EntitiesFound, FileEvent
 from parley.events.project import DocumentShared
-from parley.events.room import BallotCounted, BallotsUnsealed, PoolBuilt, ResultReached, RoomOpened
+from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened
 from parley.events.twin import (
     Corrected,
     Disclosed,
@@ -269,35 +268,32 @@ def _build_chat_fact(owner: Entity, episode: Episode, message: MessageSent) -> F
 
 
 def build_project_facts(
-    project: str, episodes: Iterable[Episode], names: Mapping[str, str] | None = None, since: int = 0
+    project: str, episodes: Iterable[Episode], names: Mapping[str, str] | None = None
 ) -> list[Fact]:
-    """Convert shared documents, ballots and debates to facts of the group `project-<project>`.
+    """Convert shared documents and counted ballots to facts of the group `project-<project>`.
+
+    A secret poll gives no votes.
 
     Args:
         project: The project's ID.
-        episodes: Events of the project or one room. Pass a room's whole stream: sealed ballots are omitted until its
-            `unsealed` event, and option labels come from its `pool` event.
+        episodes: Events of the project, or of one room together with its opening and its `pool` events.
         names: Display names by person ID.
-        since: Omit ballots that were already unsealed before this stream version.
     """
-    episodes = list(episodes)
-    openings = select(episodes, RoomOpened)
-    if any(each.event.config.is_secret for each in openings):  # its ballots and debate would show what leads
-        episodes = openings
-    return [
-        *(
-            _build_authored_fact(
-                project_group(project), _build_twin_node(episode.event.person, names), episode, episode.event
-            )
-            for episode in select(episodes, DocumentShared)
-        ),
-        *_build_room_facts(episodes, names, since),
-        *build_debate_facts(episodes, names or {}, since),
-    ]
+    episodes, facts = list(episodes), list[Fact]()
+    for shared in select(episodes, DocumentShared):
+        author = _build_twin_node(shared.event.person, names)
+        facts.append(_build_authored_fact(project_group(project), author, shared, shared.event))
+    for opening in select(episodes, RoomOpened):
+        asked = opening.event.config.proposal
+        facts += _build_revision_facts(opening)
+        labels = _label_options(asked, select(episodes, PoolBuilt))
+        for ballot in () if asked.is_secret else select(episodes, BallotCounted):
+            facts += _build_vote_facts(asked, ballot, labels, names)
+    return facts
 
 
 def build_proposal_nodes(episodes: Sequence[Episode]) -> list[Entity]:
-    """Build a `Proposal` node for a room's opening and for each of its closings. `episodes` is one whole stream."""
+    """Build a `Proposal` node for a room's opening and for each of its closings. `episodes` are of one room."""
     nodes = []
     for opening in select(episodes, RoomOpened):
         asked = opening.event.config.proposal
@@ -305,23 +301,20 @@ def build_proposal_nodes(episodes: Sequence[Episode]) -> list[Entity]:
         for episode in select(episodes, ResultReached):
             if episode.event.closed_by is None:
                 continue
-            verdict = episode.event.verdict
-            winner = verdict.winner.label if verdict.winner else ""
-            nodes.append(_build_proposal_node(asked, episode, status=verdict.outcome, winner=winner))
+            result = episode.event.verdict
+            winner = result.winner.label if result.winner else ""
+            nodes.append(_build_proposal_node(asked, episode, status=result.outcome, winner=winner))
     return nodes
 
 
-def _build_room_facts(episodes: Sequence[Episode], names: Mapping[str, str] | None, since: int) -> list[Fact]:
-    labels: dict[str, str] = {}
-    for episode in select(episodes, PoolBuilt):
-        labels |= {option.id: option.label for option in episode.event.pool.options}
-    facts = []
-    for opening in select(episodes, RoomOpened):
-        if opening.version >= since:
-            facts += _build_revision_facts(opening)
-        for ballot in _select_unsealed_ballots(episodes, since):
-            facts += _build_vote_facts(opening.event.config.proposal, ballot, labels, names)
-    return facts
+def _label_options(asked: Proposal, pools: Sequence[Episode[PoolBuilt]]) -> dict[str, str]:
+    """Return labels by option ID. What was added in the room can be withdrawn, so the graph gets none of its words."""
+    labels = {}
+    for episode in pools:
+        for option in episode.event.pool.options:
+            is_listed = all(asked.find_candidate(*part) for part in option.parts)
+            labels[option.id] = option.label if is_listed else "an option that was added in the room"
+    return labels
 
 
 def _build_revision_facts(episode: Episode[RoomOpened]) -> list[Fact]:
@@ -350,14 +343,6 @@ def _build_twin_node(person: str, names: Mapping[str, str] | None) -> Entity:
     return twin(person, (names or {}).get(person, person))
 
 
-def _select_unsealed_ballots(episodes: Sequence[Episode], since: int) -> list[Episode[BallotCounted]]:
-    """Return the ballots that were unsealed at the stream version `since` or later."""
-    unsealings = [each.version for each in select(episodes, BallotsUnsealed)]
-    known_until = max((version for version in unsealings if version < since), default=0)
-    open_until = max(unsealings, default=0)
-    return [each for each in select(episodes, BallotCounted) if known_until < each.version < open_until]
-
-
 def _build_vote_facts(
     asked: Proposal, episode: Episode[BallotCounted], labels: Mapping[str, str], names: Mapping[str, str] | None
 ) -> list[Fact]:
@@ -374,6 +359,7 @@ def _build_vote_facts(
         text=f"{voter.name} voted for {escape_label(choice)} in the sealed ballot",
         slot=proposal_id,
         valid_at=episode.occurred_at,
+        invalid_at=None if ballot.ratings else episode.occurred_at,  # it then only ends their last vote
         evidence_id=evidence,
         attributes={"choice": ballot.choice, "predicted": ballot.predicted},
     )

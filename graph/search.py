@@ -16,12 +16,12 @@ from graphiti_core.search.search_config import (
 from graphiti_core.search.search_filters import ComparisonOperator, DateFilter, SearchFilters
 
 from graph import rows
-from graph.ontology import DEBATE_RELATIONS, LOG_RELATIONS, RELATIONS, Label, Relation
+from graph.ontology import LOG_RELATIONS, RELATIONS, Label, Relation
 from parley.records import Entity, Fact
 from parley.text.stop_words import STOP_WORDS
 
 _SEARCHED_RELATIONS = sorted(
-    RELATIONS - DEBATE_RELATIONS - LOG_RELATIONS - {Relation.HAS_TWIN, Relation.ON, Relation.MENTIONS, Relation.CHATTED}
+    RELATIONS - LOG_RELATIONS - {Relation.HAS_TWIN, Relation.ON, Relation.MENTIONS, Relation.CHATTED, Relation.REVISES}
 )
 _MAX_KEYWORDS = 60  # each is one lookup in the full-text index
 

@@ -175,14 +175,28 @@ WHERE e.kind = 'opened'
   AND (%(proposal)s::text IS NULL OR e.payload -> 'config' -> 'proposal' ->> 'id' = %(proposal)s)
 ORDER BY e.recorded_at, e.stream;
 
--- name: positions_awaiting_import
+-- A round takes over the ballots of the one before, so only a new ballot, a request for one or a closing ends the wait.
+-- name: ballots_awaiting_import
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM event e JOIN person p ON p.uid = coalesce(e.payload -> 'proposed', e.payload -> 'position') ->> 'person'
-WHERE e.kind IN ('candidates', 'position') AND e.payload @@ '$.*.importing == true' AND NOT EXISTS (
+FROM event e JOIN person p ON p.uid = e.payload #>> '{ballot,person}'
+WHERE e.kind = 'ballot' AND e.payload @@ '$.*.importing == true' AND is_undecided(e.stream) AND NOT EXISTS (
     SELECT FROM event later
-    WHERE later.stream = e.stream AND later.version > e.version
-      AND coalesce(later.payload #>> '{submission,kind}', '') NOT IN ('comment', 'withdrawal')
-      AND (later.kind IN ('submission', 'round') OR (later.kind = 'verdict' AND later.payload ->> 'closed_by' IS NOT NULL)));
+    WHERE later.stream = e.stream AND later.version > e.version AND later.kind IN ('ballot', 'submission')
+      AND later.payload -> later.kind ->> 'person' = p.uid
+      AND (later.kind = 'ballot' OR later.payload #>> '{submission,kind}' IN ('memory', 'leave', 'remove')));
+
+-- Each room's first event, and its latest result unless something has happened since that its summary lacks.
+-- name: room_summaries
+SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
+FROM event e WHERE e.kind = 'opened' AND e.stream = ANY(%(streams)s)
+UNION ALL
+SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
+FROM unnest(%(streams)s::text[]) AS room,
+     LATERAL (SELECT * FROM event WHERE kind = 'verdict' AND stream = room ORDER BY version DESC LIMIT 1) e
+WHERE NOT EXISTS (
+    SELECT FROM event later
+    WHERE later.stream = room AND later.version > (e.payload #>> '{summary,version}')::bigint
+      AND (later.kind = 'supersession' OR later.kind = 'submission' AND later.payload #>> '{submission,kind}' <> 'comment'));
 
 -- name: rooms_of_person
 SELECT n, (array_agg(e.stream ORDER BY e.recorded_at DESC, e.stream))[:least(most, count(*))]
@@ -215,14 +229,14 @@ SELECT b.stream, ballot ->> 'person',
        (SELECT jsonb_object_agg(s ->> 'option', s -> 'score') FROM jsonb_array_elements(ballot -> 'ratings') s)
 FROM (SELECT u.stream, u.version
       FROM (SELECT DISTINCT ON (stream) stream, version, recorded_at FROM event
-            WHERE kind = 'unsealed' ORDER BY stream, version) u
+            WHERE kind = 'verdict' ORDER BY stream, version) u
       WHERE %(person)s::text IS NULL OR EXISTS (
         SELECT FROM event own WHERE own.stream = u.stream AND own.version < u.version
-          AND own.kind = 'ballot' AND own.payload -> 'ballot' ->> 'person' = %(person)s)
+          AND own.kind = 'counted' AND own.payload -> 'ballot' ->> 'person' = %(person)s)
       ORDER BY u.recorded_at DESC, u.stream LIMIT %(most)s) first_count
-JOIN event b ON b.stream = first_count.stream AND b.kind = 'ballot' AND b.version < first_count.version,
+JOIN event b ON b.stream = first_count.stream AND b.kind = 'counted' AND b.version < first_count.version,
      jsonb_extract_path(b.payload, 'ballot') AS ballot
-WHERE ballot -> 'own' = 'false'
+WHERE ballot -> 'own' = 'false' AND ballot -> 'ratings' <> '[]'
 ORDER BY b.stream, b.version;
 
 -- ──────────────────────────────────────────────────────────────── listings ──
@@ -266,7 +280,7 @@ SELECT stream, version FROM (
     SELECT e.stream, e.recorded_at, min(v.xmin::text::bigint) AS first_transaction,
            (e.payload #>> '{config,proposal,issues,0,plan,version}')::int AS plan_version,
            max(v.version) FILTER (
-               WHERE v.kind IN ('supersession', 'record') OR (v.kind = 'verdict' AND v.payload ->> 'closed_by' IS NOT NULL)
+               WHERE v.kind = 'supersession' OR (v.kind = 'verdict' AND v.payload ->> 'closed_by' IS NOT NULL)
            ) AS version
     FROM event e JOIN event v ON v.stream = e.stream
     WHERE e.kind = 'opened' AND e.payload -> 'config' -> 'proposal' ->> 'project' = %(project)s

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from parley.processes import ServerFailed
 
-FORMAT = "5"
+FORMAT = "6"
 """The format of 0.3. That of 0.2.0 is 3, and the others were never released."""
 
 
@@ -26,6 +26,7 @@ _OLD_FORMATS = {
     "2": _OldFormat("5d411486", "0001_schema.sql", _IMPORT_HERE),
     "3": _OldFormat("a1430d1d", "0001_format_3.sql", _IMPORT_HERE),
     "4": _OldFormat("0dfa8cd2", "0001_format_4.sql", _IMPORT_HERE),
+    "5": _OldFormat("63f454f7", "0001_format_5.sql", _IMPORT_HERE),
 }
 _UNMARKED_FORMAT = "1"
 _MARKER = "format"

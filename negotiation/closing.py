@@ -10,6 +10,7 @@ from negotiation.outcomes.bookings import book_verdict
 from negotiation.outcomes.memories import build_verdict_memories
 from negotiation.questions import keep_most_urgent
 from negotiation.state import RoundRecord
+from negotiation.summary import add_summary
 from negotiation.tally import Count, build_blank_result
 from parley.ballots import CountedBallot
 from parley.errors import BookingConflict, ClosingConflict, RequestError, TwinError
@@ -27,7 +28,7 @@ _OUTAGE_POLL_S = 30.0
 async def commit_result(
     journal: RoomJournal, result: Result, members: Collection[str], count: Count | None = None, *, remember: bool = True
 ) -> None:
-    """Write a round's result, after what has changed in its `count`.
+    """Write a round's result with the room's summary, after what has changed in its `count`.
 
     One that closes the room commits together with the bookings of `members` and, with `remember`, their memories.
 
@@ -37,10 +38,10 @@ async def commit_result(
     history, record = journal.history, journal.history.current
     if count and (changes := _list_changes(record, count)):
         await journal.write(*changes)
-    closed_by = find_close_reason(history, result, members)
+    closed_by, now = find_close_reason(history, result, members), journal.clock.now()
     if closed_by is None:
         interim = result.replace(questions=keep_most_urgent(result.interim_questions))
-        await journal.write(ResultReached(round=record.number, verdict=interim))
+        await journal.write(add_summary(ResultReached(round=record.number, verdict=interim), history, now))
         return
     final = result.replace(questions=keep_most_urgent(list_lasting_questions(result, closed_by)))
     related = book_verdict(history, final, members)
@@ -48,7 +49,7 @@ async def commit_result(
         related += build_verdict_memories(history, final, members)
     closing = ResultReached(round=record.number, verdict=final, closed_by=closed_by, checked_version=history.version)
     try:
-        await journal.write(closing, related=related)
+        await journal.write(add_summary(closing, history, now), related=related)
     except ClosingConflict as conflict:
         await journal.catch_up()
         if history.has_new_submissions:

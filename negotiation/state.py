@@ -5,7 +5,8 @@ A room consists of rounds: a submission leads to a new one. A round takes over t
 
 from bisect import bisect_right
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from copy import copy
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Literal, assert_never
 
@@ -371,6 +372,17 @@ class RoomHistory:
             return []
         new = (each.event.submission for each in self.submissions[self._count_submissions(self.current) :])
         return [each for each in new if each.kind != "comment"]
+
+    def preview_result(self, event: ResultReached, at: datetime) -> "RoomHistory":
+        """Return the room as it will be once its current round has this result. It is only for reading."""
+        assert self.last is not None
+        episode = self.last.with_event(event).replace(occurred_at=at)
+        questions = {each.id: each for each in event.verdict.questions}
+        later = copy(self)
+        later.rounds = [*self.rounds[:-1], replace(self.current, verdict_episode=episode, questions=questions)]
+        later.last, later._proposals = episode, dict(self._proposals)  # noqa: SLF001
+        _advance_status(later, episode)
+        return later
 
     def _find_offer(self, option: str, before_version: int) -> Attendance | None:
         for record in reversed(self.rounds):

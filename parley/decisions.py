@@ -55,7 +55,7 @@ class ExplainedDecision(LoggedDecision):
 
     wording: str = Field(default="", description="The full text of the proposal that won, if it has one.")
     reasons: tuple[str, ...] = Field(default=(), description="Those that its room shows to this reader today.")
-    remarks: tuple[str, ...] = Field(default=(), description="The IDs of the room's remarks that `reasons` cite.")
+    open_points: tuple[str, ...] = Field(default=(), description="The same for open points and next steps.")
     related: tuple[str, ...] = Field(
         default=(), description="Standing decisions that may contradict it, until an organiser says whether they do."
     )
@@ -90,7 +90,6 @@ class LogEntry(Value):
         is_by_few: Fewer than half of them had an opinion.
         is_unchecked: Its room was checked against no decision.
         over_at: When the time that it chose ends, if it chose one.
-        reasons: The IDs of the remarks that its record gives as reasons. People can withdraw their words.
     """
 
     decision: LoggedDecision
@@ -102,7 +101,6 @@ class LogEntry(Value):
     is_by_few: bool = False
     is_unchecked: bool = False
     over_at: AwareDatetime | None = None
-    reasons: tuple[str, ...] = ()
 
     @property
     def search_text(self) -> str:

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from typing import Literal
 
 from parley.identity import PersonId
-from parley.records import Value
+from parley.records import Evidence, Value
 
 Outcome = Literal[
     "decided", "decided_by_few", "tied", "no_opinion", "no_candidates", "all_vetoed", "none_acceptable",
@@ -62,7 +62,11 @@ class PendingCheck(Value):
     person: PersonId | None = None
 
 
-QuestionKind = Literal["rating", "opinion", "unknown", "claim", "commitment"]
+QuestionKind = Literal[
+    "rating", "opinion", "unknown", "position", "conflict", "seat", "supersession", "attendance",
+    "speaker", "replacement", "unread",
+]  # fmt: skip
+"""A room's count asks the first three. `serving/services/questions.py` adds the others."""
 
 
 class QuestionPart(Value):
@@ -78,12 +82,16 @@ class QuestionPart(Value):
 
 
 class Question(Value):
-    """What a room asks a person. `answers` are the ones it understands; empty: their own words.
+    """Whatever waits for a person. It takes one of its `answers`, or their own words if an `opinion` has none.
 
     `rating`: a card, on which they rate up to three `parts`, or which they skip.
     `opinion`: which candidate of `issue` they want. `unknown`: whether `candidate` is all right for them, or
     all of `parts` if there are any. If their twin is unsure of a veto, `disputed_evidence` is the ID that it cites.
     `claim`: whether a twin's report is true. `commitment`: whether they will give some help.
+
+    Attributes:
+        title: The question of its `room`, or the name of its file.
+        evidence: The person's own words that it quotes. No room stores them.
     """
 
     id: str
@@ -95,6 +103,9 @@ class Question(Value):
     candidate: str = ""
     disputed_evidence: str = ""
     parts: tuple[QuestionPart, ...] = ()
+    room: str | None = None
+    title: str = ""
+    evidence: tuple[Evidence, ...] = ()
 
     @property
     def is_binding(self) -> bool:

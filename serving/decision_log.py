@@ -10,8 +10,6 @@ from graph.project_log import ProjectLog
 from memory.journal.events import PostgresJournal
 from memory.journal.rows import InvalidEventError
 from negotiation.journal import find_opening
-from negotiation.context.log import list_context_entries, list_room_entries
-from negotiation.state import RoomHistory
 from parley.decisions import LogEntry, LoggedDecision
 from parley.errors import RetrievalError
 from parley.events.project import NoteAdded
@@ -19,6 +17,7 @@ from parley.events.room import RoomOpened
 from parley.identity import project_address, room_address
 from parley.ports import Embedder, FactGraph
 from parley.proposals import Proposal
+from serving.decision_entries import list_context_entries, list_room_entries
 
 log = logging.getLogger(__name__)
 
@@ -41,15 +40,12 @@ class GraphDecisionLog:
         """Search the decisions that held at a time, or all, best first. A match stands for its whole succession."""
         return await (await self.load(project)).search(query, at, limit)
 
-    async def describe_sequel(self, history: RoomHistory, *, with_quotes: bool = False) -> str:
+    async def describe_sequel(self, proposal: Proposal, *, with_quotes: bool = False) -> str:
         """Say what later decisions have done to a closed room's result. Empty if nothing, or if the graph is down.
 
         Args:
             with_quotes: Name those decisions. Not for guests, nor for text that is stored.
         """
-        proposal = history.get_config().proposal
-        if history.status != "closed":
-            return ""
         versions = await self.journal.list_deciding_streams(proposal.project)
         if len(versions) < 2:
             return ""

@@ -45,7 +45,7 @@ class Recommend(Tool):
 
 
 class ExplainDecision(Tool):
-    """Get where one room stands, and how and why the person or their twin voted on each option."""
+    """Read one room: its record, who said what, and the person's own position, confidential note and ballot."""
 
     room: str | None = Field(default=None, description="The room's ID, or null for the latest decision.")
 

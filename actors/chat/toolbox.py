@@ -19,7 +19,7 @@ from actors.chat.tool_schemas import (
     SearchDecisions,
     SearchMemory,
 )
-from actors.chat.workspace import OwnBallotReport, ToolResult, join_results
+from actors.chat.workspace import RoomReport, ToolResult, join_results
 from actors.dependencies import TwinDependencies
 from actors.matching.similarity import SimilarityService
 from actors.profile.citations import cite_appointment, cite_entries, describe_entry, format_day
@@ -58,7 +58,7 @@ class Toolbox:
     async def look_up(self, tool: Tool, request: AnswerRequest) -> AnswerRequest:
         """Run a tool, and return the request with what it found."""
         if not isinstance(tool, SearchMemory):
-            return request.add_results(*await self._read_or_explain(tool, request))
+            return request.add_results(*await self._read_or_explain(tool, request, in_full=True))
         found = await self.search(tool.query)
         alternating = filter(None, chain.from_iterable(zip_longest(found.passages, request.passages)))
         decisions = filter(None, chain.from_iterable(zip_longest(found.decisions, request.decisions)))
@@ -79,17 +79,20 @@ class Toolbox:
             return Answer(text=DONT_KNOW, kind="unknown")
         return Answer(text=reply.text, kind=reply.kind, evidence=reply.evidence, links=reply.links)
 
-    async def _read_or_explain(self, tool: Tool, request: AnswerRequest) -> Sequence[ToolResult]:
+    async def _read_or_explain(
+        self, tool: Tool, request: AnswerRequest, *, in_full: bool = False
+    ) -> Sequence[ToolResult]:
         if not (request.is_owner or isinstance(tool, GUEST_TOOLS)):
             return [ToolResult(request.not_shared)]
         try:
-            return await self._read(tool, request)
+            return await self._read(tool, request, in_full=in_full)
         except RequestError as error:
             return [ToolResult(str(error))]
         except RetrievalError:
             return [ToolResult("I could not look that up just now. Please ask me again in a moment.")]
 
-    async def _read(self, tool: Tool, request: AnswerRequest) -> Sequence[ToolResult]:
+    async def _read(self, tool: Tool, request: AnswerRequest, *, in_full: bool) -> Sequence[ToolResult]:
+        """An LLM reads a room `in_full`. A person gets a link to its words."""
         if isinstance(tool, CheckCalendar):
             days = (tool.first_day + timedelta(offset) for offset in range((tool.last_day - tool.first_day).days + 1))
             replies = (describe_availability([span_days(day, day, request.zone)], request) for day in days)
@@ -99,7 +102,8 @@ class Toolbox:
         workspace, person = await self.dependencies.open_workspace(), request.asker
         match tool:
             case ExplainDecision():
-                return list(_explain_room(await workspace.report_room(person, tool.room), request))
+                report = await workspace.report_room(person, tool.room)
+                return [*_explain_room(report, request), *(report.words if in_full else ())]
             case ListWaiting():
                 return await workspace.list_waiting(person) or [ToolResult("Nothing is waiting for you.")]
             case Recommend():
@@ -122,16 +126,16 @@ class Toolbox:
         return results
 
 
-def _explain_room(report: OwnBallotReport, request: AnswerRequest) -> Iterator[ToolResult]:
+def _explain_room(report: RoomReport, request: AnswerRequest) -> Iterator[ToolResult]:
     yield report.result
     if report.ratings:
         yield ToolResult("Your ballot, with your own input:" if report.voted_in_person else "How I voted for you:")
     ranked = sorted(report.ratings.items(), key=lambda pair: -pair[1].score)
     for label, rating in ranked[:_MAX_OPTIONS]:
         reasons = dict(_find_reasons(rating, request)) if rating.is_opinion or rating.predicted else {}
-        verdict = "ruled out" if rating.veto else f"{rating.score:.2g} of 5"
+        score = "ruled out" if rating.veto else f"{rating.score:.2g} of 5"
         why = "; ".join(reasons) or ("a guess" if rating.predicted else "" if rating.is_opinion else "no opinion")
-        text = f"{quote_text(label)}: {verdict}{f' ({why})' if why else ''}."
+        text = f"{quote_text(label)}: {score}{f' ({why})' if why else ''}."
         yield ToolResult(text, (*report.result.evidence, *reasons.values()), report.result.link)
     if omitted := ranked[_MAX_OPTIONS:]:
         yield ToolResult(f"The room shows {len(omitted)} more options.")

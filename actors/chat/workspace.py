@@ -20,12 +20,20 @@ class ToolResult:
 
 
 @dataclass(frozen=True)
-class OwnBallotReport:
-    """A room's result and one person's ratings, by label. `voted_in_person`: not only their twin voted."""
+class RoomReport:
+    """A room as one participant may read it.
+
+    Attributes:
+        result: Its question and where it stands, in words that nobody can withdraw.
+        words: Its record, the person's own position and note, and the messages with their speakers, newest first.
+        ratings: The person's, by label.
+        voted_in_person: Not only their twin voted.
+    """
 
     result: ToolResult
     ratings: Mapping[str, Rating]
     voted_in_person: bool
+    words: Sequence[ToolResult] = ()
 
 
 class Workspace(Protocol):
@@ -35,8 +43,8 @@ class Workspace(Protocol):
         """Describe the person's projects and latest rooms, with the IDs that tools take."""
         ...
 
-    async def report_room(self, person: str, room: str | None) -> OwnBallotReport:
-        """Report on a room, by default the newest with a verdict. It quotes nobody, since a chat keeps its answers."""
+    async def report_room(self, person: str, room: str | None) -> RoomReport:
+        """Report on a room, by default the newest with a result."""
         ...
 
     async def list_waiting(self, person: str) -> Sequence[ToolResult]:

@@ -23,15 +23,10 @@ from parley.events.project import ConversationEvent, PassagesReplaced, ProjectEv
 from parley.events.room import (
     BallotCast,
     BallotCounted,
-    BallotsUnsealed,
-    CandidatesProposed,
-    MoveMade,
-    PoolBuilt,
     ResultReached,
     RoomOpened,
     Submitted,
     SupersessionConfirmed,
-    VotesTallied,
 )
 from parley.events.twin import Disclosed, DraftDiscarded, Explained, PositionDrafted, Recommended, TwinEvent
 from parley.identity import new_transaction
@@ -49,17 +44,7 @@ _UNPROJECTED = (
     SentencesWithheld,
     *get_args(ConversationEvent),
 )
-_ProjectedRoomEvent = (
-    SupersessionConfirmed
-    | RoomOpened
-    | PoolBuilt
-    | BallotCounted
-    | BallotsUnsealed
-    | MoveMade
-    | VotesTallied
-    | ResultReached
-    | Submitted
-)
+_ProjectedRoomEvent = RoomOpened | BallotCounted | ResultReached | SupersessionConfirmed | Submitted
 PROJECTED_KINDS: frozenset[str] = frozenset(
     each.get_kind() for each in get_args(TwinEvent | ProjectEvent | _ProjectedRoomEvent) if each not in _UNPROJECTED
 )
@@ -319,10 +304,13 @@ class PostgresJournal:
         rows = await self._postgres.fetch_all("room_configs", undecided=undecided, proposal=proposal)
         return select(parse_valid_episodes(rows), RoomOpened)
 
-    async def list_positions_awaiting_import(self) -> list[Episode[CandidatesProposed | BallotCast]]:
-        """List the positions taken during an import, in rooms that have not been asked to count again since."""
-        rows = await self._postgres.fetch_all("positions_awaiting_import")
-        return select(parse_valid_episodes(rows), CandidatesProposed, BallotCast)
+    async def read_summaries(self, streams: Sequence[str]) -> list[Episode]:
+        """Return the first event of each of these rooms, and its latest result if that is up to date."""
+        return list(parse_valid_episodes(await self._postgres.fetch_all("room_summaries", streams=list(streams))))
+
+    async def list_ballots_awaiting_import(self) -> list[Episode[BallotCast]]:
+        """List the ballots of open rooms that were cast during an import, and have not been asked for again."""
+        return select(parse_valid_episodes(await self._postgres.fetch_all("ballots_awaiting_import")), BallotCast)
 
     async def list_person_rooms(self, person: str, limit: int) -> list[str]:
         """List the addresses of a person's rooms in their current projects, newest first."""

@@ -4,7 +4,7 @@ import hashlib
 import secrets
 
 from memory.postgres import Postgres
-from parley.identity import new_transaction, parse_owner
+from parley.identity import new_transaction
 
 _MAX_ROOMS = 500
 
@@ -33,11 +33,8 @@ class CalendarFeedStore:
         return row[0] if row else None
 
     async def list_rooms(self, person: str) -> list[str]:
-        """List the IDs of a person's latest 500 rooms in their current projects, newest first."""
-        return [
-            parse_owner(stream)
-            for (stream,) in await self._postgres.fetch_all("feed_rooms", person=person, most=_MAX_ROOMS)
-        ]
+        """List the addresses of a person's latest 500 rooms in their current projects, newest first."""
+        return [stream for (stream,) in await self._postgres.fetch_all("feed_rooms", person=person, most=_MAX_ROOMS)]
 
 
 def _hash_secret(secret: str) -> str:

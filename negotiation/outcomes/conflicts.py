@@ -14,11 +14,12 @@ from parley.conflicts import ConflictCause, ConflictQuery
 from parley.identity import derive_id, sanitize_title
 from parley.options import NO_OPINION, Choice, make_option
 from parley.proposals import Proposal, format_option
-from parley.rooms.submissions import Vote
+from parley.rooms.submissions import Left, Removed, Vote
+from parley.rooms.summary import Closing, Departure
 
 type AskTwin = Callable[[ConflictQuery], Awaitable[Sequence[ConflictCause]]]
 
-_UNDATED_LIFETIME = timedelta(days=30)
+UNDATED_LIFETIME = timedelta(days=30)
 _MAX_NAMED_CAUSES = 3
 
 
@@ -96,15 +97,58 @@ async def find_conflict(history: RoomHistory, person: str, ask_twin: AskTwin, no
 
 
 def is_current(history: RoomHistory, now: datetime) -> bool:
-    """Return whether a room is open, or its decision lies ahead. One without a date does so for 30 days."""
-    closing = history.current.verdict_episode
-    if history.status != "closed" or closing is None:
-        return history.status == "open"
-    winner = closing.event.verdict.winner
-    if winner is None:
+    """Return whether a room is open, or its decision lies ahead."""
+    if history.status == "closed":
+        return lies_ahead(describe_closing(history, history.current), now)
+    return history.status == "open"
+
+
+def lies_ahead(closing: Closing, now: datetime) -> bool:
+    """Return whether something was decided that is not over. Without a date, it lasts for 30 days."""
+    if closing.winner is None:
         return False
-    end = _find_end(winner.choices, history.get_config().proposal, now)
-    return now < (end or closing.occurred_at + _UNDATED_LIFETIME)
+    return now < (_find_end(closing.winner.choices, closing.proposal, now) or closing.at + UNDATED_LIFETIME)
+
+
+def describe_closing(history: RoomHistory, record: RoundRecord) -> Closing:
+    """Reduce a round that closed its room to what conflict checks and calendars need."""
+    episode, asked = record.verdict_episode, history.get_config(record).proposal
+    assert episode is not None
+    result = episode.event.verdict
+    chosen = {choice.issue: choice.candidates for choice in result.winner.choices} if result.winner else {}
+    counted = history.build_proposal(record).issues if chosen else ()
+    issues = {
+        each.name: each.with_candidates(chosen[each.name]) for each in (*asked.issues, *counted) if each.name in chosen
+    }
+    end = next((each.input_version for each in history.closings if each.number > record.number), history.version)
+    departures = []
+    for each in history.submissions:
+        submission = each.event.submission
+        if isinstance(submission, Left | Removed) and episode.version < each.version <= end:
+            departures.append(Departure(person=submission.person, at=each.occurred_at))
+    return Closing(
+        at=episode.occurred_at,
+        proposal=asked.replace(issues=tuple(issues.values()), context=(), description=""),
+        winner=result.winner,
+        provisional=result.provisional,
+        is_best_guess=result.is_best_guess,
+        is_tentative=result.provisional or history.awaits_acceptance(record),
+        not_attending=result.not_attending,
+        missed=result.missed,
+        limits_digests={person: each.limits_digest for person, each in record.ballots.items()},
+        departures=tuple(departures),
+    )
+
+
+def build_decision_query(closing: Closing, asked: Proposal, person: str, now: datetime) -> ConflictQuery:
+    """Ask about what lies ahead of a person. The question as it was first `asked` supplies the project's notes."""
+    return ConflictQuery(
+        proposal=closing.proposal.replace(context=asked.context, description=asked.description),
+        choices=_drop_past(closing.list_attended(person), closing.proposal, now),
+        against="decision",
+        since=asked.asked_at,
+        counted_digest=closing.limits_digests.get(person),
+    )
 
 
 def _list_keys(cause: ConflictCause) -> set[str]:
@@ -112,21 +156,13 @@ def _list_keys(cause: ConflictCause) -> set[str]:
 
 
 def _build_query(history: RoomHistory, person: str, own: OwnInput, now: datetime) -> ConflictQuery:
-    record = next((each for each in reversed(history.rounds) if each.pool), history.current)
-    proposal = history.build_proposal(record)
-    if history.status == "open":
-        choices = _drop_past(_list_favoured(own, proposal, record), proposal, now)
-        return ConflictQuery(proposal=proposal, choices=choices, against="vote", since=_find_vote_time(history, person))
-    position = record.positions.get(person)
-    issues = {issue.name for issue in proposal.issues}  # one is missing if the list of its options was erased
-    decided = [choice for choice in _list_decided(history, person) if choice.issue in issues]
-    return ConflictQuery(
-        proposal=proposal,
-        choices=_drop_past(decided, proposal, now),
-        against="decision",
-        since=proposal.asked_at,
-        counted_digest=position.limits_digest if position else None,
-    )
+    if history.status == "closed":
+        return build_decision_query(
+            describe_closing(history, history.current), history.get_config().proposal, person, now
+        )
+    proposal = history.build_proposal(history.last_count).replace(mediated=None)
+    choices = _drop_past(_list_favoured(own, proposal, history.last_count), proposal, now)
+    return ConflictQuery(proposal=proposal, choices=choices, against="vote", since=_find_vote_time(history, person))
 
 
 def _find_vote_time(history: RoomHistory, person: str) -> datetime:
@@ -146,18 +182,6 @@ def _list_favoured(own: OwnInput, proposal: Proposal, record: RoundRecord) -> li
     for issue in proposal.issues:
         candidates = tuple(each for each in issue.candidates if (issue.name, each.id) in favoured)
         choices.append(Choice(issue=issue.name, candidates=candidates))
-    return choices
-
-
-def _list_decided(history: RoomHistory, person: str) -> list[Choice]:
-    """Return the parts of the decision that the person takes part in."""
-    verdict = history.current.verdict
-    if verdict is None or verdict.winner is None or person in verdict.not_attending:
-        return []
-    choices = []
-    for choice in verdict.winner.choices:
-        attended = tuple(x for x in choice.candidates if person not in verdict.list_absent(choice.issue, x.id))
-        choices.append(Choice(issue=choice.issue, candidates=attended))
     return choices
 
 
@@ -200,8 +224,8 @@ def _is_accepted(cause: ConflictCause, own: OwnInput, history: RoomHistory) -> b
 
 def _was_counted(cause: ConflictCause, person: str, record: RoundRecord) -> bool:
     """A doubt that was counted made the decision provisional, and the room itself asks about it."""
-    position = record.positions.get(person)
-    rating = position.index_ratings().get((cause.issue, cause.candidate)) if position else None
+    ballot = record.ballots.get(person)
+    rating = ballot.index_ratings().get((cause.issue, cause.candidate)) if ballot else None
     if rating is None:
         return False
     if cause.kind == "soft":

@@ -1,12 +1,12 @@
-"""Give each twin a memory of its room's verdict, and retract the memory of the verdict before.
+"""Give each twin a memory of its room's result, and retract the memory of the result before.
 
 It is the person's own record, as for their export. No search finds it, since only the decision log knows what holds.
 """
 
 from collections.abc import Collection
 
+from negotiation.record import state_result
 from negotiation.state import RoomHistory
-from negotiation.tally.explanation import state_outcome
 from parley.events.twin import Retracted, VerdictRemembered
 from parley.identity import is_pseudonym, twin_address
 from parley.journal import Draft
@@ -14,14 +14,14 @@ from parley.results import Result
 from parley.text.quotation import quote_text
 
 
-def build_verdict_memories(history: RoomHistory, verdict: Result, members: Collection[str]) -> list[Draft]:
-    """Build the events to append with a verdict that closes the room. Only `members` with access get a memory.
+def build_verdict_memories(history: RoomHistory, result: Result, members: Collection[str]) -> list[Draft]:
+    """Build the events to append with a result that closes the room. Only `members` with access get a memory.
 
     Reasons are left out, because their owners could not withdraw them from another twin's memory.
     """
     config, earlier = history.get_config(history.current), history.closings
     proposal = config.proposal
-    outcome = state_outcome(history.get_config(), verdict)
+    outcome = state_result(history, result, is_open=False)
     text = f"We were asked: {quote_text(proposal.question)} {outcome}"
     event = VerdictRemembered(project=proposal.project, room=proposal.room, text=text)
     item = f"verdict:{proposal.room}"

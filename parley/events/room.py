@@ -16,6 +16,7 @@ from parley.rooms.debate import Opening, Text
 from parley.rooms.lifecycle import CloseReason
 from parley.rooms.pool import Pool
 from parley.rooms.submissions import Submission
+from parley.rooms.summary import Summary
 
 ActionStatus = Literal["accepted", "done"]
 
@@ -150,6 +151,7 @@ class ResultReached(Event):
     kind: Literal["verdict"] = "verdict"
     round: int = 1
     verdict: Result
+    summary: Summary | None = None
     closed_by: CloseReason | None = None
     checked_version: int | None = None
 

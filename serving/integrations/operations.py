@@ -34,6 +34,7 @@ from serving.services import (
     plans,
     projects,
     proposals,
+    questions,
     recommendations,
     room_lifecycle,
     room_messages,
@@ -242,13 +243,13 @@ OPERATIONS = {
         "Record what was done about a decision. Members see it. To call it off, use cancel_room.",
     ),
     "list_questions": AgentOperation(
-        room_submissions.list_room_questions,
+        questions.list_questions,
         "reads",
         "Get what waits for the person for whom you are signed in.",
         listing="questions",
     ),
     "answer_question": AgentOperation(
-        room_submissions.answer_room,
+        questions.answer_question,
         "replaces",
         "Pass on that person's own answer or ratings. Never answer in their place.",
     ),

@@ -7,25 +7,16 @@ quoted, because they can name constraints, and third parties store e-mail.
 import re
 from collections.abc import Sequence
 from datetime import datetime
-from functools import cached_property
 from zoneinfo import ZoneInfo
 
 from memory.journal.registry import Registry
 from memory.notifications.inbox import Notification
-from negotiation.deadline import find_deadline
-from negotiation.results.summary import WILL_RECOUNT
-from negotiation.state import RoomHistory
-from negotiation.tally.explanation import LLM_FAILURES, state_outcome
-from parley.identity import parse_owner, sanitize_title
-from parley.journal import Episode
-from parley.ports import Journal
+from parley.identity import sanitize_title
 from parley.profile.description import describe_interval
 from parley.records import Value
 from parley.schedule import Interval
-from serving.notifications.rules import awaits_organiser
-from serving.projection.recounts import read_listed_room
+from serving.room_index import ListedRoom
 from serving.views.calendar_events import FeedEvent, RoomCalendar
-from serving.views.room_view import RoomView
 
 _WORD = re.compile(r"[\w:]+")
 _PROMOTED = (
@@ -36,6 +27,11 @@ _REMOVED_FROM_PROJECT = (
     "The owner has removed you from this project. Nothing of it stays booked for you, and its decisions may no longer "
     "respect what you ruled out."
 )
+_PROJECT_WORDS = {
+    "invited": ("Invited", "You are invited to this project. Your twin takes part only if you join."),
+    "promoted": ("You are now a member", _PROMOTED),
+    "removed": ("Removed", _REMOVED_FROM_PROJECT),
+}
 _ACCEPT = "No time suits everybody. You can accept the best attended one, or offer others."
 _FIXED_WORDS = {
     "seat": ("Seat requested", "Somebody wants to take part. They wait for your approval."),
@@ -61,93 +57,59 @@ class NotificationContent(Value):
     link: str
 
 
-class NotifiedRoom:
-    """What the notifications of all people in one room have in common."""
-
-    def __init__(self, episodes: Sequence[Episode]) -> None:
-        self.episodes, self._view = episodes, RoomView(episodes)
-        self.history = self._view.history
-
-    @cached_property
-    def calendar(self) -> RoomCalendar:
-        """The decided times."""
-        return RoomCalendar(self._view)
-
-
-class ContentBuilder:
-    """Describes notifications from the current journal. It caches rooms, so keep it only briefly."""
-
-    def __init__(self, journal: Journal, registry: Registry) -> None:
-        self._journal, self._registry = journal, registry
-        self._rooms: dict[str, NotifiedRoom | None] = {}
-
-    async def load_room(self, stream: str) -> NotifiedRoom | None:
-        """Return a room, or None if it is deleted or unreadable. It is read again once it has new events."""
-        known = self._rooms.get(stream)
-        if known is None or known.history.version != await self._journal.head(stream):
-            episodes = await read_listed_room(self._journal, stream)
-            self._rooms[stream] = NotifiedRoom(episodes) if episodes else None
-        return self._rooms[stream]
-
-    async def describe(self, notification: Notification, timezone: str) -> NotificationContent | None:
-        """Return the content with times in the given IANA zone, or None if the room has just been deleted."""
-        if notification.stream is None:
-            title = sanitize_title((await self._registry.get_project(notification.project)).title, "A project")
-            if notification.kind == "promoted":
-                link = f"#/projects/{notification.project}"
-                return NotificationContent(heading="You are now a member", title=title, text=_PROMOTED, link=link)
-            if notification.kind == "removed":
-                return NotificationContent(
-                    heading="Removed", title=title, text=_REMOVED_FROM_PROJECT, link="#/projects"
-                )
-            text = "You are invited to this project. Your twin takes part only if you join."
-            return NotificationContent(heading="Invited", title=title, text=text, link="#/projects")
-        if not (room := await self.load_room(notification.stream)):
-            return None
-        title = sanitize_title(room.history.get_config().proposal.question, "A decision")
-        if notification.kind == "removed":  # They may no longer read the room.
-            text = _describe_removal(notification.person, room.history)
-            return NotificationContent(heading="Removed", title=title, text=text, link="#/projects")
-        heading, text = _describe_room(notification, room, timezone)
-        if room.history.waiting_for == "llm" and notification.kind in ("invited", "question", "deadline", "reopened"):
-            text += f" The LLM is unavailable, so nothing is final. {WILL_RECOUNT}"
-        link = f"#/rooms/{parse_owner(notification.stream)}"
+async def describe_notification(
+    notification: Notification, room: ListedRoom | None, registry: Registry, timezone: str
+) -> NotificationContent | None:
+    """Return the content with times in the given IANA zone, or None if its `room` has just been deleted."""
+    if notification.stream is None:
+        title = sanitize_title((await registry.get_project(notification.project)).title, "A project")
+        heading, text = _PROJECT_WORDS[notification.kind]
+        link = f"#/projects/{notification.project}" if notification.kind == "promoted" else "#/projects"
         return NotificationContent(heading=heading, title=title, text=text, link=link)
+    if room is None:
+        return None
+    heading, text = _describe_room(notification, room, timezone)
+    if room.summary.waiting_for == "llm" and notification.kind in ("invited", "question", "deadline", "reopened"):
+        text += " The LLM is unavailable, so nothing is final. The room counts again when it is back."
+    link = "#/projects" if notification.kind == "removed" else f"#/rooms/{room.asked.room}"
+    return NotificationContent(
+        heading=heading, title=sanitize_title(room.asked.question, "A decision"), text=text, link=link
+    )
 
 
-def _describe_removal(person: str, history: RoomHistory) -> str:
-    if person in history.get_config().removed:
-        return "The organiser has removed you from this decision. Anything that you ruled out stays out."
-    return "The organiser has removed you from this decision, and discarded your answers and any vetoes."
-
-
-def _describe_room(notification: Notification, room: NotifiedRoom, timezone: str) -> tuple[str, str]:
+def _describe_room(notification: Notification, room: ListedRoom, timezone: str) -> tuple[str, str]:
     """Return the heading and the text."""
-    history, person, config = room.history, notification.person, room.history.get_config()
-    if notification.kind in _FIXED_WORDS:
-        return _FIXED_WORDS[notification.kind]
-    if person not in (*config.proposal.participants, config.opened_by):
-        return "Changed", "You no longer take part in this decision."
+    summary, person, organiser = room.summary, notification.person, room.asked.opened_by
     match notification.kind:
-        case "question" if person == config.opened_by and awaits_organiser(history):
+        case kind if kind in _FIXED_WORDS:
+            return _FIXED_WORDS[kind]
+        case "removed" if person in summary.removed:
+            return "Removed", "The organiser has removed you from this decision. Anything that you ruled out stays out."
+        case "removed":
+            return (
+                "Removed",
+                "The organiser has removed you from this decision, and discarded your answers and any vetoes.",
+            )
+        case _ if person not in (*summary.participants, organiser):
+            return "Changed", "You no longer take part in this decision."
+        case "question" if person == organiser and summary.best_attended:
             return "Question for you", _ACCEPT
         case "question":
-            return "Question for you", _describe_wait(history, timezone)
+            return "Question for you", _describe_wait(summary.closes_at, timezone)
         case "deadline":
-            return "Deadline near", _describe_wait(history, timezone)
+            return "Deadline near", _describe_wait(summary.closes_at, timezone)
         case "reopened":
             return "Reopened", "You can change your vote. Anything that was booked stays until the room closes again."
-        case "decided" | "changed" if history.decision:
+        case "decided" | "changed" if summary.closings:
             return _describe_result(notification, room, timezone)
-        case "invited" if history.get_submissions().list_votes(person):
+        case "invited" if person in summary.voters:
             return "You are in", "You are part of this decision, and the room has your vote."
         case _:
-            wait = f" {_describe_wait(history, timezone)}" if config.wait_for_people else ""
+            wait = f" {_describe_wait(summary.closes_at, timezone)}" if summary.turnout else ""
             return "Invited", f"You are part of this decision. It has no vote from you yet.{wait}"
 
 
-def _describe_wait(history: RoomHistory, timezone: str) -> str:
-    deadline = find_deadline(history)
+def _describe_wait(deadline: datetime | None, timezone: str) -> str:
     if deadline is None:
         return "Your answer could change the result."
     until = deadline.astimezone(ZoneInfo(timezone))
@@ -166,34 +128,31 @@ def _describe_times(events: Sequence[FeedEvent], timezone: str, stated: str) -> 
     return f" Your time ({timezone}): {listed}." if set(_WORD.findall(listed)) - set(_WORD.findall(stated)) else ""
 
 
-def _describe_result(notification: Notification, room: NotifiedRoom, timezone: str) -> tuple[str, str]:
-    history, person = room.history, notification.person
-    if history.is_cancelled:
+def _describe_result(notification: Notification, room: ListedRoom, timezone: str) -> tuple[str, str]:
+    """Give the record's headline, and then what it means for the reader."""
+    summary, person, text = room.summary, notification.person, room.summary.decision
+    if summary.status == "cancelled":
         return "Cancelled", "This has been called off."
-    *earlier, verdict = (record.verdict for record in history.closings if record.verdict)
-    config = history.get_config(history.decision)
-    text = state_outcome(config, verdict)
-    if verdict.llm_failure:
-        text += f" {LLM_FAILURES[verdict.llm_failure]}"
-    if not verdict.winner:
-        if history.status == "closed" and person == config.opened_by and awaits_organiser(history):
+    *earlier, closing = summary.closings
+    if not closing.winner:
+        if summary.status == "closed" and person == room.asked.opened_by and summary.best_attended:
             return "Question for you", _ACCEPT
-        if verdict.best_attended:
+        if summary.best_attended:
             text += " The organiser can still accept the best attended time, or offer others."
         return "No decision", text
 
-    events = room.calendar.list_events(person)
-    text += _describe_times(events, timezone, stated=text if timezone == config.proposal.timezone else "")
-    if person in verdict.not_attending:
+    events = RoomCalendar(room).list_events(person)
+    text += _describe_times(events, timezone, stated=text if timezone == closing.proposal.timezone else "")
+    if person in closing.not_attending:
         text += " It goes ahead without you, as you or your twin said no to it. Nothing is booked for you."
-    elif person not in (*config.proposal.participants, config.opened_by):
+    elif person not in (*closing.proposal.participants, room.asked.opened_by):
         text += " You got your seat after it closed, so no vote of yours was counted and nothing is booked for you."
         text += " If it is not possible, tell your twin why."
     elif any(each.status == "TENTATIVE" for each in events):
         text += " It is confirmed in your calendar once it is firm."
-    if verdict.provisional:
+    if closing.provisional:
         return "Provisional", text
-    if verdict.is_best_guess:
+    if closing.is_best_guess:
         return "Best guess", text
-    is_change = any(each.winner and (not each.provisional or each.winner != verdict.winner) for each in earlier)
+    is_change = any(each.winner and (not each.provisional or each.winner != closing.winner) for each in earlier)
     return "Changed" if notification.kind == "changed" and is_change else "Decided", text

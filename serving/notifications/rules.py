@@ -8,6 +8,7 @@ from negotiation.deadline import find_deadline
 from negotiation.outcomes.conflicts import is_current
 from negotiation.outcomes.turnout import list_answered
 from negotiation.state import RoomHistory, RoundRecord
+from negotiation.summary import list_offered_times
 from parley.events.room import ResultReached, Submitted
 from parley.journal import Episode, select
 from parley.outcomes import Outcome
@@ -48,15 +49,6 @@ def derive_notifications(episodes: Sequence[Episode], now: datetime, owner: str 
     )
 
 
-def awaits_organiser(history: RoomHistory) -> bool:
-    """Return whether no time suits everybody, and the room now depends on its organiser accepting the best attended."""
-    verdict = history.last_count.verdict
-    if verdict is None or verdict.winner or not verdict.best_attended:
-        return False
-    is_reopened = history.status == "open" and history.decision is not None
-    return history.status == "closed" or (is_reopened and not history.is_secret)
-
-
 def _find_latest(history: RoomHistory, *kinds: type) -> int:
     """Return the stream version of the latest submission of these types, or else of the room's opening."""
     return max((each.version for each in history.submissions if isinstance(each.event.submission, kinds)), default=1)
@@ -95,7 +87,7 @@ def _ask(episodes: Sequence[Episode], history: RoomHistory) -> Iterator[Notifica
     voters = {vote.person for vote in history.get_submissions().select(Vote)}
     questions = [each for each in history.list_open_questions() if each.kind != "rating" or each.person not in voters]
     latest = {each.person: first_asked[each.id] for each in questions}
-    if config.opened_by and history.status == "open" and awaits_organiser(history):  # a closing says so itself
+    if config.opened_by and history.status == "open" and list_offered_times(history):  # a closing says so itself
         latest[config.opened_by] = max(latest.get(config.opened_by, 0), _find_latest(history, Reopened))
     for person, version in latest.items():
         yield NotificationDraft(person=person, kind="question", version=version)
@@ -187,15 +179,15 @@ def _list_readers(history: RoomHistory, record: RoundRecord | None = None) -> se
 
 def _identify_results(history: RoomHistory, record: RoundRecord) -> Iterator[tuple[str, object]]:
     """Reduce a closing to what happens, how firmly, and what each person attends."""
-    verdict, proposal = record.verdict, history.get_config(record).proposal
-    assert verdict is not None
-    chosen, absences = set[object](), [set(verdict.not_attending)]
-    for choice in verdict.winner.choices if verdict.winner else ():
+    result, proposal = record.verdict, history.get_config(record).proposal
+    assert result is not None
+    chosen, absences = set[object](), [set(result.not_attending)]
+    for choice in result.winner.choices if result.winner else ():
         for each in choice.candidates:
             chosen.add((choice.issue, each.label, each.start, each.end))
-            absences.append(verdict.list_absent(choice.issue, each.id))
-    outcome = chosen or verdict.outcome
-    is_tentative = verdict.provisional or history.awaits_acceptance(record)
+            absences.append(result.list_absent(choice.issue, each.id))
+    outcome = chosen or result.outcome
+    is_tentative = result.provisional or history.awaits_acceptance(record)
     for person in _list_readers(history, record):
         missed = [person in absent for absent in absences]
         concerned = [issue.concerns(person) for issue in proposal.issues]

@@ -2,26 +2,25 @@
 
 import asyncio
 import logging
-import time
 from collections.abc import Awaitable
 from datetime import UTC, date, datetime
 
+from memory.journal.events import PostgresJournal
 from memory.journal.registry import Registry
 from memory.notifications.addresses import AddressStore, EmailSettings
 from memory.notifications.inbox import InboxStore, Notification
 from memory.notifications.outbox import EventCancellation, FormerAddress, NotificationOutbox, OrphanedEvent
 from memory.postgres import Postgres
 from parley.events.room import RoomOpened
-from parley.ports import Journal
 from parley.resilience.backoff import Backoff
 from parley.settings import Settings
-from serving.notifications.content import ContentBuilder, NotificationContent
+from serving.notifications.content import NotificationContent, describe_notification
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.messages import attach_invitation, compose_address_change, compose_notification
 from serving.notifications.rules import derive_notifications
-from serving.projection.recounts import read_listed_room
+from serving.room_index import ListedRoom, load_listed_rooms, read_listed_room
 from serving.runtime.record import find_base_url
-from serving.views.calendar_events import FeedEvent
+from serving.views.calendar_events import FeedEvent, RoomCalendar
 
 log = logging.getLogger(__name__)
 
@@ -30,7 +29,6 @@ FIRST_RETRY_S = 30.0
 _MERGE_DELAY_S = 20.0  # E-mail about a room waits this long, so that quick changes become one message.
 _MAX_ROOMS_PER_STEP = 25
 _RECENT_NOTIFICATIONS = 50
-_BATCH_S = 5.0
 _MAX_BACKOFF_S = 7200.0
 _CALENDAR_KINDS = ("decided", "changed", "removed")
 _ORPHANED = NotificationContent(
@@ -44,7 +42,7 @@ _ORPHANED = NotificationContent(
 class NotificationWorker:
     """Runs in the scheduler. E-mail is sent by the task `sending`, so a slow mail server delays nothing else."""
 
-    def __init__(self, settings: Settings, postgres: Postgres, journal: Journal) -> None:
+    def __init__(self, settings: Settings, postgres: Postgres, journal: PostgresJournal) -> None:
         self._settings, self._journal, self._mailer = settings, journal, Mailer(settings)
         self._outbox, self._addresses = NotificationOutbox(postgres), AddressStore(postgres)
         self._registry, self._inbox = Registry(postgres), InboxStore(postgres)
@@ -66,8 +64,8 @@ class NotificationWorker:
         try:
             while former := await self._outbox.claim_former_address():
                 await self._warn(former)
-            while await self._send_batch():
-                pass
+            while notification := await self._outbox.claim_email():
+                await self._outbox.settle_email(notification, await self._attempt(notification))
             while orphan := await self._outbox.claim_orphan():
                 await self._outbox.settle_orphan(orphan, await self._cancel(orphan))
         except Exception as error:
@@ -83,16 +81,7 @@ class NotificationWorker:
                 return
         await self._outbox.settle_former_address(former)
 
-    async def _send_batch(self) -> bool:
-        """Send messages for a few seconds, reading each room once. Return whether more may be due."""
-        builder, until = ContentBuilder(self._journal, self._registry), time.monotonic() + _BATCH_S
-        while notification := await self._outbox.claim_email():
-            await self._outbox.settle_email(notification, await self._attempt(notification, builder))
-            if time.monotonic() > until:
-                return True
-        return False
-
-    async def _attempt(self, notification: Notification, builder: ContentBuilder) -> float | None:
+    async def _attempt(self, notification: Notification) -> float | None:
         """Send a notification if its person wants it. Return the seconds until a retry, if one is needed."""
         recipient = await self._addresses.load(notification.person)
         if recipient.address is None or notification.kind in recipient.muted or notification.attempts > MAX_ATTEMPTS:
@@ -102,7 +91,7 @@ class NotificationWorker:
         is_invitation = notification.kind in ("invited", "reopened")
         if is_invitation and "question" not in recipient.muted and await self._is_asked(notification):
             return None
-        return await self._track(self._send(notification, recipient, builder), notification)
+        return await self._track(self._send(notification, recipient), notification)
 
     async def _is_asked(self, invitation: Notification) -> bool:
         """Return whether the room has a question for the invited person, whose message has the same link."""
@@ -145,12 +134,14 @@ class NotificationWorker:
         await self._addresses.record_result(notification.person, None)
         return None
 
-    async def _send(self, notification: Notification, recipient: EmailSettings, builder: ContentBuilder) -> None:
+    async def _send(self, notification: Notification, recipient: EmailSettings) -> None:
         """Send one message, or one per calendar event, because an iTIP message has a single UID."""
         person, base_url = await self._registry.get_person(notification.person), find_base_url(self._settings)
-        if (content := await builder.describe(notification, person.timezone)) is None:
+        rooms = await load_listed_rooms(self._journal, [notification.stream]) if notification.stream else []
+        room = next(iter(rooms), None)
+        if (content := await describe_notification(notification, room, self._registry, person.timezone)) is None:
             return
-        if not (events := await self._list_unsent_events(notification, builder)):
+        if not (events := await self._list_unsent_events(notification, room)):
             await self._mailer.deliver(compose_notification(self._mailer, content, recipient, base_url))
         for event in events:
             message = compose_notification(self._mailer, content, recipient, base_url)
@@ -161,16 +152,14 @@ class NotificationWorker:
             remaining = None if event.status == "CANCELLED" else cancellation
             await self._outbox.record_mailed_event(notification, event.uid, event.sequence, remaining)
 
-    async def _list_unsent_events(self, notification: Notification, builder: ContentBuilder) -> list[FeedEvent]:
+    async def _list_unsent_events(self, notification: Notification, room: ListedRoom | None) -> list[FeedEvent]:
         """List new and changed events, and the cancellations of those that the person may have received."""
-        if notification.stream is None or notification.kind not in _CALENDAR_KINDS:
-            return []
-        if (room := await builder.load_room(notification.stream)) is None:
+        if room is None or notification.kind not in _CALENDAR_KINDS:
             return []
         mailed = await self._outbox.list_mailed_events(notification)
         return [
             event
-            for event in room.calendar.list_invitations(notification.person)
+            for event in RoomCalendar(room).list_invitations(notification.person)
             if mailed.get(event.uid) != event.sequence and (event.uid in mailed or event.status != "CANCELLED")
         ]
 

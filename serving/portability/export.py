@@ -26,7 +26,7 @@ from serving.erasure.dependents import blank_answer
 from serving.erasure.redaction import HiddenWords
 from serving.portability import markdown
 from serving.portability.manifest import JOURNAL, MANIFEST, ExportedFile, ExportedUpload, Manifest
-from serving.projection.recounts import read_rooms
+from serving.room_index import read_rooms
 
 
 async def write_export(adapters: Adapters, twin: TwinHandle, uid: str, file: IO[bytes]) -> None:

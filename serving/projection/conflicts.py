@@ -13,17 +13,19 @@ from itertools import batched
 
 from actors.directory import TwinHandle
 from actors.twin import Twin
+from memory.journal.events import PostgresJournal
 from memory.notifications.conflicts import ConflictStore
-from negotiation.outcomes.conflicts import find_conflict, is_current
-from negotiation.state import RoomHistory
 from parley.batching import BATCH_SIZE
 from parley.errors import RequestError, VoteError
 from parley.events.room import ResultReached, Submitted
-from parley.identity import is_pseudonym, room_address
-from parley.journal import Episode
+from parley.identity import is_pseudonym
+from parley.journal import Episode, select_events
+from parley.llm.cause import bind_cause
 from parley.llm.deadline import limit_llm_time
 from parley.ports import Clock
 from parley.rooms.submissions import Joined
+from serving.auth.payers import build_room_cause
+from serving.room_index import ListedRoom, load_listed_rooms
 
 log = logging.getLogger(__name__)
 
@@ -36,40 +38,43 @@ class ConflictNotifier:
     """Its methods are idempotent, and raise transient errors for the caller to retry."""
 
     store: ConflictStore
+    journal: PostgresJournal
     clock: Clock
     twin: Callable[[str], TwinHandle]
 
-    async def follow_room(self, history: RoomHistory, events: Sequence[Episode]) -> None:
+    async def follow_room(self, events: Sequence[Episode]) -> None:
         """After these new events of a room, check everybody at a closing, latecomers, and known conflicts."""
         people = set(await self.store.list_notified(events[0].stream))
-        for episode in events if history.status == "closed" else ():
-            match episode.event:
-                case ResultReached(closed_by=str()):
-                    people.update(history.get_config().proposal.participants)
-                case Submitted(submission=Joined(person=person)):
-                    people.add(person)
-        await self.check(history, people)
+        people.update(x.submission.person for x in select_events(events, Submitted) if isinstance(x.submission, Joined))
+        has_closed = any(each.closed_by for each in select_events(events, ResultReached))
+        if not (people or has_closed):
+            return
+        for room in await load_listed_rooms(self.journal, [events[0].stream]):
+            if has_closed:
+                people.update(room.summary.participants)
+            with bind_cause(build_room_cause(room.opening.event.config)):
+                await self.check(room, people)
 
-    async def check(self, history: RoomHistory, people: Collection[str]) -> None:
+    async def check(self, room: ListedRoom, people: Collection[str]) -> None:
         """Notify these people of new conflicts in a room, and withdraw the notifications of those that have ended."""
-        stream = room_address(history.get_config().proposal.room)
+        stream = room.opening.stream
         notified = await self.store.list_notified(stream)
         ended = set(notified).intersection(people)
-        if is_current(history, self.clock.now()):
+        if room.is_current(self.clock.now()):
             for batch in batched((each for each in people if not is_pseudonym(each)), BATCH_SIZE):
                 found = await asyncio.gather(
-                    *(self._notify(history, person, notified.get(person, ())) for person in batch)
+                    *(self._notify(room, person, notified.get(person, ())) for person in batch)
                 )
                 ended -= {person for person, has_conflict in zip(batch, found, strict=True) if has_conflict}
         for person in ended:
             await self.store.remove(person, stream)
 
-    async def _notify(self, history: RoomHistory, person: str, told: Collection[str]) -> bool:
+    async def _notify(self, room: ListedRoom, person: str, told: Collection[str]) -> bool:
         """Return whether the person has a conflict."""
         ask_twin = partial(self.twin(person).call, Twin.find_conflicts)
         try:
             with limit_llm_time(CHECK_S):
-                conflict = await find_conflict(history, person, ask_twin, self.clock.now())
+                conflict = await room.find_conflict(person, ask_twin, self.journal, self.clock.now())
         except (VoteError, RequestError) as error:
             if isinstance(error, VoteError) and error.retryable:
                 raise

@@ -26,15 +26,21 @@ from negotiation.people.participation import list_all_participants
 from parley.errors import SyncError, TwinError
 from parley.events.chat import ChatTurn
 from parley.events.project import NoteAdded
-from parley.events.room import BallotCounted, RecordWritten, ResultReached, RoomOpened, Submitted, SupersessionConfirmed
+from parley.events.room import (
+    BallotCounted,
+    PoolBuilt,
+    ResultReached,
+    RoomOpened,
+    SupersessionConfirmed,
+)
 from parley.events.twin import ExtractionFinished, Forgotten, Retracted
 from parley.identity import parse_owner, project_address, project_group, twin_address
 from parley.journal import Episode, select
 from parley.ports import FactGraph, Observer
-from parley.rooms.submissions import Joined, Left, Removed
 from parley.text.quotation import sanitise_name
 from serving.decision_log import project_decisions
-from serving.projection.recounts import may_affect_rooms, read_rooms, read_stream
+from serving.projection.recounts import may_affect_rooms
+from serving.room_index import read_rooms, read_stream
 
 log = logging.getLogger(__name__)
 
@@ -153,6 +159,7 @@ class Projector:
         await self._write_decisions(project)
         await self._write_shared_facts(project, await read_stream(journal, project_address(project)))
         async for episodes in read_rooms(journal, await self._list_rooms(project)):
+            await self._deps.graph.put_entities(project_group(project), build_proposal_nodes(episodes))
             await self._write_shared_facts(project, episodes, [*list_all_participants(episodes)])
 
     async def restore_project_facts(self, project: str) -> None:
@@ -191,11 +198,9 @@ class Projector:
                 await self._write_shared_facts(parse_owner(batch.stream), list(batch.episodes))
                 if select(batch.episodes, NoteAdded):
                     await self._write_decisions(parse_owner(batch.stream))
-            elif not all(map(_can_wait, batch.episodes)):
+            else:
                 await self._project_room(batch.stream, batch.episodes)
-            if self._deps.recounts and any(
-                may_affect_rooms(each.event) and not _can_wait(each) for each in batch.episodes
-            ):
+            if self._deps.recounts and any(may_affect_rooms(each.event) for each in batch.episodes):
                 await self._deps.recounts.follow_events(batch.episodes)
         except Exception as error:  # one stream that cannot be projected must not stop the others
             reason = f"{error.code}: {error}" if isinstance(error, TwinError) else f"SYNC_ERROR: {type(error).__name__}"
@@ -208,28 +213,31 @@ class Projector:
         return len(batch.ids)
 
     async def _project_room(self, stream: str, new: Sequence[Episode]) -> None:
-        """Project a room. The whole stream is needed to know its labels and which ballots are open."""
-        episodes = await read_stream(self._deps.journal, stream)
-        opening = next(iter(select(episodes, RoomOpened)), None)
-        if opening is None:
+        """Write the votes that have changed, and the decisions. Nothing else of a count reaches the graph."""
+        ballots, is_new = select(new, BallotCounted), bool(select(new, RoomOpened))
+        decided = [each for each in select(new, ResultReached) if each.event.closed_by] or select(
+            new, SupersessionConfirmed
+        )
+        if not (ballots or decided or is_new):
+            return
+        frame = await self._deps.journal.read_kinds(stream, [RoomOpened, PoolBuilt])
+        if not select(frame, RoomOpened):
             raise SyncError(f"{stream} has no config event")
-        proposal = opening.event.config.proposal
-        await self._write_shared_facts(proposal.project, episodes, [*list_all_participants(episodes)], new[0].version)
-        has_closed = any(each.event.closed_by for each in select(new, ResultReached))
-        if has_closed or select(new, SupersessionConfirmed, RecordWritten):
-            await self._write_decisions(proposal.project)
+        project = frame[0].narrow(RoomOpened).event.config.proposal.project
+        if decided or is_new:
+            await self._deps.graph.put_entities(project_group(project), build_proposal_nodes([*frame, *decided]))
+        await self._write_shared_facts(project, [*frame, *ballots], [each.event.ballot.person for each in ballots])
+        if decided:
+            await self._write_decisions(project)
 
-    async def _write_shared_facts(
-        self, project: str, episodes: list[Episode], people: list[str] | None = None, since: int = 0
-    ) -> None:
+    async def _write_shared_facts(self, project: str, episodes: list[Episode], people: list[str] | None = None) -> None:
         """Write a project's facts. `people` lists the UIDs that may occur; None means anybody."""
         names = {
             person.uid: sanitise_name(person.name, person.uid)
             for person in await self._deps.registry.list_people(people)
         }
         try:
-            await self._deps.graph.put_entities(project_group(project), build_proposal_nodes(episodes))
-            for facts in batched(build_project_facts(project, episodes, names, since), _BATCH_FACTS):
+            for facts in batched(build_project_facts(project, episodes, names), _BATCH_FACTS):
                 await self._deps.graph.put_facts(facts)
         except TwinError as error:
             raise SyncError(f"{project}'s facts cannot be written: {error}", retryable=True) from error
@@ -246,10 +254,3 @@ class Projector:
 
 def _is_chat_only(batch: OutboxBatch) -> bool:
     return all(isinstance(episode.event, ChatTurn | ExtractionFinished) for episode in batch.episodes)
-
-
-def _can_wait(episode: Episode) -> bool:
-    """Ballots are projected once unsealed. A verdict follows each submission, except a late change of seats."""
-    if isinstance(episode.event, Submitted):
-        return not isinstance(episode.event.submission, Joined | Left | Removed)
-    return isinstance(episode.event, BallotCounted)

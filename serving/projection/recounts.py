@@ -1,25 +1,24 @@
 """Follows what twins learn: open rooms are recounted, and conflicts are reported to their people."""
 
 import logging
-from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
 
-from negotiation.withdrawal.permissions import load_taken_back
-
 from actors.directory import TwinHandle
 from actors.twin import Twin
 from memory.journal.events import PostgresJournal
-from memory.journal.rows import InvalidEventError
 from negotiation.journal import build_submission_draft, build_submission_drafts
-from negotiation.outcomes.changes import affects_terms, needs_recount
 from negotiation.state import RoomHistory
+from negotiation.turns import list_heard
+from parley.ballots import Ballot, Rating
 from parley.batching import Batcher, share_calls
+from parley.context_checks import fill_shortlists
 from parley.errors import ClosingConflict, VoteError
 from parley.events.base import Event
 from parley.events.imports import AppointmentImported, CalendarCovered
-from parley.events.room import BallotCast, ResultReached, Submitted
+from parley.events.room import ResultReached, Submitted
 from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
@@ -37,16 +36,13 @@ from parley.journal import Draft, Episode
 from parley.llm.cause import Cause, Priority, bind_cause
 from parley.llm.deadline import limit_llm_time
 from parley.ports import Clock, Journal
-from parley.rooms.submissions import ContextChanged, ProfileChanged
-from serving.auth.payers import build_room_cause
+from parley.rooms.submissions import ContextChanged, Joined, Left, ProfileChanged, Removed
 from serving.projection.conflicts import CHECK_S, ConflictNotifier
+from serving.room_index import load_recent_rooms, read_listed_room, read_rooms
 
 log = logging.getLogger(__name__)
 
-_EVENTS_PER_READ = 1000
-MAX_RECENT_ROOMS = 50
-"""The rooms per person that are followed."""
-
+_MIN_SCORE_CHANGE = 0.25  # points of 5. An LLM does not repeat its scores exactly.
 _AFFECTS_ROOMS = (
     PreferenceStated
     | AppointmentImported
@@ -59,46 +55,10 @@ _AFFECTS_ROOMS = (
 )
 
 
-async def read_stream(journal: Journal, stream: str) -> list[Episode]:
-    """Read all events of a journal stream, oldest first.
-
-    Args:
-        stream: The address of a journal stream, such as "twin/ana".
-    """
-    episodes: list[Episode] = []
-    while page := await journal.read(stream, after=episodes[-1].version if episodes else 0, limit=_EVENTS_PER_READ):
-        episodes += page
-        if len(page) < _EVENTS_PER_READ:
-            break
-    return episodes
-
-
-async def read_listed_room(journal: Journal, stream: str) -> list[Episode]:
-    """Read one of many rooms. It has no events if it was deleted meanwhile, or if one is invalid, which is logged."""
-    try:
-        return await read_stream(journal, stream)
-    except InvalidEventError as error:
-        log.warning("%s; its room is left out", error)
-        return []
-
-
-async def read_rooms(journal: Journal, streams: Iterable[str]) -> AsyncIterator[list[Episode]]:
-    """Yield the events of each of these rooms that can be read."""
-    for stream in streams:
-        episodes = await read_listed_room(journal, stream)
-        if episodes:
-            yield episodes
-
-
 async def list_open_rooms(journal: PostgresJournal, person: str) -> dict[str, str]:
     """Return the project of each recent room that is open and that the person takes part in, by room ID."""
-    rooms = dict[str, str]()
-    async for episodes in read_rooms(journal, await journal.list_person_rooms(person, MAX_RECENT_ROOMS)):
-        history = RoomHistory(episodes)
-        proposal = history.get_config().proposal
-        if history.status == "open" and person in proposal.participants:
-            rooms[proposal.room] = proposal.project
-    return rooms
+    rooms = await load_recent_rooms(journal, person)
+    return {each.asked.room: each.asked.project for each in rooms if each.summary.status == "open"}
 
 
 async def build_context_recounts(rooms: Sequence[str], change_id: str, journal: Journal, clock: Clock) -> list[Draft]:
@@ -130,7 +90,7 @@ class RecountScheduler:
 
     @cached_property
     def _load_room(self) -> Batcher[str, RoomHistory]:
-        """One verdict books all of its people, who mostly share their other rooms too."""
+        """One result books all of its people, who mostly share their other rooms too."""
 
         async def load(room: str) -> RoomHistory:
             return RoomHistory(await read_listed_room(self.journal, room))
@@ -144,9 +104,7 @@ class RecountScheduler:
             return
         stream = learned[-1].stream
         if stream.startswith("room/"):
-            history = RoomHistory(await read_stream(self.journal, stream))
-            with bind_cause(build_room_cause(history.get_config())):
-                await self.conflicts.follow_room(history, learned)
+            await self.conflicts.follow_room(learned)
             return
         origins = {_find_origin(event) for event in relevant}
         informed = origins.pop() if len(origins) == 1 else None
@@ -159,13 +117,14 @@ class RecountScheduler:
         Args:
             informed: The address of the room that caused the change, and so knows of it.
         """
-        for room in await self.journal.list_person_rooms(person, MAX_RECENT_ROOMS):
+        for listed in await load_recent_rooms(self.journal, person):
+            room = listed.opening.stream
             if room == informed:
                 continue
-            history = await self._load_room(room)
-            if history.last is None:
+            await self.conflicts.check(listed, [person])
+            if listed.summary.status != "open":
                 continue
-            await self.conflicts.check(history, [person])
+            history = await self._load_room(room)
             try:
                 with limit_llm_time(CHECK_S):
                     if history.status == "open" and await self._is_affected(history, person):
@@ -181,13 +140,10 @@ class RecountScheduler:
         Args:
             is_importing: Takes a person's ID and returns whether any of their text still waits.
         """
-        for position in await self.journal.list_positions_awaiting_import():
-            event = position.event
-            person = event.position.person if isinstance(event, BallotCast) else event.proposed.person
+        for cast in await self.journal.list_ballots_awaiting_import():
+            person = cast.event.ballot.person
             if not await is_importing(person):
-                history = await self._load_room(position.stream)
-                if not history.has_new_submissions:
-                    await self._request_recount(history, person, position.id.hex)
+                await self._request_recount(await self._load_room(cast.stream), person, cast.id.hex)
 
     async def _request_recount(self, history: RoomHistory, person: str, key: str) -> None:
         drafts = build_submission_drafts(history, ProfileChanged(person=person), key, self.clock)
@@ -195,26 +151,50 @@ class RecountScheduler:
             await self.journal.append(drafts, new_transaction())
 
     async def _is_affected(self, history: RoomHistory, person: str) -> bool:
-        """Whether the twin would now tell the room something else than it last did, or missed the last count."""
-        if ("positions", person) in history.current.absences:
+        """Whether the twin missed the last count, or would now tell the room something else than it last did."""
+        record, twin = history.current, self.twin(person)
+        if person not in record.ballots:
+            return person in record.absences
+        heard = [each for each in list_heard(history) if each.kind != "reply"]
+        ballot = await twin.call(Twin.preview_ballot, history.build_proposal(record).replace(messages=heard))
+        if has_changed(record.ballots[person], ballot):
             return True
-        record = next((each for each in reversed(history.rounds) if each.list_answers(person)), None)
-        if record is None:
+        asked = fill_shortlists(history.get_config(record).proposal)
+        if not any(issue.subject_kind == "time" for issue in asked.open_issues):
             return False
-        twin = self.twin(person)
-        taken_back = await load_taken_back(history, lambda _: twin.resolve_permissions, [person])
-        if taken_back.needs_fresh_debate:
-            return True
-        if record.moves and affects_terms(history, record, await twin.call(Twin.profile)):
-            return True
-        if person in record.positions:
-            position = await twin.call(Twin.preview_position, history.build_proposal(record))
-            if needs_recount(history, record, position):
-                return True
-        if person not in record.candidates:
-            return False
-        proposed = await twin.call(Twin.preview_candidates, history.get_config(record).proposal)
-        return proposed.candidates != record.candidates[person].candidates
+        return await twin.call(Twin.propose_days, asked) != record.days.get(person, {})
+
+
+def has_changed(before: Ballot, now: Ballot) -> bool:
+    """Return whether the ballot that a twin would cast `now` differs enough from the one that a room has."""
+    if _list_limits(before) != _list_limits(now):
+        return True
+    if before.mediated and now.mediated and _has_moved(before.mediated, now.mediated):
+        return True
+    old, new = before.index_ratings(), now.index_ratings()
+    return any(_has_moved(old[key], new[key]) for key in old.keys() & new.keys())
+
+
+def _list_limits(ballot: Ballot) -> list[object]:
+    objections = {(each.candidate, each.evidence_id) for each in ballot.objections}
+    clashes = {(each.parts, each.constraints, each.is_certain) for each in ballot.clashes}
+    return [
+        ballot.hours,
+        ballot.max_tasks,
+        ballot.working_hours,
+        ballot.sum_limits,
+        ballot.has_unread,
+        objections,
+        clashes,
+    ]
+
+
+def _has_moved(old: Rating, new: Rating) -> bool:
+    if old.obstacles != new.obstacles or (not old.struck and old.violations != new.violations):
+        return True
+    if old.is_opinion and new.is_opinion:
+        return abs(old.score - new.score) >= _MIN_SCORE_CHANGE or old.basis != new.basis
+    return old.is_opinion != new.is_opinion
 
 
 def may_affect_rooms(event: Event) -> bool:
@@ -222,7 +202,7 @@ def may_affect_rooms(event: Event) -> bool:
     match event:
         case ChoiceMade(decision=decision):
             return not decision.subject.startswith("room/")
-        case ValueStated() | ValueRejected() | ResultReached() | Submitted():
+        case ValueStated() | ValueRejected() | ResultReached() | Submitted(submission=Joined() | Left() | Removed()):
             return True
         case Retracted(room=room):
             return room is None

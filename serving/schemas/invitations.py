@@ -69,14 +69,6 @@ class JoinOut(Schema):
     vote_counts: bool = Field(description="False without a vote, while you wait, and if the room has closed.")
 
 
-class SeatRequestOut(Schema):
-    """Somebody who waits for a seat, under the name that they would have in the room."""
-
-    person: PersonId
-    name: str
-    has_voted: bool
-
-
 class InvitationOut(Schema):
     """All that the holder of a link sees before joining."""
 

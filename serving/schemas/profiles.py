@@ -9,6 +9,7 @@ from actors.prediction.faithfulness import Faithfulness
 from actors.profile.golden import GoldenFact
 from parley.attributes import Phrase
 from parley.identity import PersonId, SessionId
+from parley.outcomes import Question
 from parley.profile.account import ValueStatement
 from parley.profile.base import PrivateMatter
 from parley.profile.entries import Change, EntryOrigin, EntryStatus
@@ -20,7 +21,6 @@ from parley.profile.values import ProfileValue
 from parley.records import Evidence
 from parley.schedule import Timestamp
 from serving.schemas.base import Schema, ShortText, Uid
-from serving.schemas.conflicts import Conflict
 
 _YEARS = range(1900, 2200)
 EXAMPLE_VALUES: list[dict[str, Any]] = [
@@ -115,13 +115,6 @@ class ProfileOut(Schema):
     stats: ProfileStats
 
 
-class DismissalIn(Schema):
-    """Unread sentences that the person has entered as limits, or that state none."""
-
-    model_config = ConfigDict(json_schema_extra={"examples": [{"ids": ["0b9f6c1e-52a4-5d0e-9c57-3f1d2a7e8b40"]}]})
-    ids: list[Uid] = Field(max_length=10_000)
-
-
 class ValueIn(Schema):
     """A statement of the person's values, in their own words."""
 
@@ -152,7 +145,7 @@ class CorrectionOut(Schema):
     id: str
     change: Change
     entry: ProfileEntryOut | None = Field(description="The updated entry, or null if it was removed.")
-    conflicts: list[Conflict] = Field(description="With decisions or own votes. Show them: they count as told.")
+    conflicts: list[Question] = Field(description="With decisions or own votes. Show them: they count as told.")
 
 
 class RatingIn(Schema):
@@ -254,4 +247,4 @@ class EntriesOut(Schema):
     """The saved entries, in the order of the request."""
 
     entries: list[ProfileEntryOut]
-    conflicts: list[Conflict] = Field(description="With decisions or own votes. Show them: they count as told.")
+    conflicts: list[Question] = Field(description="With decisions or own votes. Show them: they count as told.")

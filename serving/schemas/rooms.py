@@ -336,11 +336,13 @@ class ReopenIn(Schema):
     )
 
 
-class RoomAnswerIn(Schema):
-    """An answer to a room's question."""
+class AnswerIn(Schema):
+    """An answer to a question."""
 
-    model_config = ConfigDict(json_schema_extra={"examples": [{"question": "5d41402abc4b2a76", "answer": "yes"}]})
-    question: str = Field(max_length=64, description="The question's ID.")
+    model_config = ConfigDict(
+        json_schema_extra={"examples": [{"question": "4f2a9c0e7b1d3a58:5d41402abc4b2a76", "answer": "yes"}]}
+    )
+    question: str = Field(pattern=r"^[a-z0-9_:-]{1,200}$", description="Its ID in GET /people/{uid}/questions.")
     answer: FreeText = Field(
         "",
         max_length=300,

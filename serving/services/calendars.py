@@ -10,10 +10,10 @@ from parley.errors import RequestError
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, in_room, is_self
 from serving.replica import Replica
+from serving.room_index import load_listed_room, load_listed_rooms
 from serving.schemas.base import Schema, Uid
 from serving.services.operation import operation
-from serving.services.rooms import load_room_events
-from serving.views.calendar_events import FeedEvent, build_calendar_events, render_icalendar
+from serving.views.calendar_events import FeedEvent, RoomCalendar, render_icalendar
 
 
 class CalendarFeed(Schema):
@@ -25,7 +25,7 @@ class CalendarFeed(Schema):
 @operation(in_room("id"))
 async def get_room_calendar(replica: Replica, access: Access, id: Uid) -> bytes:
     """Get a room's decided times as iCalendar. Importing it again updates the existing events."""
-    if not (events := build_calendar_events(await load_room_events(id, replica))):
+    if not (events := RoomCalendar(await load_listed_room(replica.adapters.journal, id)).list_events()):
         advice = "Wait until it closes. Only a winner with a day or a time goes into a calendar."
         raise RequestError("The room has not decided on a time.", 409, advice)
     return await asyncio.to_thread(render_icalendar, events)
@@ -53,6 +53,6 @@ async def get_calendar_feed(replica: Replica, access: Access, secret: Annotated[
     if (person := await feeds.find_owner(secret)) is None:
         raise RequestError("There is no such feed.", 404, "Make a new one: POST /people/{uid}/calendar-feed.")
     events: list[FeedEvent] = []
-    for room in await feeds.list_rooms(person):
-        events += build_calendar_events(await load_room_events(room, replica), person)
+    for room in await load_listed_rooms(replica.adapters.journal, await feeds.list_rooms(person)):
+        events += RoomCalendar(room).list_events(person)
     return await asyncio.to_thread(render_icalendar, events, "Parley")

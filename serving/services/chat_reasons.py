@@ -1,6 +1,6 @@
 """Add the reasons for the decisions that a chat answer cites, as it is delivered.
 
-People can take their words back, and a chat keeps its answers. So reasons are never stored, and its LLM reads none.
+People can take their words back, and a chat keeps its answers. So these reasons are not stored.
 """
 
 import logging
@@ -13,10 +13,11 @@ from parley.events.room import ResultReached
 from parley.identity import is_planner_id, parse_owner
 from parley.text.quotation import quote_text
 from serving.auth.access import Access
+from serving.auth.rules import in_room
 from serving.auth.tokens import Caller
 from serving.replica import Replica
+from serving.room_index import load_listed_room
 from serving.services.decisions import explain_decisions
-from serving.services.room_views import view_room
 
 log = logging.getLogger(__name__)
 
@@ -51,8 +52,8 @@ async def _load_decision(id: str, replica: Replica, access: Access) -> list[Expl
     closing = await replica.adapters.journal.find_by_id(id)
     if closing is None or not isinstance(closing.event, ResultReached):
         return []
-    room = await view_room(replica, access, parse_owner(closing.stream))
-    project = room.history.get_config().proposal.project
+    await access.require(in_room("id"), id=parse_owner(closing.stream))
+    project = (await load_listed_room(replica.adapters.journal, parse_owner(closing.stream))).asked.project
     decisions = await replica.adapters.decisions.list_decisions(project, None)
     return await explain_decisions(project, [each for each in decisions if each.id == id], replica, access)
 

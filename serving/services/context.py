@@ -14,8 +14,9 @@ from parley.journal import Draft
 from serving.auth.access import Access
 from serving.auth.rules import in_project, is_member, owns_project
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
-from serving.projection.recounts import MAX_RECENT_ROOMS, build_context_recounts
+from serving.projection.recounts import build_context_recounts
 from serving.replica import Replica
+from serving.room_index import MAX_RECENT_ROOMS
 from serving.schemas.base import Limit, Offset, Uid
 from serving.schemas.people import ContextIn, ContextOut
 from serving.services.operation import operation

@@ -10,19 +10,18 @@ from negotiation.understanding import Understanding, describe_understanding
 from parley.clock import next_timestamp
 from parley.decisions import ExplainedDecision, LoggedDecision
 from parley.errors import RequestError
-from parley.events.room import SupersessionConfirmed
+from parley.events.room import ResultReached, SupersessionConfirmed
 from parley.identity import new_transaction, room_address
-from parley.journal import Draft
+from parley.journal import Draft, select
 from parley.schedule import Timestamp
 from serving.auth.access import Access
 from serving.auth.rules import in_project, manages_room
-from serving.projection.recounts import read_listed_room
 from serving.replica import Replica
+from serving.room_index import read_listed_room
 from serving.schemas.base import FreeText, Limit, Offset, Uid
 from serving.schemas.rooms import SupersessionIn
 from serving.services.operation import operation
 from serving.services.rooms import load_history
-from serving.views.decisions import explain_decision
 from serving.views.room_view import RoomView, identify_reader
 
 _MAX_MATCHES = 200
@@ -83,7 +82,6 @@ async def explain_decisions(
     if not decisions:
         return []
     log = await replica.adapters.decisions.load(project)
-    reasons = await log.read_reasons([each.id for each in decisions])
     explained = []
     for decision in decisions:
         if decision.room_id is None:
@@ -92,7 +90,20 @@ async def explain_decisions(
         episodes = await read_listed_room(replica.adapters.journal, room_address(decision.room_id))
         if episodes:
             reader = await identify_reader(RoomHistory(episodes).get_config(), access)
-            room = await RoomView.load(episodes, reader, replica.twin)
             related = [each.describe() for each in log.succession.list_related(decision.id)]
-            explained.append(explain_decision(decision, reasons.get(decision.id, ()), room).replace(related=related))
+            explained.append(_explain(decision, RoomView(episodes, reader)).replace(related=related))
     return explained
+
+
+def _explain(decision: LoggedDecision, room: RoomView) -> ExplainedDecision:
+    """Copy from the record of that closing, without what has been withdrawn since."""
+    closing = next(each for each in select(room.episodes, ResultReached) if str(each.id) == decision.id)
+    if room.history.status != "closed" or closing != room.history.current.verdict_episode:
+        room = room.rewind_to(closing.version)
+    lines, winner = {each.name: each.lines for each in room.build_record().sections}, closing.event.verdict.winner
+    return ExplainedDecision(
+        **dict(decision),
+        wording=winner.wording if winner else "",
+        reasons=lines.get("reasons", ()) + lines.get("positions", ()),
+        open_points=lines.get("open_points", ()) + lines.get("next_steps", ()),
+    )

@@ -7,10 +7,10 @@ from typing import Annotated
 from pydantic import Field
 
 from actors.twin import Twin
+from negotiation.audit import find_own_event
 from negotiation.journal import find_opening
 from negotiation.outcomes.conflicts import is_current
 from negotiation.state import RoomHistory, RoundRecord
-from negotiation.audit import find_own_event
 from parley.ballots import Rating
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, collect_evidence
 from parley.events.imports import AppointmentImported
@@ -23,8 +23,8 @@ from parley.proposals import Proposal, format_option
 from parley.records import Evidence
 from serving.auth.access import Access
 from serving.auth.rules import is_self
-from serving.projection.recounts import read_rooms
 from serving.replica import Replica
+from serving.room_index import read_rooms
 from serving.schemas.base import Limit, Offset, Uid
 from serving.schemas.disclosure import (
     DisclosureIn,

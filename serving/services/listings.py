@@ -13,15 +13,14 @@ from parley.identity import SessionId
 from parley.journal import Episode
 from serving.auth.access import Access
 from serving.auth.rules import LOCAL_OWNER, in_project, is_self
-from serving.projection.recounts import read_rooms
 from serving.replica import Replica
+from serving.room_index import ListedRoom, load_listed_rooms
 from serving.schemas.base import Limit, Offset, Uid
 from serving.schemas.chat import TurnOut
 from serving.schemas.ingestion import Excerpt, UploadStatus
 from serving.schemas.rooms import RoomSummary
 from serving.services.operation import operation
 from serving.services.uploads import present_upload
-from serving.views.room_view import RoomView
 
 _EXCERPT_CONTEXT_BYTES = 1_500  # bytes on each side of a quote
 _EARLIER_TURNS = 20  # A page can begin with an answer, and only its question says who asked.
@@ -117,7 +116,7 @@ async def list_rooms(
     """List a project's rooms, newest first."""
     await replica.adapters.registry.get_project(id)
     streams = await Listings(replica.adapters.postgres, limit, offset).list_rooms(id)
-    return [_summarise_room(episodes) async for episodes in read_rooms(replica.adapters.journal, streams)]
+    return [_present_room(each) for each in await load_listed_rooms(replica.adapters.journal, streams)]
 
 
 @operation(is_self("uid"))
@@ -127,21 +126,20 @@ async def list_own_rooms(
     """List the rooms in which you have a seat, as a member or as a guest, newest first."""
     await replica.adapters.registry.get_person(uid)
     streams = await replica.adapters.journal.list_person_rooms(uid, offset + limit)
-    return [_summarise_room(episodes) async for episodes in read_rooms(replica.adapters.journal, streams[offset:])]
+    return [_present_room(each) for each in await load_listed_rooms(replica.adapters.journal, streams[offset:])]
 
 
-def _summarise_room(episodes: list[Episode]) -> RoomSummary:
-    room = RoomView(episodes).build_state()
+def _present_room(room: ListedRoom) -> RoomSummary:
     return RoomSummary(
-        room_id=room.room_id,
-        project=room.project,
-        question=room.question,
-        asked_at=episodes[0].occurred_at,
-        status=room.status,
-        phase=room.phase,
-        outcome=room.verdict.outcome if room.verdict else None,
-        turnout=room.turnout,
-        provisional=room.verdict is not None and room.verdict.provisional,
-        best_guess=room.verdict is not None and room.verdict.best_guess,
-        winner=room.winner,
+        room_id=room.asked.room,
+        project=room.asked.project,
+        question=room.asked.question,
+        asked_at=room.opening.occurred_at,
+        status=room.summary.status,
+        phase=room.summary.phase,
+        outcome=room.summary.outcome,
+        turnout=room.summary.turnout,
+        provisional=room.summary.provisional,
+        best_guess=room.summary.is_best_guess,
+        winner=room.summary.winner,
     )

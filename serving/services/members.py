@@ -11,8 +11,8 @@ from parley.identity import new_transaction
 from parley.rooms.submissions import Left, Removed, RoomCancelled
 from serving.auth.access import Access
 from serving.auth.rules import ANY_PERSON, is_self, owns_project
-from serving.projection.recounts import read_rooms
 from serving.replica import Replica
+from serving.room_index import read_rooms
 from serving.schemas.base import Uid
 from serving.schemas.people import OwnerIn, ProjectIn, ProjectOut, PromotionIn
 from serving.services.context import describe_project

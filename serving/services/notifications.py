@@ -10,16 +10,16 @@ from memory.journal.registry import Person
 from memory.notifications.addresses import AddressStore
 from memory.notifications.conflicts import ConflictStore
 from memory.notifications.inbox import NOTIFICATION_KINDS, InboxStore
-from negotiation.state import RoomHistory
 from parley.errors import RequestError, VoteError
 from parley.identity import parse_owner
 from parley.settings.groups import EMAIL_PATTERN
 from parley.text.quotation import sanitise_name
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, is_self
-from serving.notifications.content import ContentBuilder, NotificationContent
+from serving.notifications.content import NotificationContent, describe_notification
 from serving.notifications.mailer import Mailer
 from serving.replica import Replica
+from serving.room_index import ListedRoom, load_listed_rooms
 from serving.runtime.record import find_base_url
 from serving.schemas.base import Offset, Uid
 from serving.schemas.notifications import (
@@ -30,13 +30,11 @@ from serving.schemas.notifications import (
     MarkReadIn,
     NotificationOut,
 )
+from serving.services.conflicts import check_room
 from serving.services.operation import operation
-from serving.services.reopening import load_conflict
-from serving.views.unsent_drafts import count_unsent_drafts
 
 UnsubscribeToken = Annotated[str, Field(pattern=r"^[A-Za-z0-9-]{1,100}$")]
 
-_UNSENT_DRAFT = "Your position is not sent yet. Open the room to see what your twin would say."
 _CONFIRMATION = """This address was entered for the Parley account of "{name}".
 If that was you, confirm it within 24 hours:
 
@@ -57,42 +55,30 @@ async def list_notifications(
     """List a person's notifications. Answered questions and replaced results are left out."""
     adapters = replica.adapters
     person, inbox = await adapters.registry.get_person(uid), InboxStore(adapters.postgres)
-    builder = ContentBuilder(adapters.journal, adapters.registry)
-    notifications, seen = [], set[str]()
-    for each in await inbox.list_latest(uid, limit, offset):
-        content = await builder.describe(each, person.timezone)
-        if content and each.stream and each.kind == "conflict":
-            content = await _name_conflict(content, uid, each.stream, builder, replica)
-        if content and each.stream and each.stream not in seen:
-            seen.add(each.stream)
-            content = await _mention_draft(content, uid, each.stream, builder, replica)
+    latest, notifications = await inbox.list_latest(uid, limit, offset), []
+    listed = await load_listed_rooms(adapters.journal, list({each.stream for each in latest if each.stream}))
+    rooms = {each.opening.stream: each for each in listed}
+    for each in latest:
+        room = rooms.get(each.stream or "")
+        content = await describe_notification(each, room, adapters.registry, person.timezone)
+        if content and room and each.kind == "conflict":
+            content = await _name_conflict(content, uid, room, replica)
         if content:
             fields = each.model_dump(include={"id", "kind", "project", "created_at", "read"}) | content.model_dump()
             notifications.append(NotificationOut(**fields, room_id=each.stream and parse_owner(each.stream)))
     return Inbox(unread=await inbox.count_unread(uid), notifications=notifications)
 
 
-async def _mention_draft(
-    content: NotificationContent, person: str, stream: str, builder: ContentBuilder, replica: Replica
-) -> NotificationContent:
-    """A draft is written when its person looks, so the words do not promise one."""
-    room = await builder.load_room(stream)
-    if room and await count_unsent_drafts(room.history, [person], replica.twin, replica.adapters.clock.now()):
-        return content.replace(text=f"{content.text} {_UNSENT_DRAFT}")
-    return content
-
-
 async def _name_conflict(
-    content: NotificationContent, person: str, stream: str, builder: ContentBuilder, replica: Replica
+    content: NotificationContent, person: str, room: ListedRoom, replica: Replica
 ) -> NotificationContent | None:
     """Add the words that e-mail leaves out. An erasure or the passing of time may have ended the conflict."""
-    room = await builder.load_room(stream)
     try:
-        conflict = await load_conflict(RoomHistory(room.episodes), person, replica) if room else None
+        conflict = await check_room(room, person, replica)
     except VoteError:
         return content
     if conflict is None:
-        await ConflictStore(replica.adapters.postgres).remove(person, stream)
+        await ConflictStore(replica.adapters.postgres).remove(person, room.opening.stream)
         return None
     return content.replace(text=conflict.describe())
 

@@ -21,7 +21,6 @@ from parley.identity import make_chat_key, new_transaction, twin_address
 from parley.journal import Draft
 from parley.profile.entries import Statement
 from parley.profile.ratings import AnswerRating
-from parley.profile.unread import UnreadSentence
 from parley.schedule import Timestamp
 from parley.style import compute_style_metrics, describe_style
 from serving.auth.access import Access
@@ -34,7 +33,6 @@ from serving.schemas.profiles import (
     MAX_SELFTEST_FACTS,
     CorrectionIn,
     CorrectionOut,
-    DismissalIn,
     EntriesIn,
     EntriesOut,
     EntryIn,
@@ -142,13 +140,6 @@ async def correct_entry(replica: Replica, access: Access, uid: Uid, entry: Uid, 
         entry=next((each for each in list_entries(profile) if each.id == entry), None),
         conflicts=await report_conflicts(replica, access, uid, {entry}),
     )
-
-
-@operation(is_self("uid"))
-async def dismiss_unread(replica: Replica, access: Access, uid: Uid, body: DismissalIn) -> list[UnreadSentence]:
-    """Take unread sentences off your list, and return the others. Open rooms are recounted. Safe to retry."""
-    await replica.adapters.registry.get_person(uid)
-    return list((await replica.twin(uid).call(Twin.dismiss_unread, body.ids)).unread)
 
 
 @operation(is_self("uid"))

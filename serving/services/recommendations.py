@@ -1,16 +1,17 @@
 """Operations for a twin's recommendations and its person's choices."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from uuid import uuid4
 
-from actors.twin import Twin
 from actors.rating.recommendation import ISSUE_NAME, build_candidates, build_proposal, record_choice, record_scores
+from actors.twin import Twin
 from memory.journal.registry import Person
 from negotiation.context.scope import name_issue
 from negotiation.goals import describe_assumption
 from parley.context import ContextCitation, ContextRule, describe_checks
 from parley.context_checks import fill_shortlists
-from parley.errors import LlmError, LlmUnavailable, RequestError
+from parley.errors import LlmError, LlmUnavailable, RequestError, RetrievalError
 from parley.identity import new_transaction, parse_owner, twin_address
 from parley.log import bind_scope
 from parley.options import NO_OPINION
@@ -36,10 +37,13 @@ from serving.schemas.recommendations import (
     StoredRecommendationsOut,
 )
 from serving.services.choices import build_decision_drafts, next_event_time
+from serving.services.decisions import list_decisions
 from serving.services.operation import operation
 from serving.services.projects import require_member
 from serving.views.advice import describe_certainty, summarise_advice
 from serving.views.profile_view import load_evidence
+
+_RECENT_DECISIONS = 3
 
 
 @operation(is_self("body.person") & if_present(is_member, "body.project"))
@@ -60,6 +64,8 @@ async def recommend(replica: Replica, access: Access, body: RecommendationIn) ->
     with bind_scope(twin=person.uid):
         request = await _parse_options(request, person.timezone, replica)
         request = await _add_project_context(request, person, replica)
+        if body.project and not request.is_offline:
+            request = request.replace(notes=[*request.notes, *await _describe_project(body.project, replica, access)])
     return await _present(await replica.twin(person.uid).call(Twin.recommend, request), person.uid, replica)
 
 
@@ -177,6 +183,18 @@ async def _add_project_context(
     rules = (rule.replace(issues=(ISSUE_NAME,) if rule.issues else ()) for rule in (*context.rules, *decided))
     notes = [each.to_citation() for each in sources]
     return request.replace(project_context=context.replace(rules=tuple(rules), precedents=(), checked=()), notes=notes)
+
+
+async def _describe_project(project: str, replica: Replica, access: Access) -> list[ContextCitation]:
+    """Return the latest decisions with their open points, and then the description. They rule nothing out."""
+    notes = []
+    with suppress(RetrievalError):  # The project's context then says that decisions were not checked.
+        for each in reversed(await list_decisions(replica, access, project, limit=_RECENT_DECISIONS)):
+            quotes = [f"Still open after “{each.question}”: {point}" for point in each.open_points]
+            quotes.append(f"{each.question} {each.status}: {each.wording or each.result}")
+            notes += [ContextCitation(source=each.id, quote=quote, origin="verdict") for quote in quotes]
+    entries = await replica.context.list_entries(project)
+    return notes + [ContextCitation(source=each.id, quote=each.text) for each in entries if each.is_description]
 
 
 async def _present(record: RecommendationRecord, uid: str, replica: Replica) -> RecommendationsOut:

@@ -1,12 +1,11 @@
 """Who may reopen a closed room."""
 
-from dataclasses import replace
 from datetime import datetime
 from functools import partial
 
 from actors.twin import Twin
 from negotiation.lifecycle import has_begun
-from negotiation.outcomes.conflicts import RoomConflict, find_conflict
+from negotiation.outcomes.conflicts import find_conflict
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
 from serving.auth.access import Access
@@ -32,14 +31,7 @@ async def require_may_reopen(history: RoomHistory, access: Access, replica: Repl
         return
     if any(question.is_binding for question in history.list_open_questions(person)) and not has_begun(history, now):
         return
-    conflict = await load_conflict(history, person, replica)
+    conflict = await find_conflict(history, person, partial(replica.twin(person).call, Twin.find_conflicts), now)
     if conflict is None or not conflict.is_hard:
         advice = "Ask its organiser. If its result is not possible for you, tell your twin why: then you may reopen it."
         raise RequestError("You may not reopen this room.", 403, advice)
-
-
-async def load_conflict(history: RoomHistory, person: str, replica: Replica) -> RoomConflict | None:
-    """Ask a person's twin whether they have a conflict in a room. Raises VoteError if it is unavailable."""
-    ask_twin = partial(replica.twin(person).call, Twin.find_conflicts)
-    conflict = await find_conflict(history, person, ask_twin, replica.adapters.clock.now())
-    return conflict and replace(conflict, sequel=await replica.adapters.decisions.describe_sequel(history))

@@ -10,8 +10,8 @@ from parley.public.messages import PublicMessage, publish_message
 from parley.rooms.submissions import NoteCorrected, PassRequested
 from serving.auth.access import Access
 from serving.auth.rules import ANY_PERSON, if_present, in_room, is_self
-from serving.projection.recounts import read_stream
 from serving.replica import Replica
+from serving.room_index import read_stream
 from serving.schemas.base import Uid
 from serving.schemas.messages import MessageIn, PositionIn, RoomNoteIn
 from serving.services.operation import operation

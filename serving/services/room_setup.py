@@ -26,8 +26,8 @@ from parley.questions.request import PlanRequest
 from parley.rooms.config import RoomConfig
 from serving.decision_log import find_first_version
 from serving.decision_sources import DecisionQuery
-from serving.projection.recounts import read_stream
 from serving.replica import Replica
+from serving.room_index import read_stream
 
 _MAX_CONTEXT_NOTES = 50
 _SEARCHED_ROOMS = 50  # for the latest plan

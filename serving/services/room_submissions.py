@@ -1,12 +1,7 @@
 """Operations to submit votes, answers and corrections to a room. Each starts a new round."""
 
-from textwrap import shorten
-from typing import get_args
-
-from negotiation.people.approvals import derive_question_id
 from negotiation.withdrawal.tracing import TakenBack
 
-from negotiation.context.supersession import write_ballot_notice
 from negotiation.corrections import read_correction
 from negotiation.goals import apply_goal
 from negotiation.journal import build_submission_drafts
@@ -20,11 +15,11 @@ from negotiation.state import RoomHistory
 from negotiation.understanding import Understanding, describe_understanding
 from parley.context_checks import fill_shortlists
 from parley.errors import ClosingConflict, RequestError
-from parley.identity import derive_id, new_transaction, twin_address
+from parley.identity import derive_id, new_transaction
 from parley.journal import Draft
 from parley.messages import Message
 from parley.options import Goal
-from parley.outcomes import PendingReason, Question
+from parley.outcomes import Question
 from parley.rooms.lifecycle import check_deadline
 from parley.rooms.submissions import (
     AttendanceChanged,
@@ -46,7 +41,7 @@ from serving.auth.rules import in_room, is_self, manages_room
 from serving.replica import Replica
 from serving.schemas.base import Uid
 from serving.schemas.rooms import (
-    RoomAnswerIn,
+    AnswerIn,
     RoomChangeIn,
     SubmissionOut,
     UnderstandingIn,
@@ -63,8 +58,6 @@ from serving.services.operation import operation
 from serving.services.reopening import require_may_reopen
 from serving.services.rooms import load_history, load_own_room, load_room_events
 from serving.services.seating import seat_member
-from serving.views.profile_view import load_evidence
-from serving.views.room_view import RoomView
 
 MAX_SUBMISSIONS = 50
 """The limit per kind, person and room."""
@@ -139,30 +132,16 @@ def parse_posted_reason(history: RoomHistory, uid: str, body: VoteIn) -> Message
 
 
 @operation(is_self("uid") & in_room("id"))
-async def list_room_questions(replica: Replica, access: Access, id: Uid, uid: Uid) -> list[Question]:
-    """List the room's open questions for this person. Only this route names their constraints."""
-    view = await load_own_room(uid, id, replica)
-    history = view.history
-    asked = []
-    for question in history.list_open_questions(uid):
-        text = question.text + _quote_claim(question, view) + await _name_constraints(question, replica)
-        if question.kind == "rating":
-            text += f" {write_ballot_notice(history.get_config())}"
-        asked.append(question.replace(text=text))
-    return asked
-
-
-@operation(is_self("uid") & in_room("id"))
-async def answer_room(replica: Replica, access: Access, id: Uid, uid: Uid, body: RoomAnswerIn) -> SubmissionOut:
+async def answer_room(replica: Replica, access: Access, id: Uid, uid: Uid, body: AnswerIn) -> SubmissionOut:
     """Answer a room's question, or change an answer. This reopens a closed room."""
     history = (await load_own_room(uid, id, replica)).history
     question = history.find_question(body.question)
     if question is None or question.person != uid:
-        raise RequestError(f"{uid} was asked no such question.", 404, f"See GET /rooms/{id}/questions/{uid}.")
+        raise RequestError(f"{uid} was asked no such question.", 404, f"See GET /people/{uid}/questions.")
     return await submit(_parse_answer(history, question, body), history, replica)
 
 
-def _parse_answer(history: RoomHistory, question: Question, body: RoomAnswerIn) -> Submission:
+def _parse_answer(history: RoomHistory, question: Question, body: AnswerIn) -> Submission:
     """Return the submission for an answer: a vote, if it rates the parts of a card. Raises RequestError (409, 422)."""
     if body.ratings or (question.kind == "rating" and body.answer.strip().casefold() != SKIP_CARD):
         return parse_ratings(history, question, body.ratings or read_ratings(question, body.answer))
@@ -236,28 +215,6 @@ def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
             return not history.list_since_closing(DeadlineChanged)
         case _:  # Callers compare a change of the group with the current state.
             return isinstance(submission, Joined | Left | Removed | GroupSizeChanged | AttendanceChanged)
-
-
-def _quote_claim(question: Question, view: RoomView) -> str:
-    """Return a sentence with the claim that a question is about, as far as their author allows now."""
-    for record in reversed(view.history.rounds):
-        for move in record.moves:
-            is_meant = move.claim and derive_question_id(move.claim, question.person) == question.id
-            if is_meant and (shown := view.get_round(record).publish_move(move)):
-                return f" The report: {shown.text}"
-    return ""
-
-
-async def _name_constraints(question: Question, replica: Replica) -> str:
-    """Return a sentence with the person's own words. They are looked up each time: the room never holds them."""
-    ids = {id for part in question.parts for id in part.evidence}.difference(get_args(PendingReason))
-    evidence = await load_evidence(replica.adapters.journal, twin_address(question.person), sorted(ids))
-    quotes = dict.fromkeys(f"“{shorten(each.quote, 200, placeholder='…')}”" for each in evidence)
-    if not quotes:
-        return ""
-    if question.kind == "rating":
-        return f" Accept only what is possible for you, with {' and '.join(quotes)} in mind."
-    return f" Please check it against {' and '.join(quotes)}"
 
 
 def build_ballot_paper(history: RoomHistory) -> BallotPaper:

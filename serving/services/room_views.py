@@ -8,8 +8,8 @@ from parley.events.room import RoomOpened
 from parley.journal import Episode
 from serving.auth.access import Access
 from serving.auth.rules import in_project, in_room, is_self
-from serving.projection.recounts import read_rooms
 from serving.replica import Replica
+from serving.room_index import read_rooms
 from serving.services.operation import operation
 from serving.services.rooms import load_own_room, load_room_events
 from serving.views.room_view import RoomView
@@ -25,13 +25,6 @@ async def view_room(replica: Replica, access: Access, id: str) -> RoomView:
 async def view_own_room(replica: Replica, access: Access, id: str, uid: str) -> RoomView:
     """Return a room with one participant's own ballot."""
     return await _view((await load_own_room(uid, id, replica)).episodes, access, uid)
-
-
-@operation(is_self("uid"))
-async def view_person_rooms(replica: Replica, access: Access, uid: str, limit: int) -> list[RoomView]:
-    """List the rooms in which a person takes part, newest first."""
-    streams = await replica.adapters.journal.list_person_rooms(uid, limit)
-    return [view async for view in _load_views(streams, replica, access)]
 
 
 @operation(in_project("id"))

@@ -35,8 +35,8 @@ from serving.auth.rules import (
 )
 from serving.auth.tokens import identify_caller
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
-from serving.projection.recounts import read_stream
 from serving.replica import Replica
+from serving.room_index import read_stream
 from serving.schemas.base import StreamEvent, Uid
 from serving.schemas.rooms import PreviewIn, PreviewOut, RoomIn, RoomOut, RoomState
 from serving.services.operation import operation
@@ -167,7 +167,10 @@ async def get_room(
         state.cost = cost if access.caller.owner else cost.round_up()
     state.may_reopen = not as_of and await may_reopen(view.history, access, replica.adapters.clock.now())
     if not as_of:
-        state.sequel = await replica.adapters.decisions.describe_sequel(view.history, with_quotes=not state.is_guest)
+        if state.status == "closed":
+            state.sequel = await replica.adapters.decisions.describe_sequel(
+                view.history.get_config().proposal, with_quotes=not state.is_guest
+            )
         if not view.history.is_settled:
             is_slow = (await replica.adapters.llm.read_state()).status in ("limited", "down")
             state.progress = _PROGRESS.get(state.phase, "Counting") + ("; waiting for the LLM." if is_slow else ".")

@@ -17,12 +17,9 @@ from parley.messages import Message
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Joined, Left, Removed, RoomCancelled, Vote
 from serving.auth.access import Access
-from serving.auth.rules import manages_room
 from serving.replica import Replica
-from serving.schemas.base import Uid
-from serving.schemas.invitations import JoinOut, SeatRequestOut
+from serving.schemas.invitations import JoinOut
 from serving.schemas.rooms import VoteIn
-from serving.services.operation import operation
 from serving.services.projects import require_member
 from serving.services.room_submissions import (
     build_twin_drafts,
@@ -44,20 +41,16 @@ class _Ballot(NamedTuple):
     comment: Message | None
 
 
-@operation(manages_room("id"))
-async def list_seat_requests(replica: Replica, access: Access, id: Uid) -> list[SeatRequestOut]:
-    """List who waits for a seat, oldest first.
-
-    PUT /rooms/{id}/participants/{uid} approves a request, and DELETE declines it.
-    """
-    config = (await load_history(id, replica)).get_config()
-    waiting, names = list[SeatRequest](), dict[str, str]()
-    for request in await replica.seats.list_requests(id):
-        if not request.is_declined and request.person not in config.proposal.participants:
-            waiting.append(request)
-            names[request.person] = (await replica.adapters.registry.get_person(request.person)).name
-    names = name_newcomers(names, config)
-    return [SeatRequestOut(person=each.person, name=names[each.person], has_voted=bool(each.vote)) for each in waiting]
+async def name_waiting(room: str, replica: Replica) -> dict[str, str]:
+    """Return who waits for a seat, oldest first, with the name that each would have in the room."""
+    waiting = [each.person for each in await replica.seats.list_requests(room) if not each.is_declined]
+    if not waiting:
+        return {}
+    config, names = (await load_history(room, replica)).get_config(), {}
+    for person in waiting:
+        if person not in config.proposal.participants:
+            names[person] = (await replica.adapters.registry.get_person(person)).name
+    return name_newcomers(names, config)
 
 
 async def take_seat(

@@ -7,18 +7,15 @@ from datetime import UTC, date, datetime, time, timedelta
 from typing import TYPE_CHECKING, Literal
 from zoneinfo import ZoneInfo
 
-from negotiation.state import RoomHistory, RoundRecord
-from parley.events.room import ResultReached, Submitted
 from parley.identity import sanitize_title
-from parley.journal import Episode
 from parley.options import Candidate, Choice, Option
 from parley.profile.bookings import build_slot, derive_event_uid
 from parley.proposals import format_option
 from parley.questions import Issue
 from parley.questions.yes_no import YesNoIssue
-from parley.rooms.submissions import Left, Removed
+from parley.rooms.summary import Closing
 from parley.schedule import Interval, write_rule
-from serving.views.room_view import RoomView
+from serving.room_index import ListedRoom
 
 if TYPE_CHECKING:
     from icalendar import Calendar
@@ -47,33 +44,17 @@ class FeedEvent:
     rrule: str | None = None
 
 
-def build_calendar_events(episodes: Sequence[Episode], person: str | None = None) -> list[FeedEvent]:
-    """Build an event for every time that a room has decided. Those that no longer apply are cancelled.
-
-    Reasons are never included, because third parties store calendars.
-
-    Args:
-        episodes: All of the room's journal events.
-        person: If given, include only what this person attends.
-    """
-    return RoomCalendar(RoomView(episodes)).list_events(person)
-
-
 class RoomCalendar:
-    """Replays a room's closings and departures once, for the calendars of any number of its people."""
+    """Every time that a room has decided. Reasons are never included, because third parties store calendars."""
 
-    def __init__(self, view: RoomView) -> None:
+    def __init__(self, room: ListedRoom) -> None:
         self._changes: list[tuple[datetime, list[tuple[FeedEvent, set[str]]]]] = []
-        decided: list[tuple[FeedEvent, set[str]]] = []
-        for episode in view.episodes:
-            match episode.event:
-                case ResultReached(closed_by=str()):
-                    decided = list(_build_verdict_events(view.history, view.history.find_record(episode.version)))
-                case Submitted(submission=Left(person=person) | Removed(person=person)) if decided:
-                    decided = [(event, people - {person}) for event, people in decided]
-                case _:
-                    continue
-            self._changes.append((episode.occurred_at, decided))
+        for closing in room.summary.closings:
+            decided = list(_build_events(closing, room.opening.event.config.title))
+            self._changes.append((closing.at, decided))
+            for departure in closing.departures if decided else ():
+                decided = [(event, people - {departure.person}) for event, people in decided]
+                self._changes.append((departure.at, decided))
 
     def list_events(self, person: str | None = None) -> list[FeedEvent]:
         """Return the events that a person attends, or all. Those that no longer apply are cancelled."""
@@ -99,16 +80,13 @@ class RoomCalendar:
         return list(known.values())
 
 
-def _build_verdict_events(history: RoomHistory, record: RoundRecord) -> Iterator[tuple[FeedEvent, set[str]]]:
-    """Yield a verdict's events with their people. UIDs depend on the room and issue, so a new date moves an event."""
-    assert record.verdict_episode is not None
-    config, verdict = history.get_config(record), record.verdict_episode.event.verdict
-    proposal, winner = config.proposal, verdict.winner
+def _build_events(closing: Closing, title: str) -> Iterator[tuple[FeedEvent, set[str]]]:
+    """Yield a result's events with their people. UIDs depend on the room and issue, so a new date moves an event."""
+    proposal, winner = closing.proposal, closing.winner
     if winner is None:
         return
     positions, zone = Counter[str](), ZoneInfo(proposal.timezone)
-    tentative = verdict.provisional or history.awaits_acceptance(record)
-    issues = {issue.name: issue for issue in (*proposal.issues, *history.build_proposal(record).issues)}
+    issues = {issue.name: issue for issue in proposal.issues}
     times = [
         (choice.issue, each, _find_first_time(each, winner, zone))
         for choice in winner.choices
@@ -120,15 +98,15 @@ def _build_verdict_events(history: RoomHistory, record: RoundRecord) -> Iterator
         if first is not None:
             event = FeedEvent(
                 derive_event_uid(proposal.room, issue, positions[issue]),
-                sanitize_title(issue if several else config.title or proposal.question, "Decision"),
+                sanitize_title(issue if several else title or proposal.question, "Decision"),
                 sanitize_title(format_option(winner, proposal.issues), ""),
                 *first,
-                status="TENTATIVE" if tentative else "CONFIRMED",
-                changed_at=record.verdict_episode.occurred_at,
+                status="TENTATIVE" if closing.is_tentative else "CONFIRMED",
+                changed_at=closing.at,
                 rrule=write_rule(candidate.series, zone) if candidate.series else None,
             )
             invited = set(filter(issues[issue].concerns, proposal.participants))
-            yield event, invited - verdict.list_absent(issue, candidate.id)
+            yield event, invited - closing.list_absent(issue, candidate.id)
 
 
 def _list_attended(choice: Choice, issue: Issue) -> Sequence[Candidate]:

@@ -21,7 +21,7 @@ class RoomChecks:
 
     def __init__(self, adapters: Adapters, twins: Directory) -> None:
         store = ConflictStore(adapters.postgres, _CONFLICT_MAIL_DELAY_S * adapters.settings.pause_scale)
-        conflicts = ConflictNotifier(store, adapters.clock, twins.twin)
+        conflicts = ConflictNotifier(store, adapters.journal, adapters.clock, twins.twin)
         self._adapters = adapters
         self._recounts = RecountScheduler(adapters.journal, adapters.clock, twins.twin, conflicts)
 

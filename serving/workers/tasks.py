@@ -26,16 +26,16 @@ from memory.journal.uploads import READ_FILE_TASK, FileContents, FileKey
 from memory.subscriptions.calendar_feeds import CalendarFeedStore
 from memory.text_queue.store import READ_TEXT_TASK
 from parley.errors import LlmUnavailable, TwinError
-from parley.identity import new_transaction, room_address
+from parley.identity import new_transaction
 from parley.llm.cause import Cause, bind_cause
 from parley.ports import ChatModel
 from parley.settings import Settings
 from serving.composition import Adapters, build_directory
 from serving.ingestion_composition import build_ingestion_stores, load_connectors
 from serving.monitoring.reconciler import reconcile
-from serving.projection.recounts import read_stream
+from serving.room_index import load_listed_rooms
 from serving.text_queue.job import QueueReader
-from serving.views.calendar_events import build_calendar_events, render_icalendar
+from serving.views.calendar_events import RoomCalendar, render_icalendar
 from serving.workers.nightly_jobs import RECONCILE, SUMMARISE, TRIM, SessionSummariser
 from serving.workers.pool import WorkerPool, run_in_worker
 from serving.workers.recounts import RECOUNT_TASK, RoomChecks
@@ -185,10 +185,11 @@ async def _poll(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
 async def _render_decisions(adapters: Adapters, person: str) -> dict[str, str]:
     """Return the events of a person's feed that are not cancelled, as iCalendar texts by UID."""
     texts: dict[str, str] = {}
-    for room in await CalendarFeedStore(adapters.postgres).list_rooms(person):
-        if episodes := await read_stream(adapters.journal, room_address(room)):
-            events = build_calendar_events(episodes, person)
-            texts |= {each.uid: render_icalendar([each]).decode() for each in events if each.status != "CANCELLED"}
+    for room in await load_listed_rooms(
+        adapters.journal, await CalendarFeedStore(adapters.postgres).list_rooms(person)
+    ):
+        events = RoomCalendar(room).list_events(person)
+        texts |= {each.uid: render_icalendar([each]).decode() for each in events if each.status != "CANCELLED"}
     return texts
 
 

@@ -29,7 +29,8 @@ from parley.records import Fence
 from parley.rooms.debate import Line, Text
 from parley.rooms.submissions import Submission
 from serving.projection.conflicts import ConflictNotifier
-from serving.projection.recounts import RecountScheduler, read_stream
+from serving.projection.recounts import RecountScheduler
+from serving.room_index import read_stream
 from serving.schemas.rooms import RoomState
 from serving.views.room_view import RoomView
 from tests.unit.actors.world import PROJECT, TwinWorld

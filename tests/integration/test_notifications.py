@@ -41,7 +41,8 @@ from serving.erasure.receipts import ErasureTarget
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.rules import derive_notifications
 from serving.notifications.worker import MAX_ATTEMPTS, NotificationWorker
-from serving.views.calendar_events import build_calendar_events
+from serving.room_index import ListedRoom
+from serving.views.calendar_events import RoomCalendar
 from tests.certificates import write_self_signed
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
 from tests.mail import MailServer, read_calendar, read_text
@@ -144,7 +145,10 @@ async def test_invitation_is_updated_and_cancelled_under_the_rooms_uid(group: Gr
         await group.count(liked, submission=submission)
         sent += (messages := await group.deliver())
         assert summarise(messages) == expected
-    [in_file], events = build_calendar_events(await group.room.events()), [read_calendar(x).events[0] for x in sent]
+    [in_file], events = (
+        RoomCalendar(ListedRoom.from_events(await group.room.events())).list_events(),
+        [read_calendar(x).events[0] for x in sent],
+    )
     assert [(each.uid, each.sequence) for each in events] == [(in_file.uid, number) for number in (0, 2, 3)]
     assert (events[0]["organizer"], events[0]["attendee"]) == ("mailto:parley@example.org", f"mailto:{sent[0]['To']}")
     assert f"https://parley.example/#/rooms/{group.id}" in read_text(sent[0])

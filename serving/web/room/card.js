@@ -11,7 +11,7 @@ const RATINGS = [...ANSWERS, { value: "cannot", label: "Cannot", tone: "bad veto
 
 /** @param {Room} state @param {Api.Question} card */
 export function renderCard({ room_id, me, issues, config }, card) {
-  /** @param {Omit<Api.RoomAnswerIn, "question">} given */
+  /** @param {Omit<Api.AnswerIn, "question">} given */
   const send = async (given) => {
     const body = { question: card.id, ...given };
     await post("/rooms/{id}/answers/{uid}", { id: room_id, uid: me.uid, body });

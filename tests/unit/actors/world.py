@@ -23,7 +23,6 @@ from memory.journal.registry import Project
 from memory.retrieval.mem0_recall import build_metadata, derive_memory_id
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal
-from negotiation.context.log import list_room_entries
 from negotiation.room import Room
 from parley.clock import FixedClock
 from parley.decisions import LogEntry
@@ -39,6 +38,7 @@ from parley.records import Entity, Fact, Memory
 from parley.text.quotation import sanitise_name
 from scenarios.simulation.files import build_file_drafts
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+from serving.decision_entries import list_room_entries
 from tests.encoders import RememberingEmbedder
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
 

@@ -6,7 +6,8 @@ import pytest
 
 from parley.events.twin import TimeBooked
 from parley.profile.bookings import Booking
-from serving.views.calendar_events import FeedEvent, build_calendar_events
+from serving.room_index import ListedRoom
+from serving.views.calendar_events import FeedEvent, RoomCalendar
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config
 
 TUESDAY = {"id": "tue", "label": "Tuesday", "start": "2026-06-16T10:00:00Z", "end": "2026-06-16T11:00:00Z"}
@@ -23,7 +24,7 @@ async def choose_first_options(question: str) -> RoomHarness:
 
 async def read_booking(harness: RoomHarness, person: str, calendar_of: str = "") -> tuple[Booking, FeedEvent]:
     *_, last = (each for each in await harness.journal.read(f"twin/{person}") if isinstance(each.event, TimeBooked))
-    [event] = build_calendar_events(await harness.events(), calendar_of or person)
+    [event] = RoomCalendar(ListedRoom.from_events(await harness.events())).list_events(calendar_of or person)
     return last.event.booking, event
 
 
@@ -41,7 +42,7 @@ async def test_twin_knows_the_uid_of_an_event_that_its_person_declined() -> None
     required = (ScriptedTwin(uid, {"tue": 5, "fri": 0}) for uid in ("ana", "ben"))
     await harness.room(*required, ScriptedTwin("cleo", {"tue": 0})).run()
     booking, event = await read_booking(harness, "cleo", calendar_of="ana")
-    assert not build_calendar_events(await harness.events(), "cleo")
+    assert not RoomCalendar(ListedRoom.from_events(await harness.events())).list_events("cleo")
     assert (booking.slots, booking.uids) == ((), (event.uid,))
 
 

@@ -10,13 +10,13 @@ import pytest
 from graph.project_log import ProjectLog
 from graph.succession import END_OF_TIME, Succession
 from negotiation.context.reader import ContextReader
-from negotiation.context.log import list_room_entries
 from negotiation.visibility import Reader
 from parley.context import UNCHECKED_DECISIONS, ContextSource
 from parley.options import Candidate
 from parley.questions.plan import Plan, PlanIssue
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Reopened
+from serving.decision_entries import list_room_entries
 from serving.decision_sources import DecisionQuery, select_sources
 from serving.schemas.rooms import RoomState
 from serving.views.room_view import RoomView

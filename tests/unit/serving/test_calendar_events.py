@@ -8,7 +8,8 @@ from icalendar import Calendar
 
 from parley.events.room import ResultReached
 from parley.journal import select
-from serving.views.calendar_events import build_calendar_events, render_icalendar
+from serving.room_index import ListedRoom
+from serving.views.calendar_events import RoomCalendar, render_icalendar
 from serving.workers.webhook_sender import _build_event
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 
@@ -25,7 +26,10 @@ async def build_calendars(*people: ScriptedTwin, **request: object) -> dict[str 
     await harness.room(*people).run()
     episodes = await harness.events()
     return {
-        uid: Calendar.from_ical(render_icalendar(build_calendar_events(episodes, uid))).events for uid in (None, *uids)
+        uid: Calendar.from_ical(
+            render_icalendar(RoomCalendar(ListedRoom.from_events(episodes)).list_events(uid))
+        ).events
+        for uid in (None, *uids)
     }
 
 
@@ -77,7 +81,7 @@ async def test_a_time_is_tentative_until_an_unknown_constraint_is_settled() -> N
             await harness.submit(harness.paper.parse_answer(question, answer))
             await harness.room(*people).run()
         events = await harness.events()
-        assert [each.status for each in build_calendar_events(events)] == [status]
+        assert [each.status for each in RoomCalendar(ListedRoom.from_events(events)).list_events()] == [status]
         verdict = select(events, ResultReached)[-1]
         assert _build_event(verdict, harness.config.proposal).data.provisional == (answer is None)
 

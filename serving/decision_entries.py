@@ -4,27 +4,15 @@ from collections.abc import Sequence
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from parley.minutes import Minutes
-
 from negotiation.context.supersession import list_effects
-from negotiation.record.proceedings import Proceedings
-from negotiation.record.views import Views
-from negotiation.review import build_review
 from negotiation.state import RoomHistory, RoundRecord
-from negotiation.tally.explanation import format_result
-from negotiation.view import RoundView
-from negotiation.visibility import Reader
-from negotiation.withdrawal.permissions import assume_permissions
 from parley.context import ProjectDecision
 from parley.decisions import LogEntry, LoggedDecision, Supersession
 from parley.events.project import NoteAdded
 from parley.journal import Episode
-from parley.proposals import Proposal
+from parley.proposals import Proposal, format_option
 from parley.questions import Issue
 from parley.results import Result
-
-UNNAMED_RESULT = "a proposal that is named in the room"
-"""Stands for a result whose title can still be withdrawn. Only that of a room's latest winner cannot."""
 
 
 def list_room_entries(episodes: Sequence[Episode], first_version: str | None) -> list[LogEntry]:
@@ -42,14 +30,10 @@ def list_room_entries(episodes: Sequence[Episode], first_version: str | None) ->
         if entries and entries[-1].decision.invalid_at is None:
             entries[-1] = _end(entries[-1], closing)
             replaced = [Supersession(decision=entries[-1].decision.id, at=_get_time(closing))]
-        then = RoomHistory(each for each in episodes if each.version <= closing.version)
-        view = RoundView(then, then.current, assume_permissions(then), Reader(insider=True))
-        review = build_review(then, then.current, view)
-        if closing.event.verdict.winner and (review is None or review.status == "accepted"):
+        if _is_decision(history.get_config(record).proposal, closing.event.verdict):
             entry = _build_entry(history, record)
             replaces = (*replaced, *entry.replaces)
-            reasons = _list_reasons(view, record.written.minutes if record.written else None)
-            entries.append(entry.replace(replaces=replaces, first_version=first_version, reasons=reasons))
+            entries.append(entry.replace(replaces=replaces, first_version=first_version))
     return entries
 
 
@@ -67,6 +51,23 @@ def list_context_entries(notes: Sequence[Episode[NoteAdded]]) -> list[LogEntry]:
     return list(entries.values())
 
 
+def _is_decision(asked: Proposal, result: Result) -> bool:
+    """A plan is one only if it is accepted."""
+    if result.winner is None or asked.plan is None:
+        return result.winner is not None
+    return result.winner.label == "yes" and result.outcome != "tied" and not result.provisional
+
+
+def _format_winner(asked: Proposal, result: Result) -> str:
+    """Several tasks are only counted, since each is an item."""
+    assert result.winner is not None
+    tasks = {task.name for task in asked.tasks}
+    if len(tasks) < 2:
+        return format_option(result.winner, asked.issues)
+    others = (each.label for each in result.winner.choices if each.issue not in tasks)
+    return " · ".join([*others, f"a split of {len(tasks)} tasks"])
+
+
 def _get_time(episode: Episode) -> datetime:
     """A room's events run ahead of a stopped clock, by which its decision would never have been made."""
     return min(episode.occurred_at, episode.recorded_at)
@@ -79,26 +80,24 @@ def _end(entry: LogEntry, successor: Episode) -> LogEntry:
 def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
     closing, config = record.verdict_episode, history.get_config(record)
     assert closing is not None
-    verdict, proposal = closing.event.verdict, config.proposal
-    effects, replaces = list_effects(proposal.project_context, verdict), list[Supersession]()
+    result, proposal = closing.event.verdict, config.proposal
+    effects, replaces = list_effects(proposal.project_context, result), list[Supersession]()
     for precedent, effect in effects.items():
         if effect == "replaced":
             for id in (precedent.decision, *precedent.predecessors):
                 replaces.append(Supersession(decision=id, item=precedent.item, at=_get_time(closing)))
-    parts = proposal.list_parts(verdict.winner) if verdict.winner else []
+    parts = proposal.list_parts(result.winner) if result.winner else []
     decision = LoggedDecision(
         id=str(closing.id),
         room_id=proposal.room,
         question=proposal.question,
-        result=format_result(config, verdict, with_tasks=False),
-        items=_list_items(proposal, verdict),
-        binding=verdict.is_firm and "too_few" not in effects.values(),
+        result=_format_winner(proposal, result),
+        items=_list_items(proposal, result),
+        binding=result.is_firm and "too_few" not in effects.values(),
         valid_at=_get_time(closing),
     )
     if proposal.plan:
         decision = decision.replace(question=proposal.issues[0].name, result="the plan is accepted")
-    elif _may_be_withdrawn(history, record, verdict):
-        decision = decision.replace(result=UNNAMED_RESULT, items=[UNNAMED_RESULT for _ in decision.items])
     return LogEntry(
         decision=decision,
         replaces=tuple(replaces),
@@ -107,15 +106,15 @@ def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
         over_at=max(filter(None, (issue.find_booked(each).end for issue, each in parts)), default=None),
         is_unchecked=not proposal.project_context.checked or proposal.project_context.lacks_decisions,
         voters=config.deciders,
-        is_by_few=verdict.outcome == "decided_by_few",
+        is_by_few=result.outcome == "decided_by_few",
     )
 
 
-def _list_items(proposal: Proposal, verdict: Result) -> tuple[str, ...]:
+def _list_items(proposal: Proposal, result: Result) -> tuple[str, ...]:
     """Return the parts of a result, each of which can be overturned alone."""
-    if verdict.winner is None:
+    if result.winner is None:
         return ()
-    choices, items = {choice.issue: choice for choice in verdict.winner.choices}, list[str]()
+    choices, items = {choice.issue: choice for choice in result.winner.choices}, list[str]()
     for issue in _name_owners(proposal):
         if issue.name in choices:
             items += issue.list_decided(choices[issue.name], ZoneInfo(proposal.timezone))
@@ -127,25 +126,3 @@ def _name_owners(proposal: Proposal) -> Sequence[Issue]:
         return proposal.issues
     items = [each.replace(owner=each.owner and proposal.get_name(each.owner)) for each in proposal.plan.items]
     return [proposal.issues[0].replace(plan=proposal.plan.replace(items=items))]
-
-
-def _may_be_withdrawn(history: RoomHistory, record: RoundRecord, verdict: Result) -> bool:
-    latest, asked = history.closings[-1].verdict, history.get_config(record).proposal
-    kept = latest.winner.parts if latest and latest.winner else ()
-    for issue, each in asked.list_parts(verdict.winner) if verdict.winner else ():
-        is_idea = (issue.takes_ideas or each.text) and not asked.find_candidate(issue.name, each.id)
-        if is_idea and (issue.name, each.id) not in kept:
-            return True
-    return False
-
-
-def _list_reasons(view: RoundView, minutes: Minutes | None) -> list[str]:
-    """Return the remarks that an LLM's notes cite, and those that are quoted to a reader who may not see the notes."""
-    if view.visibility.config.is_secret or not view.list_remarks():
-        return []
-    remarks = set[str]()
-    for point in Views(Proceedings(view), None).list_reasons():
-        remarks.update(point.remarks)
-    for note in minutes.reasons if minutes else ():
-        remarks.update(note.remarks)
-    return sorted(remarks)

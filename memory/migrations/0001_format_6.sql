@@ -326,7 +326,7 @@ CREATE TABLE model_answer (
 CREATE INDEX event_feedback ON event (kind, stream, version)
     WHERE kind IN ('recommended', 'explained', 'choice_made', 'corrected', 'answer_rated', 'values_written');
 CREATE INDEX event_recommendation ON event (key) WHERE kind = 'recommended';
-CREATE INDEX event_room_milestone ON event (kind, stream, version) WHERE kind IN ('opened', 'unsealed', 'verdict');
+CREATE INDEX event_room_milestone ON event (kind, stream, version) WHERE kind IN ('opened', 'verdict');
 
 -- Erasure receipts, pending work and tombstones.
 
@@ -420,8 +420,8 @@ CREATE TABLE reconciliation (
 -- Every new message looks up the time of the person's last one.
 CREATE INDEX chat_message_time ON chat_message (person, ts);
 
--- Positions that a twin took while its person's files were still being read. Their rooms are counted again afterwards.
-CREATE INDEX event_importing ON event (stream) WHERE kind IN ('candidates', 'position') AND payload @@ '$.*.importing == true';
+-- Ballots that a twin cast while its person's files were still being read. Their rooms are counted again afterwards.
+CREATE INDEX event_importing ON event (stream) WHERE kind = 'ballot' AND payload @@ '$.*.importing == true';
 
 -- Every room looks up the earlier rooms of its project.
 CREATE INDEX event_project_room ON event ((payload -> 'config' -> 'proposal' ->> 'project'), recorded_at) WHERE kind = 'opened';
@@ -664,7 +664,8 @@ BEGIN
     RETURN NULL;
 END $$;
 CREATE TRIGGER queue_room_notifications AFTER INSERT ON event FOR EACH ROW
-    WHEN (NEW.kind IN ('opened', 'submission', 'verdict', 'action') AND NEW.stream LIKE 'room/%')
+    WHEN (NEW.kind IN ('opened', 'submission', 'verdict', 'action') AND NEW.stream LIKE 'room/%'
+          AND coalesce(NEW.payload #>> '{submission,kind}', '') NOT IN ('vote', 'comment')) -- A result follows a vote.
     EXECUTE FUNCTION queue_room_notifications();
 
 CREATE FUNCTION notify_invited_person() RETURNS trigger LANGUAGE plpgsql AS $$

@@ -1,0 +1,91 @@
+"""Summarise a room. The summary commits with each result, and stands in for the room's events in every list."""
+
+from datetime import datetime
+
+from negotiation.context.supersession import list_warnings, write_ballot_notice
+from negotiation.deadline import find_deadline
+from negotiation.lifecycle import takes_position
+from negotiation.outcomes.conflicts import describe_closing
+from negotiation.outcomes.turnout import get_turnout
+from negotiation.record import state_result
+from negotiation.state import RoomHistory
+from parley.events.room import ResultReached
+from parley.outcomes import Attendance
+from parley.proposals import format_option
+from parley.results import Result
+from parley.rooms.submissions import CandidateAnswer, Vote
+from parley.rooms.summary import Summary
+
+_MAX_OPTIONS = 32
+
+
+def add_summary(event: ResultReached, history: RoomHistory, now: datetime) -> ResultReached:
+    """Return the event that ends the current round, with the summary of the room as it leaves it."""
+    return event.replace(summary=summarise_room(history.preview_result(event, now)))
+
+
+def summarise_room(history: RoomHistory) -> Summary:
+    """Summarise a room as of its latest event."""
+    config = history.get_config()
+    shown = history.published.verdict if history.published else None
+    decided = history.decision.verdict if history.decision else None
+    warnings = [] if history.is_cancelled else list_warnings(config.proposal.project_context)
+    return Summary(
+        version=history.version,
+        status=history.status,
+        phase=history.phase,
+        closed_by=history.closed_by,
+        closes_at=find_deadline(history),
+        turnout=get_turnout(history),
+        waiting_for=history.waiting_for,
+        participants=config.proposal.participants,
+        removed=config.removed,
+        options=tuple(config.proposal.list_labels()[:_MAX_OPTIONS]),
+        ballot_notice=write_ballot_notice(config),
+        outcome=shown.outcome if shown else None,
+        provisional=bool(shown and shown.provisional),
+        is_best_guess=bool(shown and shown.is_best_guess),
+        winner=_name_winner(history, shown) if shown else None,
+        decision=state_result(history, decided, is_open=False) if decided else "",
+        closings=tuple(describe_closing(history, each) for each in history.closings),
+        voters=_list_voters(history),
+        questions=() if history.is_cancelled else tuple(each.id for each in history.list_open_questions()),
+        unsent=_locate_unsent(history),
+        best_attended=list_offered_times(history),
+        precedents=tuple(each for each in warnings if each.decision and each.replaces is None),
+    )
+
+
+def list_offered_times(history: RoomHistory) -> tuple[Attendance, ...]:
+    """Return the best attended times if none suits everybody, and the room now depends on its organiser."""
+    result = history.last_count.verdict
+    if result is None or result.winner:
+        return ()
+    is_reopened = history.status == "open" and history.decision is not None and not history.is_secret
+    return result.best_attended if history.status == "closed" or is_reopened else ()
+
+
+def _name_winner(history: RoomHistory, result: Result) -> str | None:
+    """What a twin or the mediator has proposed can be withdrawn until it is adopted."""
+    asked = history.get_config(history.last_count).proposal
+    if result.winner is None:
+        return None
+    is_listed = all(asked.find_candidate(*part) for part in result.winner.parts)
+    return format_option(result.winner, asked.issues) if is_listed or history.last_count.closed_by else None
+
+
+def _list_voters(history: RoomHistory) -> tuple[str, ...]:
+    submissions = history.get_submissions()
+    opinions = [each for each in submissions.select(CandidateAnswer) if any(mark.is_rating for mark in each.marks)]
+    return tuple(sorted({each.person for each in (*submissions.select(Vote), *opinions)}))
+
+
+def _locate_unsent(history: RoomHistory) -> dict[str, int]:
+    assert history.last is not None
+    debate, now = history.debate, history.last.occurred_at
+    versions = {each.content.person: each.version for each in debate.unsent}
+    return {
+        person: versions[person]
+        for person in filter(debate.find_unsent, versions)
+        if takes_position(history, person, now)
+    }

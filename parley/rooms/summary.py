@@ -1,0 +1,94 @@
+"""What a room stores with every result, so that lists, the inbox and calendars need not read its events."""
+
+from pydantic import AwareDatetime
+
+from parley.decisions import DecisionWarning
+from parley.options import Choice, Option
+from parley.outcomes import Attendance, Awaited, MissedTime, Outcome, Turnout
+from parley.proposals import Proposal
+from parley.records import Value
+from parley.rooms.lifecycle import CloseReason, RoomStatus
+
+
+class Departure(Value):
+    """Somebody left or was removed."""
+
+    person: str
+    at: AwareDatetime
+
+
+class Closing(Value):
+    """A result with which a room has closed.
+
+    Attributes:
+        proposal: The question with the winner's candidates, and without the project's notes.
+        is_tentative: It is provisional, or a plan that nobody has accepted in person.
+        limits_digests: By person, that of the ballot that was counted.
+        departures: Those from then until the next closing.
+    """
+
+    at: AwareDatetime
+    proposal: Proposal
+    winner: Option | None
+    provisional: bool
+    is_best_guess: bool
+    is_tentative: bool
+    not_attending: tuple[str, ...]
+    missed: tuple[MissedTime, ...]
+    limits_digests: dict[str, str | None]
+    departures: tuple[Departure, ...]
+
+    def list_absent(self, issue: str, candidate: str) -> set[str]:
+        """Return who stays away from a part of the winner, given its issue's name and its ID."""
+        missed = (each.people for each in self.missed if (each.issue, each.candidate) == (issue, candidate))
+        return set(self.not_attending).union(*missed)
+
+    def list_attended(self, person: str) -> list[Choice]:
+        """Return the parts of the winner that a person takes part in."""
+        choices = []
+        for choice in self.winner.choices if self.winner else ():
+            attended = tuple(x for x in choice.candidates if person not in self.list_absent(choice.issue, x.id))
+            choices.append(Choice(issue=choice.issue, candidates=attended))
+        return choices
+
+
+class Summary(Value):
+    """Where a room stands. It has no words that can be withdrawn, and no count of an open secret poll.
+
+    Attributes:
+        version: It includes the submissions up to this stream version.
+        options: The labels of those that the organiser listed.
+        winner: The label of the decision, or of the leading option if the organiser listed it.
+        decision: The record's headline for the latest closing.
+        voters: Who has rated an option in person. Never published.
+        questions: The IDs of the result's unanswered questions.
+        unsent: By person, the stream version of a position that they may still send. Never published.
+        best_attended: The times that the organiser is asked to accept.
+        precedents: The decisions of which the organiser is asked whether this one replaces them.
+        closings: Oldest first.
+    """
+
+    version: int
+    status: RoomStatus
+    phase: str
+    closed_by: CloseReason | None
+    closes_at: AwareDatetime | None
+    turnout: Turnout | None
+    waiting_for: Awaited | None
+    participants: tuple[str, ...]
+    removed: tuple[str, ...]
+    options: tuple[str, ...]
+    ballot_notice: str
+
+    outcome: Outcome | None
+    provisional: bool
+    is_best_guess: bool
+    winner: str | None
+    decision: str
+    closings: tuple[Closing, ...]
+
+    voters: tuple[str, ...]
+    questions: tuple[str, ...]
+    unsent: dict[str, int]
+    best_attended: tuple[Attendance, ...]
+    precedents: tuple[DecisionWarning, ...]

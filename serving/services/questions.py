@@ -1,0 +1,243 @@
+"""One list of whatever waits for a person, and one operation to answer it.
+
+Nothing is stored here. A question is listed for as long as its cause lasts, and its ID names that cause: a room's ID
+or `twin`, and then further parts after colons.
+"""
+
+import logging
+from collections.abc import AsyncIterator
+from textwrap import shorten
+from typing import get_args
+
+from actors.twin import Twin
+from memory.notifications.inbox import InboxStore
+from parley.errors import RequestError, VoteError
+from parley.events.room import PositionWritten
+from parley.identity import twin_address
+from parley.journal import select_events
+from parley.outcomes import PendingReason, Question, QuestionKind
+from parley.records import Evidence
+from serving.auth.access import Access
+from serving.auth.rules import if_present, in_room, is_self
+from serving.imports.replacements import list_replacements
+from serving.imports.review import group_speakers
+from serving.imports.speakers import describe_authorship
+from serving.replica import Replica
+from serving.room_index import MAX_RECENT_ROOMS, ListedRoom, load_listed_room, load_listed_rooms
+from serving.schemas.base import Uid
+from serving.schemas.import_review import ReplacementAnswer, SpeakerAnswer
+from serving.schemas.messages import PositionIn
+from serving.schemas.rooms import AnswerIn, CloseIn, SubmissionOut, SupersessionIn
+from serving.services.conflicts import REOPEN, ask_about_conflict, ask_to_reopen, check_room
+from serving.services.decisions import confirm_supersession
+from serving.services.listings import list_uploads
+from serving.services.operation import operation
+from serving.services.participants import add_participant, remove_participant
+from serving.services.replacements import set_replacement
+from serving.services.room_lifecycle import close_room, reopen_room
+from serving.services.room_messages import send_position, withdraw_room_message
+from serving.services.room_submissions import answer_room
+from serving.services.seats import name_waiting
+from serving.services.speakers import set_speaker
+from serving.views.profile_view import load_evidence
+
+log = logging.getLogger(__name__)
+
+_TWIN = "twin"
+_YES_OR_NO = ("yes", "no")
+_DISMISS, _NOBODY = "dismiss", "none of them"
+_RECENT_UPLOADS = 10
+_UNSENT = "Do you want to send this position to the group? Until then, only the mediator reads it."
+_UNREAD = "Your twin could not read this. If it states a limit, enter that in your profile before you dismiss it."
+
+
+@operation(is_self("uid") & if_present(in_room, "room"))
+async def list_questions(replica: Replica, access: Access, uid: Uid, room: Uid | None = None) -> list[Question]:
+    """List what waits for you in your latest 50 rooms, your latest 10 uploads and your profile, or in one `room`."""
+    await replica.adapters.registry.get_person(uid)
+    journal = replica.adapters.journal
+    if room:
+        return await _ask_in_room(await load_listed_room(journal, room), uid, replica, access, may_conflict=True)
+    notifications = await InboxStore(replica.adapters.postgres).list_latest(uid, MAX_RECENT_ROOMS)
+    conflicts = {each.stream for each in notifications if each.kind == "conflict"}
+    streams = await journal.list_person_rooms(uid, MAX_RECENT_ROOMS)
+    streams += [each.stream for each in notifications if each.stream and each.kind != "removed"]  # also without a seat
+    questions = []
+    for each in await load_listed_rooms(journal, list(dict.fromkeys(streams))):
+        if not each.is_over(replica.adapters.clock.now()):
+            questions += await _ask_in_room(each, uid, replica, access, may_conflict=each.opening.stream in conflicts)
+    questions += [each async for each in _ask_about_uploads(uid, replica, access)]
+    return questions + await _ask_about_unread(uid, replica)
+
+
+@operation(is_self("uid") & in_room("id"))
+async def list_room_questions(replica: Replica, access: Access, id: Uid, uid: Uid) -> list[Question]:
+    """List only those of your questions on which a room's count depends: doubts, cards and opinions."""
+    room = await load_listed_room(replica.adapters.journal, id)
+    if uid not in room.summary.participants:
+        raise RequestError(f"{uid} is not a participant of this room.", 404, f"Its participants: GET /rooms/{id}.")
+    return [await _complete(each, room, replica) for each in room.list_questions(uid)]
+
+
+@operation(is_self("uid"))
+async def answer_question(replica: Replica, access: Access, uid: Uid, body: AnswerIn) -> SubmissionOut:
+    """Answer one of your questions. An answer on which a count depends can be changed, and reopens a closed room."""
+    await replica.adapters.registry.get_person(uid)
+    match body.question.split(":"):
+        case ["twin", "unread", *id]:
+            _choose(body, (_DISMISS,))
+            await replica.twin(uid).call(Twin.dismiss_unread, [":".join(id)])
+        case [room, id] if id not in get_args(QuestionKind):
+            return await answer_room(replica, access, room, uid, body.model_copy(update={"question": id}))
+        case _:
+            question = await _find_question(body.question, uid, replica, access)
+            await _carry_out(question, _choose(body, question.answers), replica, access)
+    return SubmissionOut(id=None)
+
+
+# Asking
+
+
+async def _ask_in_room(
+    room: ListedRoom, person: str, replica: Replica, access: Access, *, may_conflict: bool
+) -> list[Question]:
+    questions = []
+    try:
+        if may_conflict and (conflict := await check_room(room, person, replica)):
+            questions.append(await ask_about_conflict(conflict, person, replica, access))
+    except VoteError as error:
+        log.warning("questions are listed without a conflict", exc_info=error)
+    questions += [await _complete(each, room, replica) for each in room.list_questions(person)]
+    questions += [each async for each in _ask_to_send(room, person, replica)]
+    for_organiser = [each async for each in _ask_organiser(room, person, replica)]
+    if for_organiser and await access.manages_room(room.asked.room):
+        questions += for_organiser
+    return questions
+
+
+def _place(question: Question, room: ListedRoom) -> Question:
+    return question.replace(id=f"{room.asked.room}:{question.id}", room=room.asked.room, title=room.asked.question)
+
+
+async def _complete(question: Question, room: ListedRoom, replica: Replica) -> Question:
+    """Add the person's own words to a question of the count. The room never holds them."""
+    ids = {id for part in question.parts for id in part.evidence}.difference(get_args(PendingReason))
+    evidence = await load_evidence(replica.adapters.journal, twin_address(question.person), sorted(ids))
+    quotes = " and ".join(dict.fromkeys(f"“{shorten(each.quote, 200, placeholder='…')}”" for each in evidence))
+    text = question.text
+    if question.kind == "rating":
+        if quotes:
+            text += f" Accept only what is possible for you, with {quotes} in mind."
+        text += f" {room.summary.ballot_notice}"
+    elif quotes:
+        text += f" Please check it against {quotes}"
+    return _place(question.replace(text=text, evidence=evidence), room)
+
+
+async def _ask_to_send(room: ListedRoom, person: str, replica: Replica) -> AsyncIterator[Question]:
+    """The ID names the message, so that nobody sends words that they have not seen."""
+    if person not in room.summary.unsent or person not in room.summary.participants:
+        return
+    episodes = await replica.adapters.journal.read(room.opening.stream, after=room.summary.unsent[person] - 1, limit=1)
+    for written in select_events(episodes, PositionWritten):
+        if position := written.opening.position:
+            text = f"{_UNSENT}\n“{position.text}”"
+            id, answers = f"position:{position.id}", ("send", "withdraw")
+            yield _place(Question(id=id, person=person, kind="position", text=text, answers=answers), room)
+
+
+async def _ask_organiser(room: ListedRoom, person: str, replica: Replica) -> AsyncIterator[Question]:
+    def ask(kind: QuestionKind, key: str, text: str, *answers: str) -> Question:
+        return _place(Question(id=f"{kind}:{key}", person=person, kind=kind, text=text, answers=answers), room)
+
+    for uid, name in (await name_waiting(room.asked.room, replica)).items():
+        yield ask("seat", uid, f"{name} wants to take part.", "approve", "decline")
+    for each in room.summary.precedents:
+        key = each.decision if each.item is None else f"{each.decision}:{each.item}"
+        yield ask("supersession", key, each.text, *_YES_OR_NO)
+    for best in room.summary.best_attended[:1]:
+        text = f"No time suits everybody. Do you accept “{best.label}”, which is the best attended?"
+        yield ask("attendance", best.option, text, "accept")
+
+
+async def _ask_about_uploads(person: str, replica: Replica, access: Access) -> AsyncIterator[Question]:
+    def ask(kind: QuestionKind, key: str, title: str, text: str, *answers: str) -> Question:
+        return Question(id=f"{_TWIN}:{kind}:{key}", person=person, kind=kind, title=title, text=text, answers=answers)
+
+    files = {}
+    for upload in reversed(await list_uploads(replica, access, person, _RECENT_UPLOADS)):
+        files |= {file.sha256: file for file in upload.files if file.state == "ingested"}
+    unclear = [(x, await describe_authorship(replica, person, x.sha256)) for x in files.values() if x.needs_answer]
+    for group in group_speakers(unclear):
+        file = group.files[0]
+        if group.needs_answer:
+            yield ask("speaker", file.sha256, file.name, group.description, *file.speakers, _NOBODY)
+    for each in await list_replacements(replica, person, files.keys()) if files else ():
+        if each.state == "asked":
+            text = f"{each.description} Does it replace it?"
+            yield ask("replacement", f"{each.newer}:{each.earlier}", each.name, text, *_YES_OR_NO)
+
+
+async def _ask_about_unread(person: str, replica: Replica) -> list[Question]:
+    questions = []
+    for each in (await replica.twin(person).call(Twin.profile)).unread:
+        quote = shorten(each.quote, 600, placeholder="…")
+        others = " Dismissing it also covers further passages that could not be read." if each.failed == "many" else ""
+        question = Question(
+            id=f"{_TWIN}:unread:{each.id}",
+            person=person,
+            kind="unread",
+            title=each.source_file or "One of your messages",
+            text=f"{_UNREAD}{others}\n“{quote}”",
+            answers=(_DISMISS,),
+            evidence=(Evidence(id=each.id, source="profile", quote=each.quote, whose="own"),),
+        )
+        questions.append(question)
+    return questions
+
+
+# Answering
+
+
+async def _find_question(id: str, person: str, replica: Replica, access: Access) -> Question:
+    origin, _, key = id.partition(":")
+    for question in await list_questions(replica, access, person, None if origin == _TWIN else origin) if key else ():
+        if question.id == id:
+            return question
+    raise RequestError("No such question is waiting. It may be settled.", 404, f"See GET /people/{person}/questions.")
+
+
+def _choose(body: AnswerIn, answers: tuple[str, ...]) -> str:
+    if body.answer in answers:
+        return body.answer
+    advice = f"Give one of {list(answers)}." if answers else "Confirm or change your vote instead."
+    raise RequestError("This question does not take that answer.", 422, advice)
+
+
+async def _carry_out(question: Question, answer: str, replica: Replica, access: Access) -> None:
+    """Each of these operations checks the caller's rights itself."""
+    person = question.person
+    match question.id.split(":"), answer:
+        case [room, "position", _], "send":
+            await send_position(replica, access, room, person, PositionIn())
+        case [room, "position", message], _:
+            await withdraw_room_message(replica, access, room, message)
+        case [room, "conflict"], _ if answer == REOPEN:
+            await reopen_room(replica, access, room)
+        case [room, "conflict"], _:
+            await ask_to_reopen(replica, access, room, person)
+        case [room, "seat", newcomer], "approve":
+            await add_participant(replica, access, room, newcomer)
+        case [room, "seat", newcomer], _:
+            await remove_participant(replica, access, room, newcomer)
+        case [room, "supersession", decision, *item], _:
+            body = SupersessionIn(decision=decision, item=int(item[0]) if item else None, replaces=answer == "yes")
+            await confirm_supersession(replica, access, room, body)
+        case [room, "attendance", option], _:
+            await close_room(replica, access, room, CloseIn(accept=option))
+        case [_, "speaker", file], _:
+            await set_speaker(replica, access, person, file, SpeakerAnswer(names=[] if answer == _NOBODY else [answer]))
+        case [_, "replacement", newer, earlier], _:
+            await set_replacement(replica, access, person, newer, earlier, ReplacementAnswer(replaces=answer == "yes"))
+        case _:
+            raise AssertionError(f"nothing answers a {question.kind} question")
