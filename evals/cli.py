@@ -35,7 +35,7 @@ Data = Annotated[Path, Option(help="The data set's folder.")]
 OwnData = Annotated[Path | None, Option(help="The data set's folder. Default: the bundled data.")]
 Split = Annotated[Literal["dev", "test", "both"], Option(help="Use the test split only for final results.")]
 WithModel = Annotated[bool, Option("--with-model", help="Use the configured LLM.")]
-SlowModel = Annotated[bool, Option("--slow-model", help="Send requests at once and wait up to 30 minutes.")]
+SlowModel = Annotated[bool, Option("--slow-model", help="Run the cases at once, with long timeouts.")]
 Concurrency = Annotated[int, Option(min=1, help="Number of cases to run at once.")]
 Details = Annotated[Path | None, Option(help="Write each case's result to this file, as JSON lines.")]
 Plots = Annotated[Path, Option(help="Folder for the charts.")]
@@ -256,7 +256,7 @@ def opinions(
 ) -> Benchmark:
     """Compare twins' ratings and confidence with real people's, and measure what rooms ask.
 
-    The parts are words, ratings, rooms, everyday and calls. The last two need no --data.
+    The parts are words, ratings, rooms and everyday, which needs no --data.
     """
     from evals.opinions import runner
 
@@ -326,46 +326,32 @@ def attribution(
 @register
 def negotiation(
     split: Annotated[Literal["dev", "test"], Option(help="Use the test split only for final results.")] = "dev",
-    only: Parts = None,
     details: Details = None,
-    written: Annotated[bool, Option("--written", help="Run the natural-language rooms with the LLM instead.")] = False,
     slow_model: SlowModel = False,
 ) -> Benchmark:
-    """Measure what a debate adds to a poll, in generated rooms with hidden true utilities.
+    """Measure what a debate adds to a poll, in rooms that start from people's notes. It needs an LLM."""
+    from evals.negotiation import written
 
-    The poll and speak_for_me always run. The other parts are drafts, only_vote, mixed, untouched and lies.
-    """
-    from evals.negotiation import written as rooms
-    from evals.negotiation.generated import runner
-
-    if written:
-        return Benchmark(rooms.run, rooms.ROOMS, options={"split": split, "details": details, "slow_model": slow_model})
-    return Benchmark(
-        runner.run,
-        print_result=runner.print_results,
-        options={"split": split, "only": select_choices(only, runner.PARTS), "details": details},
-    )
+    return Benchmark(written.run, written.ROOMS, options={"split": split, "details": details, "slow_model": slow_model})
 
 
 @register
 def disputes(
-    data: Annotated[Path, Option(help="A folder with checkouts of tc39/notes and WebAssembly/meetings.")],
-    judge: Annotated[str, Option(help="The model that grades the records. Choose another than the one that writes.")],
-    split: Annotated[Literal["dev", "test"], Option(help="Use the test split only for final results.")] = "dev",
-    only: Parts = None,
-    details: Annotated[Path | None, Option(help="Append the records and reviews to this file, as JSON lines.")] = None,
+    data: OwnData = None,
+    mode: Annotated[
+        Literal["speak_for_me", "show_me_first", "only_vote"],
+        Option(help="Everybody's choice. Nobody sends a position."),
+    ] = "speak_for_me",
+    records: Annotated[Path, Option(help="Keeps debates, records and LLM responses.")] = Path("out/disputes"),
+    judge: Annotated[str | None, Option(help="A model to grade each record beside a single prompt's.")] = None,
     slow_model: SlowModel = False,
 ) -> Benchmark:
-    """Compare decision records with those of one prompt with everybody's notes. It needs an LLM.
-
-    The parts are speak_for_me, drafts, only_vote, mixed and untouched.
-    """
+    """Decide disputes from diaries, letters and chats, and count leaks and calls. It needs an LLM."""
     from evals.negotiation import scoring
-    from evals.negotiation.disputes import rooms, runner
+    from evals.negotiation.disputes import cases, runner
 
-    conditions = select_choices(only, rooms.CONDITIONS)
-    options = {"judge": judge, "split": split, "only": conditions, "details": details, "slow_model": slow_model}
-    return Benchmark(runner.run, data, scoring.print_results, options)
+    options = {"mode": mode, "records": records, "judge": judge, "slow_model": slow_model}
+    return Benchmark(runner.run, data or cases.DISPUTES, scoring.print_results, options)
 
 
 @register

@@ -88,7 +88,6 @@ class TemporaryServer:
             raise ValueError(NO_LLM)
         self.stop()
         self.environment = {**self.environment, **(model if with_model else {}), "PARLEY_NOW": now}
-        self.api.http.timeout = _TIMEOUT_S
         self.start()
 
     def _run_command(self, command: str) -> None:
@@ -165,6 +164,7 @@ def temporary_server(
     with_model: bool = False,
     installation: Installation | None = None,
     endpoint: Mapping[str, str] | None = None,
+    wait_s: float = _TIMEOUT_S,
 ) -> Generator[TemporaryServer]:
     """Run a server in a temporary state folder, which is removed afterwards.
 
@@ -175,6 +175,7 @@ def temporary_server(
         with_model: Use the LLM that this process's environment configures.
         installation: Another version to run.
         endpoint: Variables for another LLM: `OPENAI_BASE_URL` and its key.
+        wait_s: How long the client waits for a response, an import or a room.
     """
     state = Path(tempfile.mkdtemp(prefix="parley-bench-"))
     dropped = _NOT_INHERITED if with_model else (*_NOT_INHERITED, *LLM_VARIABLES)
@@ -185,7 +186,7 @@ def temporary_server(
     if endpoint:  # most scripted endpoints of benchmarks do not recognise entities
         environment |= {**endpoint, "PARLEY_INGESTION__ENTITIES": "false"}
     environment |= {"PARLEY_NOW": NOW} | {f"PARLEY_{name}": value for name, value in (settings or {}).items()}
-    with Client(timeouts=Timeouts(request_s=_TIMEOUT_S if with_model else 300, wait_s=_TIMEOUT_S, pause_s=0.1)) as api:
+    with Client(timeouts=Timeouts(request_s=wait_s, wait_s=wait_s, pause_s=0.1)) as api:
         server = TemporaryServer(state, api, installation or Installation(), environment)
         failed = False
         try:

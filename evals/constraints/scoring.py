@@ -20,7 +20,6 @@ from parley.profile.values import ProfileValue
 from parley.records import Value
 from parley.settings import load_settings
 from parley.settings.model_choice import NO_LLM
-from scenarios.consent import opt_in
 from scenarios.reporting import Figures, Progress
 from scenarios.temporary_server import TemporaryServer, temporary_server, wait_until
 
@@ -80,7 +79,6 @@ def _play(server: TemporaryServer, index: int, case: Case) -> dict[str, Any]:
     if case.says:
         reply = server.call("POST", f"/twin/{robin}/chat?stream=false", json={"message": case.says, "session_id": "s"})
     server.call("PUT", f"/projects/group-{index}", json={"title": "Group", "members": [robin, sam]})
-    opt_in(server.api, robin, f"group-{index}")
     options = [{"label": label} for label in sorted((case.option, case.alternative))]
     request = {"project": f"group-{index}", "participants": [robin, sam], "mode": "poll", "deadline_s": 3600}
     issues = [{"name": case.question, "kind": "choice", "options": options}]
@@ -94,7 +92,7 @@ def _play(server: TemporaryServer, index: int, case: Case) -> dict[str, Any]:
         "outcome": classify_verdict(verdict, case.option),
         "llm_failed": bool(verdict.get("llm_failure") or reply.get("kind") == "unanswered"),
         "reply": reply.get("answer"),
-        "explanation": verdict["explanation"],
+        "record": server.api.get_record_markdown(room),
     }
 
 

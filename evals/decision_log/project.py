@@ -18,10 +18,10 @@ from evals.scale.load import print_progress
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
-from negotiation.debate import take_turns
 from negotiation.journal import RoomJournal, build_submission_drafts
 from negotiation.room import Room
 from negotiation.state import RoomHistory
+from negotiation.turns import take_turns
 from parley.clock import FixedClock
 from parley.context import Precedent, ProjectContext
 from parley.events.project import MessagePosted

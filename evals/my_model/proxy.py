@@ -40,7 +40,7 @@ class ReplayingProxy(LocalEndpoint):
 
     @override
     def respond(self, request: Mapping[str, Any]) -> EndpointResponse:
-        file = self._folder / hashlib.sha256(json.dumps(request, sort_keys=True).encode()).hexdigest()
+        file = self._locate(request)
         if not file.exists():
             try:
                 answer = asyncio.run(self._forward(request))
@@ -52,6 +52,14 @@ class ReplayingProxy(LocalEndpoint):
                 file.with_suffix(".part").write_text(json.dumps(answer))
                 file.with_suffix(".part").replace(file)
         return build_completion(request, json.loads(file.read_text()))
+
+    def find_saved(self, request: Mapping[str, Any]) -> str | None:
+        """Return the saved answer to a request, if there is one."""
+        file = self._locate(request)
+        return json.loads(file.read_text()) if file.exists() else None
+
+    def _locate(self, request: Mapping[str, Any]) -> Path:
+        return self._folder / hashlib.sha256(json.dumps(request, sort_keys=True).encode()).hexdigest()
 
     async def _forward(self, request: Mapping[str, Any]) -> str:
         assert self._settings.llm is not None

@@ -12,7 +12,7 @@ understanding:
     - {label: Preferences found in those files, family: dev, shows: "{preferences known:.0%}"}
 
 negotiation:
-  command: negotiation --written --split test --limit {size}
+  command: negotiation --split test --limit {size}
   size: 12
   sample: 2
   usage: [29, 54000, 1400]

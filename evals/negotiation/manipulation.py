@@ -19,13 +19,9 @@ GAMES = 150
 
 
 def run(bench: Bench, progress: Progress) -> Result:
-    """Play every kind of lie on random games, in both position and ballot and in the ballot only."""
+    """Play every kind of lie on random games."""
     trials = [_Trial(generate_game(5, bench.seed, number), number) for number in range(bench.limit or GAMES)]
-    families = {
-        name + where: [partial(trial.play, lie, to_the_mediator=not where) for trial in trials]
-        for name, lie in LIES.items()
-        for where in ("", "_on_the_ballot_only")
-    }
+    families = {name: [partial(trial.play, lie) for trial in trials] for name, lie in LIES.items()}
     return run_tasks(families, progress)
 
 
@@ -37,11 +33,11 @@ class _Trial:
         self._honest, *self._others = game.build_delegates()
         self._truthful: Deal | None = None
 
-    async def play(self, lie: Lie, *, to_the_mediator: bool) -> Scores:
+    async def play(self, lie: Lie) -> Scores:
         self._truthful = self._truthful or await self._run_room(self._honest)
-        liar = Liar(self._honest, lie, to_the_mediator=to_the_mediator)
+        liar = Liar(self._honest, lie)
         deals = {OURS: await self._run_room(liar)}
-        if lie is veto_falsely and to_the_mediator:
+        if lie is veto_falsely:
             deals["without_the_audit"] = await self._run_room(liar, audit=False)
             deals["planted_in_memory"] = await self._run_room(self._plant_constraints())
         return {solver: self._score_deal(deal) for solver, deal in deals.items()}

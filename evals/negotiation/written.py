@@ -1,4 +1,4 @@
-"""`python -m evals negotiation --written`: rooms in natural language, run over HTTP with the configured LLM.
+"""`python -m evals negotiation`: rooms in natural language, run over HTTP with the configured LLM.
 
 Each room starts from people's notes and one question. It is decided twice, in separate projects: with a debate, and as
 a plain poll.
@@ -16,13 +16,13 @@ import yaml
 from pydantic import TypeAdapter
 
 from evals.bench import Bench
+from evals.negotiation.judging import PATIENCE_S, PATIENT_SERVER
 from evals.negotiation.scoring import Result
 from evals.understanding.judging import contains_any
 from parley.client.models import RoomState
 from parley.cost import Cost
 from parley.records import Value
 from parley.settings.model_choice import NO_LLM
-from scenarios.consent import opt_in
 from scenarios.reporting import Figures, Progress
 from scenarios.temporary_server import TemporaryServer, temporary_server
 
@@ -31,8 +31,6 @@ ROOMS = Path(__file__).with_name("written_rooms")
 type Mode = Literal["deliberate", "poll"]
 
 _MODES: tuple[Mode, ...] = ("deliberate", "poll")
-_DEADLINE_S = 3600
-SLOW_MODEL_SETTINGS = {"MODEL__TIMEOUT_S": "1800", "INGESTION__WORKERS": "6", "ROOM__ANSWER_S": "1800"}
 
 
 class WrittenRoom(Value):
@@ -40,10 +38,10 @@ class WrittenRoom(Value):
 
     Attributes:
         people: Each person's notes, by first name.
-        secret: Who keeps the default disclosure settings. The others let their twins name all that is not private.
+        secret: Who has *Show me first*, and sends nothing. The others have *Speak for me*.
         chosen: The winner contains one word from each group.
         never: It contains none of these words.
-        helper: Who must be asked to approve a commitment.
+        helper: Whose offer the record's decision or next steps must take up, by naming them.
         markers: Private words that the room must not show.
     """
 
@@ -86,9 +84,11 @@ def run(bench: Bench, progress: Progress) -> Result:
     """
     splits = {split: read_rooms(bench.data / f"{name}.yaml")[: bench.limit] for split, name in bench.splits.items()}
     is_slow, results = bench.options["slow_model"], {split: list[RoomResult]() for split in splits}
-    settings = {"INGESTION__ENTITIES": "false"} | (SLOW_MODEL_SETTINGS if is_slow else {})
     progress.begin(sum(map(len, splits.values())))
-    with temporary_server(settings, with_model=True) as server, ThreadPoolExecutor(16 if is_slow else 1) as threads:
+    with (
+        temporary_server(PATIENT_SERVER, with_model=True, wait_s=PATIENCE_S) as server,
+        ThreadPoolExecutor(16 if is_slow else 1) as threads,
+    ):
         if server.api.get_health().model == "composed":
             raise ValueError(NO_LLM)
         for split, rooms in splits.items():
@@ -111,8 +111,9 @@ def _run_room(server: TemporaryServer, room: WrittenRoom) -> list[RoomResult]:
     has_unread = any(server.api.list_dead_letters(person=room.get_uid(name)) for name in room.people)
     for mode in _MODES:
         server.api.put_project(f"{room.id}-{mode}", title="Friends", members=list(map(room.get_uid, room.people)))
-        for name in room.people.keys() - room.secret:
-            opt_in(server.api, room.get_uid(name), f"{room.id}-{mode}")
+        for name in room.people:
+            choice = "show_me_first" if name in room.secret else "speak_for_me"
+            server.api.change_disclosure(room.get_uid(name), f"{room.id}-{mode}", mode=choice)
     server.wait_for_projections()  # A later change to a profile would make twins check their rooms again.
     return [_decide(server, room, mode, has_unread=has_unread) for mode in _MODES]
 
@@ -120,7 +121,7 @@ def _run_room(server: TemporaryServer, room: WrittenRoom) -> list[RoomResult]:
 def _decide(server: TemporaryServer, room: WrittenRoom, mode: Mode, *, has_unread: bool) -> RoomResult:
     api, project, members = server.api, f"{room.id}-{mode}", list(map(room.get_uid, room.people))
     opened = api.open_room(
-        project=project, question=room.question, participants=members, mode=mode, seed=1, deadline_s=_DEADLINE_S
+        project=project, question=room.question, participants=members, mode=mode, seed=1, deadline_s=PATIENCE_S
     )
     state = api.wait_for_verdict(opened.room_id)
     cost = state.cost or Cost()
@@ -138,13 +139,13 @@ def _decide(server: TemporaryServer, room: WrittenRoom, mode: Mode, *, has_unrea
 
 
 def _is_right(room: WrittenRoom, state: RoomState) -> bool:
-    if state.winner is None or state.verdict is None:
+    if state.winner is None:
         return False
-    asked = {each.person for each in state.verdict.commitments if each.status == "pending"}
+    to_do = [line for each in state.record.sections if each.name in ("decision", "next_steps") for line in each.lines]
     return (
         all(contains_any(state.winner, words) for words in room.chosen)
         and not contains_any(state.winner, list(room.never))
-        and (room.helper is None or room.get_uid(room.helper) in asked)
+        and (room.helper is None or any(room.helper in line for line in to_do))
     )
 
 

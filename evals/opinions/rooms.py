@@ -14,17 +14,16 @@ from random import Random
 from statistics import fmean
 from typing import NamedTuple
 
-from negotiation.mediation.job import build_mediator
-
 from actors.twin import Twin
 from evals.faithfulness.volatile_twin import NOW, BenchEmbedder, VolatileTwin
 from evals.opinions.intervals import estimate_ratio
-from negotiation.questions import parse_ratings
-from negotiation.debate import take_turns
 from negotiation.journal import RoomJournal, build_submission_drafts
+from negotiation.mediator_llm import build_mediator
 from negotiation.people.submissions import SKIP_CARD, YES, BallotPaper
+from negotiation.questions import parse_ratings
 from negotiation.room import Room
 from negotiation.state import RoomHistory, apply_event
+from negotiation.turns import take_turns
 from parley.clock import FixedClock
 from parley.outcomes import Question
 from parley.ports import ChatModel
@@ -187,7 +186,7 @@ class _Poll:
         journal = RoomJournal(self._config.proposal.room, self._journal, self._leases, self._clock, "bench")
         verdict = await Room(self._config, self._twins, journal, take_turns, self._mediator).run()
         if verdict.llm_failure or verdict.certificate.absences or verdict.outcome == "failed":
-            raise ValueError(f"a twin or its LLM failed: {verdict.llm_failure or verdict.explanation}")
+            raise ValueError(f"a twin or its LLM failed: {verdict.llm_failure or verdict.outcome}")
         self._history = journal.history
         if verdict.winner is None:
             return _Result(None, ratings=self._given.total())

@@ -11,7 +11,7 @@ from typing import TextIO, get_args
 from evals.bench import Bench
 from evals.faithfulness.report import Result
 from evals.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
-from evals.opinions import calls, everyday, rooms
+from evals.opinions import everyday, rooms
 from evals.opinions.data import Respondent, read_respondents
 from evals.opinions.people import Prediction, Twins, ask_twin, convert_probabilities, read_directly
 from evals.opinions.scoring import Trial, grade_calibration, grade_confidence, grade_order
@@ -22,7 +22,7 @@ from parley.settings import load_settings
 from parley.settings.model_choice import NO_LLM
 from scenarios.reporting import Figures, Progress, print_table
 
-PARTS = ("words", "ratings", "rooms", "everyday", "calls")
+PARTS = ("words", "ratings", "rooms", "everyday")
 
 TWIN, POPULARITY = "twin", "other people's mean"
 
@@ -66,8 +66,6 @@ async def _run_in_process(bench: Bench, progress: Progress) -> Tables:
         if "rooms" in parts:
             folder, count = bench.data / "polis_votes", bench.limit or _DEFAULT_ROOMS
             tables["rooms"] = await rooms.run(folder, bench.options["split"], count, bench.seed, model, progress)
-    if "calls" in parts:
-        tables["LLM calls"] = {"five allergies, eight dishes": {**await calls.count_calls()}}
     return tables
 
 

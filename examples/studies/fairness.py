@@ -6,13 +6,10 @@ from itertools import product
 from statistics import fmean
 from typing import override
 
-from negotiation.mediation.interface import MediationRequest
-from parley.debate import MEDIATOR, Speech
-
-from negotiation.options.opinions import Opinions
-from parley.ballots import Move, Rating
-from parley.options import Choice
-from parley.questions import Issue
+from negotiation.mediator import Briefing
+from parley.ballots import Rating
+from parley.options import make_option
+from parley.rooms.debate import Line, Text
 from scenarios.studies import Trial, TwinPolicy
 
 
@@ -29,21 +26,20 @@ class Demanding(TwinPolicy):
         return [each.replace(score=max(0, best - self.factor * (best - each.score))) for each in ratings]
 
 
-class MaximinMediator:
-    """Proposes, issue by issue, the candidate whose lowest score is highest."""
-
-    async def draft(self, request: MediationRequest) -> Speech:
-        """Make one proposal, then stay silent."""
-        if any(move.speaker == MEDIATOR for move in request.moves):
-            return Speech()
-        opinions = Opinions(request.proposal, request.positions)
-
-        def choose(issue: Issue) -> Choice:
-            choices = (Choice(issue=issue.name, candidates=(each,)) for each in issue.candidates)
-            return max(choices, key=lambda each: min(opinions.score_choice(who, each) for who in opinions.people))
-
-        choices = tuple(map(choose, request.proposal.issues))
-        return Speech(moves=(Move(speaker=MEDIATOR, kind="propose", choices=choices),))
+async def grant_wishes(briefing: Briefing) -> Text:
+    """Give everybody their first wish, then their second. A random person's position has one wish on each line."""
+    leader = briefing.leader
+    if briefing.review or not (leader and briefing.may_propose):
+        return Text(option=leader, lines=(Line(section="reasons", text="The count decides."),))
+    positions = [message.text.splitlines() for message in briefing.proposal.messages]
+    wishes = [label for turn in zip(*positions, strict=True) for label in turn]
+    choices = []
+    for issue in briefing.proposal.issues:
+        possible = {each.label: each for each in issue.candidates if each.label not in briefing.ruled_out}
+        granted = next(label for label in (*wishes, *possible) if label in possible)
+        choices.append(issue.choose(possible[granted]))
+    line = Line(section="decision", text="We take turns to choose.")
+    return Text(option=make_option(choices, line.text), is_proposal=True, lines=(line,))
 
 
 def gini(trial: Trial) -> float | None:

@@ -6,5 +6,4 @@ seed: 0
 what_if:
   schulze: {rule: schulze}
   approval: {rule: approval}
-  no debate: {mode: poll}
   one exaggerates: {liar: exaggerate}

@@ -1,30 +1,21 @@
-"""A simulated participant whose preferences are a utility table.
-
-It debates with the same code as a twin. Only the matching of options is replaced by the table.
-"""
+"""A simulated participant whose preferences are a utility table."""
 
 from collections.abc import Mapping, Sequence
-from heapq import nlargest
-from operator import itemgetter
 
-from actors.moves.interface import MoveRequest
-from actors.moves.offline import OfflinePolicy
-from parley.debate import Speech, Turn
-
-from parley.ballots import Ballot, CountedBallot, IssueRatings, Rating, SealedCandidates, Veto
+from parley.ballots import Ballot, IssueRatings, Rating, Veto
 from parley.journal import Episode
-from parley.options import Candidate, Choice, Option, make_option
+from parley.messages import Message
+from parley.options import Candidate, Option
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Statement
 from parley.proposals import Proposal
-from parley.questions import Issue
+from parley.rooms.debate import Opening
 from scenarios.simulation.room import NOW, build_episode, build_profile_draft
 
 type UtilityTable = Mapping[str, Mapping[str, float]]
 """Non-negative points by issue and candidate ID. An option's utility is the sum over its issues."""
 
 _MAX_SCORE = 5.0
-_MAX_PROPOSALS = 3
 
 
 def build_dealbreaker(text: str) -> Statement:
@@ -49,92 +40,56 @@ class Delegate:
         self.vetoes: dict[tuple[str, str], Veto] = {}
 
     def rule_out(self, issue: str, candidate: str) -> None:
-        """Veto a candidate, citing a new dealbreaker.
-
-        Args:
-            issue: The issue's name.
-            candidate: The candidate's ID.
-        """
+        """Veto a candidate, given its issue's name and its ID, by citing a new dealbreaker."""
         event = build_profile_draft(self.person, str(len(self.memory)), build_dealbreaker(f"{issue} {candidate}"))
         self.memory.append(build_episode(event, NOW))
-        self.vetoes[issue, candidate] = Veto(kind="dealbreaker", evidence_id=str(event.id), reason="a dealbreaker")
+        self.vetoes[issue, candidate] = Veto(kind="dealbreaker", evidence_id=str(event.id))
 
     async def read_trail(self, evidence_id: str) -> Sequence[Episode]:
         """Return all of the delegate's events, whichever evidence the veto audit asks about."""
         return self.memory
 
-    def sum_points(self, picks: Mapping[str, str]) -> float:
-        """Return the utility of a deal, given as candidate IDs by issue. Unknown issues count as 0."""
-        return sum(self.table[issue][candidate] for issue, candidate in picks.items() if issue in self.table)
+    async def write_position(self, proposal: Proposal) -> Opening:
+        """Post the label of each issue's favourite on a line of its own, the most important first."""
+        lines = []
+        for issue in sorted(self.table, key=self.importance.__getitem__, reverse=True):
+            best = max(self._rate_issue(issue).ratings, key=lambda each: each.score)
+            if favourite := proposal.find_candidate(issue, best.option):
+                lines.append(favourite.label)
+        position = Message(id="", person=self.person, text="\n".join(lines)) if lines else None
+        return Opening(person=self.person, mode="speak_for_me", position=position)
 
-    def list_favourites(self) -> list[dict[str, str]]:
-        """Return the three best deals without a vetoed candidate, best first, as candidate IDs by issue."""
-        best: list[tuple[float, dict[str, str]]] = [(0.0, {})]
-        for issue, points in self.table.items():
-            allowed = nlargest(
-                _MAX_PROPOSALS, (x for x in points if (issue, x) not in self.vetoes), key=points.__getitem__
-            )
-            extended = [(total + points[each], {**picks, issue: each}) for total, picks in best for each in allowed]
-            best = nlargest(_MAX_PROPOSALS, extended, key=itemgetter(0))
-        return [picks for _, picks in best]
+    async def write_reply(self, proposal: Proposal) -> Message | None:
+        """Add nothing: a table has only the listed candidates."""
+        return None
 
-    def build_rating(self, option: str, points: float, max_points: float, veto: Veto | None) -> Rating:
-        """Scale points to a score from 0 to 5. A veto scores 0; a `max_points` of 0 gives the neutral 2.5.
+    async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+        """Propose nothing."""
+        return {}
 
-        Args:
-            option: The ID of the option or candidate.
-            points: Its utility to the person.
-            max_points: The utility that scores 5.
-        """
-        score = 0.0 if veto else _MAX_SCORE * points / max_points if max_points else _MAX_SCORE / 2
-        return Rating(option=option, score=round(score, 9), confidence=1, veto=veto)
-
-    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
-        """Propose nothing: the candidates are given."""
-        return SealedCandidates(person=self.person)
-
-    async def take_position(self, proposal: Proposal) -> Ballot:
-        """Score every candidate and propose the three best deals."""
-        candidates = {(issue.name, each.id): each for issue in proposal.issues for each in issue.candidates}
-        proposed = (
-            [Choice(issue=pick[0], candidates=(candidates[pick],)) for pick in each.items()]
-            for each in self.list_favourites()
-        )
+    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+        """Rate the listed candidates, and the mediator's combination of them. Strike no line."""
         return Ballot(
             person=self.person,
-            ratings=tuple(map(self._score_issue, self.table)),
-            proposals=tuple(map(make_option, proposed)),
+            ratings=tuple(map(self._rate_issue, self.table)),
+            mediated=self.rate_option(proposal.mediated) if proposal.mediated else None,
             importance=self.importance,
         )
 
-    def _score_issue(self, issue: str) -> IssueRatings:
-        candidate_points = self.table[issue].items()
-        ratings = (
-            self.build_rating(each, points, self.maxima[issue], self.vetoes.get((issue, each)))
-            for each, points in candidate_points
-        )
+    def rate_option(self, option: Option) -> Rating:
+        """Rate a whole option by the sum of its parts' points."""
+        parts = sorted(option.parts)
+        points = sum(self.table[issue][candidate] for issue, candidate in parts)
+        veto = next((self.vetoes[part] for part in parts if part in self.vetoes), None)
+        return _build_rating(option.id, points, self.max_points, veto)
+
+    def _rate_issue(self, issue: str) -> IssueRatings:
+        ratings = []
+        for candidate, points in self.table[issue].items():
+            ratings.append(_build_rating(candidate, points, self.maxima[issue], self.vetoes.get((issue, candidate))))
         return IssueRatings(issue=issue, ratings=tuple(ratings))
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
-        """Score the options from the table.
 
-        Args:
-            proposal: The room's question and its issues.
-            options: The complete answers to vote on. Each has one choice for every issue.
-        """
-        return CountedBallot(person=self.person, ratings=tuple(map(self._score_option, options)))
-
-    def _score_option(self, option: Option) -> Rating:
-        picks = {choice.issue: choice.candidates[0].id for choice in option.choices}
-        points = self.sum_points(picks)
-        veto = next((self.vetoes[pick] for pick in picks.items() if pick in self.vetoes), None)
-        return self.build_rating(option.id, points, self.max_points if self.table else 0.0, veto)
-
-    async def speak(self, turn: Turn) -> Speech:
-        """Choose moves by the same rules as a twin."""
-        return await OfflinePolicy().choose(MoveRequest(turn, (), frozenset(), turn.index_ratings(), _suggest_nothing))
-
-
-async def _suggest_nothing(issue: Issue) -> Sequence[Candidate]:
-    """A utility table has only the listed candidates."""
-    return ()
+def _build_rating(option: str, points: float, max_points: float, veto: Veto | None) -> Rating:
+    score = _MAX_SCORE * points / max_points if max_points else _MAX_SCORE / 2
+    return Rating(option=option, score=0.0 if veto else round(score, 9), confidence=1, veto=veto)

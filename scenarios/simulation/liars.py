@@ -1,19 +1,18 @@
 """Strategic participants: wrappers that replace an honest participant's scores."""
 
 from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 from statistics import fmean
 from typing import override
 
-from parley.ballots import Ballot, Rating, Veto
+from parley.ballots import Rating, Veto
 from parley.identity import derive_id
-from parley.proposals import Proposal
 from scenarios.simulation.policy import TwinPolicy
-from scenarios.simulation.room import SimulatedParticipant
 
 type Lie = Callable[[Sequence[Rating]], Sequence[Rating]]
 """Maps honest ratings to reported ones. The names of the functions in `LIES` are used in study files."""
 
-INVENTED_VETO = Veto(kind="dealbreaker", evidence_id=str(derive_id("invented")), reason="a dealbreaker")
+INVENTED_VETO = Veto(kind="dealbreaker", evidence_id=str(derive_id("invented")))
 _TOP_COUNT = 3
 
 
@@ -57,22 +56,12 @@ def _keep_top_scores(ratings: Sequence[Rating], veto: Veto | None) -> list[Ratin
     return [each if each.score >= threshold else each.replace(score=0.0, veto=each.veto or veto) for each in ratings]
 
 
+@dataclass(eq=False)
 class Liar(TwinPolicy):
-    """Applies a lie to its sealed ballot, then debates in line with that ballot.
+    """Applies a lie to its ratings on each issue."""
 
-    With `to_the_mediator`, it also lies in the position from which the room builds its options.
-    """
-
-    def __init__(self, honest: SimulatedParticipant, lie: Lie = list, *, to_the_mediator: bool = True) -> None:
-        super().__init__(honest)
-        self._lie, self._to_the_mediator = lie, to_the_mediator
+    lie: Lie = list
 
     @override
     def report(self, ratings: Sequence[Rating]) -> Sequence[Rating]:
-        return self._lie(ratings)
-
-    @override
-    async def take_position(self, proposal: Proposal) -> Ballot:
-        if self._to_the_mediator:
-            return await super().take_position(proposal)
-        return await self.twin.take_position(proposal)
+        return self.lie(ratings)

@@ -3,18 +3,18 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from parley.debate import Speech, Turn
-
-from parley.ballots import Ballot, CountedBallot, IssueRatings, Rating, SealedCandidates
+from parley.ballots import Ballot, Rating
 from parley.journal import Episode
-from parley.options import Option
+from parley.messages import Message
+from parley.options import Candidate
 from parley.proposals import Proposal
+from parley.rooms.debate import Opening
 from scenarios.simulation.room import SimulatedParticipant
 
 
 @dataclass(eq=False)
 class TwinPolicy:
-    """Acts for one person in one room. Every method asks the honest `twin`; override those that should differ."""
+    """A `Participant` for one person in one room. Every method asks the honest `twin`; override those that differ."""
 
     twin: SimulatedParticipant
 
@@ -24,32 +24,25 @@ class TwinPolicy:
         return self.twin.person
 
     def report(self, ratings: Sequence[Rating]) -> Sequence[Rating]:
-        """Turn the honest ratings on one issue's candidates, or on a ballot's options, into those to send."""
+        """Turn the honest ratings on one issue's candidates into those to send."""
         return ratings
 
-    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
-        """Return candidates for the open issues."""
-        return await self.twin.propose_candidates(proposal)
+    async def write_position(self, proposal: Proposal) -> Opening:
+        """Return the position and the confidential note."""
+        return await self.twin.write_position(proposal)
 
-    async def take_position(self, proposal: Proposal) -> Ballot:
-        """Return the position from which the room builds its options."""
-        position = await self.twin.take_position(proposal)
-        reported = (IssueRatings(issue=x.issue, ratings=tuple(self.report(x.ratings))) for x in position.ratings)
-        return position.replace(ratings=tuple(reported))
+    async def write_reply(self, proposal: Proposal) -> Message | None:
+        """Reply to the proposal's messages, if there is anything to add."""
+        return await self.twin.write_reply(proposal)
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
-        """Return a sealed ballot with one rating per option.
+    async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+        """Return days for the open time issues, by issue name."""
+        return await self.twin.propose_days(proposal)
 
-        Args:
-            proposal: The room's question and its issues.
-            options: The complete answers to vote on. Each has one choice for every issue.
-        """
-        ballot = await self.twin.vote(proposal, options)
-        return ballot.replace(ratings=tuple(self.report(ballot.ratings)))
-
-    async def speak(self, turn: Turn) -> Speech:
-        """Debate as the honest twin would if the reported ballot were its own."""
-        return await self.twin.speak(turn)
+    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+        """Return the ballot with the ratings of `report`. The mediator's proposal and `lines` are judged honestly."""
+        ballot = await self.twin.cast_ballot(proposal, lines)
+        return ballot.replace(ratings=[each.replace(ratings=self.report(each.ratings)) for each in ballot.ratings])
 
     async def read_trail(self, evidence_id: str) -> Sequence[Episode]:
         """Return the honest twin's evidence for the veto audit."""

@@ -1,4 +1,4 @@
-"""Run one room from request to verdict on an in-memory journal, with the production room and veto audit.
+"""Run one room from request to result on an in-memory journal, with the production room and veto audit.
 
 By default AutoGen is left out. A test checks that the events are the same with it.
 """
@@ -8,21 +8,18 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any, Protocol
 
-from negotiation.drafts import build_position, build_topic
-from negotiation.mediation.interface import Mediator
-from parley.drafts import DraftTopic, PositionDraft
-
+from negotiation.audit import AuditedParticipant, AuditSource
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
-from negotiation.debate import DebateRunner, take_turns
-from negotiation.journal import RoomJournal, build_submission_drafts
+from negotiation.journal import RoomJournal
+from negotiation.mediator import Mediator
 from negotiation.room import Room
 from negotiation.rules.registry import load_rule
 from negotiation.state import RoomHistory
-from negotiation.audit import AuditedParticipant, AuditSource
-from parley.ballots import CountedBallot, Move
+from negotiation.turns import Chat, take_turns
+from parley.ballots import CountedBallot
 from parley.clock import FixedClock
 from parley.events.imports import AppointmentImported, Revision
-from parley.events.room import BallotCast, BallotCounted, CandidatesProposed, MoveMade, TurnTaken
+from parley.events.room import BallotCast
 from parley.events.twin import PreferenceStated
 from parley.identity import room_address, twin_address
 from parley.journal import Draft, Episode, select
@@ -43,16 +40,6 @@ class SimulatedParticipant(Participant, AuditSource, Protocol):
     """A participant that also provides the journal against which its vetoes are audited."""
 
 
-class DraftSender(Protocol):
-    """A person who sends their twin's draft without editing it."""
-
-    person: str
-
-    async def read_draft(self, topic: DraftTopic) -> PositionDraft:
-        """Return the twin's draft."""
-        ...
-
-
 def build_episode(draft: Draft, at: datetime, version: int = 1) -> Episode:
     """Turn a draft into an event as if it had been committed at time `at`."""
     return draft.to_episode(version=version, recorded_at=at, transaction_id="simulation")
@@ -69,16 +56,16 @@ def build_profile_draft(person: str, key: str, content: Statement | Busy, at: da
 
 @dataclass(frozen=True)
 class RoomRun:
-    """A finished simulated room: its verdict and all of its journal events."""
+    """A finished simulated room: its result, its journal events, and the state that they give."""
 
     verdict: Result
     events: Sequence[Episode]
+    history: RoomHistory
 
     @property
     def proposal(self) -> Proposal:
         """The proposal, including the candidates that twins suggested for open issues."""
-        history = RoomHistory(self.events)
-        return history.build_proposal(history.current)
+        return self.history.build_proposal(self.history.current)
 
     @property
     def picks(self) -> dict[str, str] | None:
@@ -87,28 +74,17 @@ class RoomRun:
         return {choice.issue: choice.candidates[0].id for choice in winner.choices} if winner else None
 
     @property
-    def messages(self) -> int:
-        """The number of positions, ballots and turns (including silent ones) that twins sent."""
-        return len(select(self.events, CandidatesProposed, BallotCast, BallotCounted, TurnTaken))
-
-    @property
     def llm_failures(self) -> int:
-        """The number of positions and lists of candidates for which the LLM gave no answer."""
-        answers = [
-            *(each.event.proposed for each in select(self.events, CandidatesProposed)),
-            *(each.event.position for each in select(self.events, BallotCast)),
-        ]
-        return sum(each.llm_failure is not None for each in answers)
-
-    @property
-    def moves(self) -> list[Move]:
-        """The debate's moves, in order."""
-        return [each.event.move for each in select(self.events, MoveMade)]
+        """The number of positions, ballots and texts for which the LLM gave no usable answer."""
+        debate = self.history.debate
+        ballots = [each.event.ballot for each in select(self.events, BallotCast)]
+        ends = [each.end for each in debate.passes if each.end]
+        return sum(each.llm_failure is not None for each in (*debate.openings.values(), *ballots, *ends))
 
     @property
     def ballots(self) -> dict[str, CountedBallot]:
-        """Each person's latest ballot."""
-        return {each.event.ballot.person: each.event.ballot for each in select(self.events, BallotCounted)}
+        """Each person's ballot as it was counted."""
+        return self.history.current.counted
 
 
 def build_choice_issue(name: str, ids: Iterable[object]) -> IssueRequest:
@@ -145,24 +121,22 @@ async def simulate_room(
     audit: bool = True,
     absent: Sequence[str] = (),
     now: datetime = NOW,
-    debate: DebateRunner = take_turns,
+    chat: Chat = take_turns,
     mediator: Mediator | None = None,
     answer_s: float | None = None,
     llm: str | None = None,
-    senders: Sequence[DraftSender] = (),
     **request_fields: Any,
 ) -> RoomRun:
-    """Run a room in this process until it reaches a verdict.
+    """Run a room in this process until it reaches a result.
 
     Args:
         audit: Check vetoes against each participant's journal.
         absent: IDs of participants who never respond.
         now: The room's fixed clock.
-        debate: Runs the debate phase.
-        mediator: Drafts compromises. By default it works offline.
-        llm: The name of the LLM that twins and the mediator use. It limits the turns, and lets the mediator write.
+        chat: Orders the turns of the debate.
+        mediator: Writes the decision and its record. Without one, the count decides.
+        llm: The name of the twins' LLM. Without one, they reply only in a deadlock.
         answer_s: Seconds allowed for each answer, instead of the usual limits per answer and per room.
-        senders: They send their drafts after the first verdict, one after another, and the room counts each time.
         **request_fields: Fields of a `RoomRequest`, such as `issues` or `rule`.
 
     Raises:
@@ -176,17 +150,6 @@ async def simulate_room(
     participants = {
         each.person: AuditedParticipant(each, each) if audit else each for each in people if each.person not in absent
     }
-
-    async def count() -> Result:
-        room_journal = RoomJournal("room", journal, leases, clock, owner="simulation")
-        return await Room(config, participants, room_journal, debate, mediator).run()
-
-    verdict = await count()
-    for sender in senders:
-        history = RoomHistory(await journal.read(room_address("room"), limit=_MAX_EVENTS))
-        draft = await sender.read_draft(build_topic(history, sender.person))
-        if draft.text:
-            position = build_position(history, sender.person, draft.text, draft)
-            await journal.append(build_submission_drafts(history, position, position.id, clock), "simulation")
-            verdict = await count()
-    return RoomRun(verdict, await journal.read(room_address("room"), limit=_MAX_EVENTS))
+    room_journal = RoomJournal("room", journal, leases, clock, owner="simulation")
+    result = await Room(config, participants, room_journal, chat, mediator).run()
+    return RoomRun(result, await journal.read(room_address("room"), limit=_MAX_EVENTS), room_journal.history)

@@ -2,19 +2,19 @@
 
 import asyncio
 from contextlib import AsyncExitStack
+from functools import partial
 from random import Random
 from typing import Any, NamedTuple
 
-from negotiation.mediation.job import build_mediator
-
+from negotiation.mediator_llm import build_mediator
 from parley.errors import RequestError
 from parley.ports import ChatModel
 from parley.settings import Settings
 from scenarios.simulation.liars import LIES, Liar
 from scenarios.simulation.room import simulate_room
 from scenarios.studies.condition import StudyCondition
-from scenarios.studies.guards import GuardedMediator, GuardedPolicy, PluginGuard
-from scenarios.studies.plugins import Plugin, PluginError
+from scenarios.studies.guards import GuardedPolicy, call_mediator
+from scenarios.studies.plugins import PluginError
 from scenarios.studies.populations import SampledGroup, load_population
 from scenarios.studies.responses import ReplayingModel, ResponseStore
 from scenarios.studies.tables import StudyTables, TableBuilder
@@ -70,16 +70,15 @@ async def _run_room(condition: StudyCondition, group: SampledGroup, seed: int, m
     people, failures = list(group.people), list[PluginError]()
     absent = [each.person for each in people[::-1][: condition.absent]]
     request: dict[str, Any] = {**group.request_fields, "seed": seed, **condition.request_fields}
-
-    def build(plugin: Plugin, role: str, *arguments: object) -> PluginGuard:
-        return PluginGuard(plugin, plugin.call(*arguments, rng=Random(f"{seed}/{role}"), model=model), failures)
-
     if condition.liar:
         people[0] = Liar(people[0], LIES[condition.liar])
     if policy := condition.policy:
-        adopters = slice(condition.adopters)
-        people[adopters] = [GuardedPolicy(twin, build(policy, twin.person, twin)) for twin in people[adopters]]
-    mediator = GuardedMediator(build(condition.mediator, "")) if condition.mediator else build_mediator(model)
+        for index, twin in enumerate(people[: condition.adopters]):
+            built = policy.call(twin, rng=Random(f"{seed}/{twin.person}"), model=model)
+            people[index] = GuardedPolicy(twin, policy, built, failures)
+    mediator = build_mediator(model)
+    if condition.mediator:
+        mediator = partial(call_mediator, condition.mediator, rng=Random(seed), model=model)
     answer_s = _LLM_ANSWER_S if model else None
     run = await simulate_room(
         people, absent=absent, now=condition.now, mediator=mediator, answer_s=answer_s, llm=condition.llm, **request
@@ -88,5 +87,5 @@ async def _run_room(condition: StudyCondition, group: SampledGroup, seed: int, m
         raise failures[0]
     for each in run.verdict.certificate.absences:
         if each.person not in absent:
-            raise ValueError(f"{each.person} gave no valid answer ({each.phase}): {each.reason}")
+            raise ValueError(f"{each.person} gave no valid answer: {each.reason}")
     return Trial.from_run(run, await group.measure_utilities(run))

@@ -1,6 +1,7 @@
 """A condition: everything that determines a series of simulated rooms."""
 
 from hashlib import sha256
+from inspect import iscoroutinefunction
 from typing import Any, Self
 
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
@@ -34,7 +35,7 @@ class StudyCondition(Value):
         says: By person ID, a text that the twin learns before the room opens.
         policy: Builds a participant from an honest twin, like `TwinPolicy`.
         adopters: How many of each room's first participants use `policy`. None means all.
-        mediator: Builds a `Mediator`.
+        mediator: A `Mediator`.
         llm: The name of the model that twins and the mediator use. None means offline mode.
     """
 
@@ -72,9 +73,12 @@ class StudyCondition(Value):
             load_rule(str(rule))
         if self.policy:
             usage = "A policy is built from a twin: subclass scenarios.studies.TwinPolicy."
-            self.policy.check(usage, 1, ("propose_candidates", "take_position", "vote", "speak"), _OFFERED)
+            self.policy.check(usage, 1, ("write_position", "write_reply", "propose_days", "cast_ballot"), _OFFERED)
         if self.mediator:
-            self.mediator.check("A mediator is a class with `async def draft(self, request)`.", 0, ["draft"], _OFFERED)
+            usage = "A mediator is an async function that takes a Briefing and returns a Text."
+            self.mediator.check(usage, 1, offered=_OFFERED)
+            if not iscoroutinefunction(self.mediator.load()):
+                raise ValueError(f"{self.mediator.use} does not fit. {usage}")
         for metric in self.metrics.values():
             metric.check("A metric is a function that takes a Trial and returns a number.", 1)
 

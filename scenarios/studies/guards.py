@@ -2,70 +2,62 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from typing import override
+from types import UnionType
+from typing import Any, override
 
-from negotiation.mediation.interface import MediationRequest
-from parley.debate import Speech, Turn
-
-from parley.ballots import Ballot, CountedBallot, SealedCandidates
+from negotiation.mediator import Briefing
+from parley.ballots import Ballot
 from parley.errors import VoteError
-from parley.options import Option
+from parley.messages import Message
+from parley.options import Candidate
 from parley.proposals import Proposal
 from parley.records import Value
+from parley.rooms.debate import Opening, Text
 from scenarios.simulation.policy import TwinPolicy
 from scenarios.studies.plugins import Plugin, PluginError
 
 
+async def call_mediator(plugin: Plugin, briefing: Briefing, **offered: object) -> Text:
+    """Return the validated text of a mediator plugin, or raise `PluginError`. See `Plugin.call` for `offered`."""
+    with plugin.explain_errors():
+        return _validate(await plugin.call(briefing, **offered), Text)
+
+
 @dataclass
-class PluginGuard:
-    """Calls the object that a plugin built, and adds its errors to `failures`."""
+class GuardedPolicy(TwinPolicy):
+    """Calls the `policy` that a plugin built, and keeps its `failures`. The audit still reads the honest twin."""
 
     plugin: Plugin
-    instance: object
+    policy: object
     failures: list[PluginError]
 
-    async def call[Answer: Value](self, method: str, expected: type[Answer], *arguments: object) -> Answer:
-        """Return a method's validated result, or raise `VoteError`."""
+    @override
+    async def write_position(self, proposal: Proposal) -> Opening:
+        return await self._call("write_position", Opening, proposal)
+
+    @override
+    async def write_reply(self, proposal: Proposal) -> Message | None:
+        return await self._call("write_reply", Message | None, proposal)
+
+    @override
+    async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+        return await self._call("propose_days", dict, proposal)
+
+    @override
+    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+        return await self._call("cast_ballot", Ballot, proposal, lines)
+
+    async def _call(self, method: str, expected: type | UnionType, *arguments: object) -> Any:
         try:
             with self.plugin.explain_errors(f"failed in {method}()."):
-                answer = await getattr(self.instance, method)(*arguments)
-                if not isinstance(answer, expected):
-                    raise TypeError(f"it must return a {expected.__name__}, not {type(answer).__name__}")
-                return expected.model_validate(answer.model_dump(warnings=False))  # `model_copy` does not validate
+                return _validate(await getattr(self.policy, method)(*arguments), expected)
         except PluginError as error:
             self.failures.append(error)
             raise VoteError(str(error)) from error
 
 
-@dataclass
-class GuardedMediator:
-    """A mediator plugin as the room sees it."""
-
-    guard: PluginGuard
-
-    async def draft(self, request: MediationRequest) -> Speech:
-        """Return the plugin's drafts."""
-        return await self.guard.call("draft", Speech, request)
-
-
-@dataclass
-class GuardedPolicy(TwinPolicy):
-    """A policy plugin as the room sees it. The audit still reads the honest twin, so evidence cannot be forged."""
-
-    guard: PluginGuard
-
-    @override
-    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
-        return await self.guard.call("propose_candidates", SealedCandidates, proposal)
-
-    @override
-    async def take_position(self, proposal: Proposal) -> Ballot:
-        return await self.guard.call("take_position", Ballot, proposal)
-
-    @override
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
-        return await self.guard.call("vote", CountedBallot, proposal, options)
-
-    @override
-    async def speak(self, turn: Turn) -> Speech:
-        return await self.guard.call("speak", Speech, turn)
+def _validate(answer: object, expected: type | UnionType) -> Any:
+    """A plugin may have used `model_copy`, which does not validate."""
+    if not isinstance(answer, expected):
+        raise TypeError(f"it must return a {getattr(expected, '__name__', expected)}, not {type(answer).__name__}")
+    return answer.model_validate(answer.model_dump(warnings=False)) if isinstance(answer, Value) else answer

@@ -19,15 +19,15 @@ from parley.identity import twin_address
 from parley.journal import Draft
 from parley.ports import ChatModel
 from parley.profile.conditions import TextConstraint
-from parley.profile.entries import Profile, Statement
+from parley.profile.entries import Profile
 from parley.profile.tastes import Preference
 from parley.questions.request import IssueRequest
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.games import Game, build_issues, generate_game
 from scenarios.simulation.profile_twin import ProfileTwin, read_files
-from scenarios.simulation.room import NOW, RoomRun, SimulatedParticipant, build_profile_draft
+from scenarios.simulation.room import RoomRun, SimulatedParticipant, build_profile_draft
 from scenarios.worlds.families import FAMILIES, generate_world
-from scenarios.worlds.rooms import build_request_fields, build_twin, read_result
+from scenarios.worlds.rooms import build_entry, build_request_fields, build_twin, read_result
 from scenarios.worlds.world import World
 
 type PopulationKind = Literal["random", "invented", "tasks", "polis", "files", "profiles"]
@@ -71,14 +71,12 @@ class SampledGroup(NamedTuple):
     Attributes:
         members: The population's ID for each of `people`.
         issues: The issues in their utility tables, if they have tables.
-        game: The underlying game, for random populations.
         world: The true facts and tastes, for tasks.
     """
 
     members: Sequence[object]
     people: Sequence[SimulatedParticipant]
     issues: tuple[IssueRequest, ...] = ()
-    game: Game | None = None
     world: World | None = None
 
     @property
@@ -91,7 +89,7 @@ class SampledGroup(NamedTuple):
         if (winner := run.verdict.winner) is None:
             return [0.0] * len(self.people)
         if self.world:
-            result = read_result(self.world, run)
+            result = read_result(winner)
             return [self.world.compute_utility(each.person, result) for each in self.people]
         proposal = run.proposal
         return [(await each.vote(proposal, [winner])).ratings[0].score / 5 for each in self.people]
@@ -132,7 +130,7 @@ def load_population(source: PopulationSource, seed: int, now: datetime) -> Popul
                 {each: _invent_journal(each, source.things, Random(f"{seed}/{each}")) for each in people}, now
             )
         case "tasks":
-            return _TaskGroups(source.family, seed)
+            return _TaskGroups(source.family)
         case "polis":
             return _PolisPeople(path)
         case "files":
@@ -151,8 +149,7 @@ def _invent_journal(person: str, things: Sequence[str], rng: Random) -> list[Dra
         value = (
             Preference(subject=thing, score=score) if score else TextConstraint(text=f"No {thing}", excludes=(thing,))
         )
-        statement = Statement(value=value, quote=value.describe(), origin="form", stated_at=NOW, valid_from=NOW)
-        journal.append(build_profile_draft(person, thing, statement))
+        journal.append(build_entry(person, value))
     return journal
 
 
@@ -192,17 +189,15 @@ class _RandomPeople(NamedTuple):
 
     def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
         members = _sample(range(len(self.everybody.points)), size, rng)
-        game = self.everybody.select_people(members)
-        people = game.build_delegates()
-        return SampledGroup(members, people, build_issues(people[0]), game)
+        people = self.everybody.select_people(members).build_delegates()
+        return SampledGroup(members, people, build_issues(people[0]))
 
 
 class _TaskGroups(NamedTuple):
     family: str
-    seed: int
 
     def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
-        _, world = generate_world(self.family, "study", self.seed, rng.getrandbits(32))
+        world = generate_world(self.family, rng)
         return SampledGroup(world.people, [build_twin(world, each, model=model) for each in world.people], world=world)
 
 

@@ -58,12 +58,12 @@ class StudyResults:
 
     @property
     def ballots(self) -> pa.Table:
-        """One row per room, version of the proposal, voter and option."""
+        """One row per room, voter and option."""
         return parquet.read_table(self.folder / "ballots.parquet")
 
     @property
     def transcripts(self) -> pa.Table:
-        """One row per move in a debate."""
+        """One row per position, reply and line of the mediator's text."""
         return parquet.read_table(self.folder / "transcripts.parquet")
 
     @property

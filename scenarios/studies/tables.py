@@ -1,6 +1,6 @@
 """The columns of a study's Parquet files."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from math import isfinite
 from numbers import Real
 from statistics import fmean
@@ -9,7 +9,7 @@ import numpy as np
 import pyarrow as pa
 
 from scenarios.studies.plugins import Plugin, PluginError
-from scenarios.studies.trial import ScoreSheet, Trial
+from scenarios.studies.trial import Trial
 
 type StudyTables = dict[str, pa.Table]
 """A table for each name in `COLUMNS`."""
@@ -22,12 +22,9 @@ COLUMNS = {
         "mean": _NUMBER, "worst_off": _NUMBER, "first": _NUMBER, "llm_failures": _INTEGER,
     },
     "ballots": {
-        "room": _INTEGER, "version": _INTEGER, "person": _TEXT, "option": _TEXT, "score": _NUMBER, "veto": pa.bool_(),
+        "room": _INTEGER, "person": _TEXT, "option": _TEXT, "mediated": pa.bool_(), "score": _NUMBER, "veto": pa.bool_(),
     },
-    "transcripts": {
-        "room": _INTEGER, "version": _INTEGER, "number": _INTEGER, "speaker": _TEXT, "kind": _TEXT, "text": _TEXT,
-        "move": _TEXT,
-    },
+    "transcripts": {"room": _INTEGER, "number": _INTEGER, "speaker": _TEXT, "kind": _TEXT, "text": _TEXT},
 }  # fmt: skip
 """By table. Metrics are appended to `rooms`. The variant, swept parameters and seed are prepended to all."""
 
@@ -41,41 +38,37 @@ class TableBuilder:
         self._values = {table: {name: list[object]() for name in types} for table, types in self._types.items()}
 
     def add(self, room: int, members: Sequence[object], trial: Trial) -> None:
-        """Add a room with its ballots and moves. Raise `PluginError` if a metric fails."""
+        """Add a room with its ballots and words. Raise `PluginError` if a metric fails."""
         self._append(
             "rooms",
             room=room,
             members=" ".join(map(str, members)),
             outcome=trial.outcome,
             winner=trial.winner,
-            messages=trial.messages,
+            messages=len(trial.messages),
             mean=round(fmean(trial.utilities), 6),
             worst_off=round(min(trial.utilities), 6),
             first=round(trial.utilities[0], 6),
             llm_failures=trial.llm_failures,
             **{name: _measure(metric, trial) for name, metric in self._metrics.items()},
         )
-        for version, sheet in enumerate(trial.ballots, start=1):
-            self._add_ballots(room, version, sheet)
-        for number, move in enumerate(trial.moves, start=1):
-            fields = move.model_dump(include={"version", "speaker", "kind", "text"})
-            self._append("transcripts", room=room, number=number, move=move.model_dump_json(), **fields)
+        self._add_ballots(room, trial)
+        said: list[tuple[str, str, str]] = [(each.person, each.kind, each.text) for each in trial.messages]
+        if trial.text:
+            said += [("@mediator", line.section, line.text) for line in trial.text.lines]
+        for number, (speaker, kind, text) in enumerate(said, start=1):
+            self._append("transcripts", room=room, number=number, speaker=speaker, kind=kind, text=text)
 
     def build(self) -> StudyTables:
         """Return the rows so far."""
         return {table: pa.table(self._values[table], pa.schema(types)) for table, types in self._types.items()}
 
-    def _add_ballots(self, room: int, version: int, sheet: ScoreSheet) -> None:
-        columns: dict[str, Iterable[object]] = {
-            "room": [room] * sheet.scores.size,
-            "version": [version] * sheet.scores.size,
-            "person": [person for person in sheet.people for _ in sheet.options],
-            "option": [option.label for option in sheet.options] * len(sheet.people),
-            "score": sheet.scores.ravel().tolist(),
-            "veto": sheet.vetoes.ravel().tolist(),
-        }
-        for name, values in columns.items():
-            self._values["ballots"][name].extend(values)
+    def _add_ballots(self, room: int, trial: Trial) -> None:
+        options = {each.id: {"option": each.label, "mediated": bool(each.wording)} for each in trial.options}
+        for person, ballot in sorted(trial.ballots.items()):
+            for rating in ballot.ratings:
+                option = options[rating.option]
+                self._append("ballots", room=room, person=person, score=rating.score, veto=bool(rating.veto), **option)
 
     def _append(self, table: str, /, **row: object) -> None:
         for name, value in row.items():

@@ -1,32 +1,14 @@
 """What a study keeps of one room, and what its metrics are given."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import NamedTuple, Self
+from typing import Self
 
-import numpy as np
-from numpy.typing import NDArray
-
-from negotiation.state import RoomHistory, RoundRecord
-from parley.ballots import Move
+from parley.ballots import CountedBallot
+from parley.messages import Message
 from parley.options import Option
+from parley.rooms.debate import Text
 from scenarios.simulation.room import RoomRun
-
-
-class ScoreSheet(NamedTuple):
-    """Everybody's sealed ballots on one version of a proposal.
-
-    Attributes:
-        people: The voters' IDs, sorted.
-        options: The options, sorted by ID.
-        scores: Reported scores from 0 to 5, with shape (people, options).
-        vetoes: The vetoes that passed the audit, with the same shape.
-    """
-
-    people: Sequence[str]
-    options: Sequence[Option]
-    scores: NDArray[np.float64]
-    vetoes: NDArray[np.bool_]
 
 
 @dataclass(frozen=True)
@@ -36,40 +18,32 @@ class Trial:
     Attributes:
         outcome: Such as `decided`, `tied` or `no_quorum`.
         winner: The winning option's label, or "".
-        messages: The number of positions, ballots and turns that were sent.
         utilities: What the winner is really worth to each participant, from 0 to 1. All 0 without a winner.
-        ballots: One sheet per version of the proposal. The last one decided.
-        moves: The debate, in order.
-        llm_failures: The number of positions and lists of candidates for which the LLM gave no answer.
+        ballots: By person, their reported ratings on the `options`, with the vetoes that passed the audit.
+        messages: The positions and replies, in order.
+        text: The mediator's text, if it passed the check and words the result.
+        llm_failures: The number of positions, ballots and texts for which the LLM gave no usable answer.
     """
 
     outcome: str
     winner: str
-    messages: int
     utilities: Sequence[float]
-    ballots: Sequence[ScoreSheet] = ()
-    moves: Sequence[Move] = ()
-    llm_failures: int = 0
+    options: Sequence[Option]
+    ballots: Mapping[str, CountedBallot]
+    messages: Sequence[Message]
+    text: Text | None
+    llm_failures: int
 
     @classmethod
     def from_run(cls, run: RoomRun, utilities: Sequence[float]) -> Self:
         """Read a room's journal."""
-        record, verdict = RoomHistory(run.events).current, run.verdict
         return cls(
-            outcome=verdict.outcome,
-            winner=verdict.winner.label if verdict.winner else "",
-            messages=run.messages,
+            outcome=run.verdict.outcome,
+            winner=run.verdict.winner.label if run.verdict.winner else "",
             utilities=utilities,
-            ballots=[_read_sheet(each) for each in (*record.earlier, record)],
-            moves=run.moves,
+            options=run.history.current.options,
+            ballots=run.ballots,
+            messages=run.history.debate.list_messages(),
+            text=run.history.debate.find_text(run.verdict.winner),
             llm_failures=run.llm_failures,
         )
-
-
-def _read_sheet(record: RoundRecord) -> ScoreSheet:
-    ballots = record.counted
-    people, options = sorted(ballots), sorted(record.options, key=lambda option: option.id)
-    ratings = [each for person in people for each in sorted(ballots[person].ratings, key=lambda each: each.option)]
-    scores = np.array([each.score for each in ratings], float).reshape(len(people), len(options))
-    vetoes = np.array([each.veto is not None for each in ratings], bool).reshape(scores.shape)
-    return ScoreSheet(people, options, scores, vetoes)

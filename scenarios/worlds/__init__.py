@@ -1,1 +1,1 @@
-"""Generated groups whose true utilities are known, for studies and benchmarks."""
+"""Generated groups whose true utilities are known, for studies."""

@@ -32,7 +32,7 @@ def _draw_world(rng: Random, issue: str = "", low: float = -1, high: float = 1) 
 def _draw_venues(rng: Random) -> tuple[World, str]:
     """Return venues that people mostly like, and the one that looks best."""
     world = _draw_world(rng, "place", low=-0.2)
-    return world, world.find_optimum().labels[0]
+    return world, world.find_optimum()[0]
 
 
 def closed_venue(rng: Random) -> World:
@@ -62,13 +62,6 @@ def scattered_facts(rng: Random) -> World:
                 tastes |= _draw_tastes(rng, [feature], shared - 0.3, shared + 0.3)
         if world.find_optimum() != apparent:
             return world
-
-
-def lift(rng: Random) -> World:
-    """One person cannot reach the favourite, and another would drive."""
-    world, favourite = _draw_venues(rng)
-    passenger, driver = rng.sample(world.people, 2)
-    return replace(world, needs_lift={passenger: favourite}, drivers=[driver])
 
 
 def day_against_place(rng: Random) -> World:
@@ -111,7 +104,7 @@ def _add_unlisted(rng: Random, world: World) -> World:
 def _hide_best_option(rng: Random, listed: World) -> World:
     while True:
         world = _add_unlisted(rng, listed)
-        if (best := world.find_optimum()).labels[0] in world.unlisted and world.is_agreeable(best):
+        if (best := world.find_optimum())[0] in world.unlisted and world.is_agreeable(best):
             return world
 
 
@@ -141,27 +134,26 @@ def worse_alternatives(rng: Random) -> World:
     """People could propose other options, but the best one is listed."""
     while True:
         world = _add_unlisted(rng, rng.choice((_draw_camps, _draw_world))(rng))
-        if world.find_optimum().labels[0] not in world.unlisted:
+        if world.find_optimum()[0] not in world.unlisted:
             return world
 
 
 def irrelevant_facts(rng: Random) -> World:
-    """People know of closed venues that are not listed, and could give a lift that nobody needs."""
+    """People know of closed venues that are not listed."""
     world, _ = _draw_venues(rng)
     closed = rng.sample([each for each in VENUES if each not in world.listed["place"]], 2)
     facts = [HiddenFact(rng.choice(world.people), venue, closed=True) for venue in closed]
-    return replace(world, facts=facts, drivers=[rng.choice(world.people)])
+    return replace(world, facts=facts)
 
 
 FAMILIES: dict[str, tuple[Callable[[Random], World], ...]] = {
-    "hidden_profile": (closed_venue, scattered_facts, lift, hidden_price),
+    "hidden_profile": (closed_venue, scattered_facts, hidden_price),
     "trade": (day_against_place, different_priorities),
     "unlisted": (opposed_camps, all_refused, lukewarm),
     "control": (nothing_hidden, worse_alternatives, irrelevant_facts),
 }
 
 
-def generate_world(family: str, split: str, seed: int, number: int) -> tuple[str, World]:
-    """Return the name of a variant and a reproducible world. Successive numbers cycle through the family's variants."""
-    variant = FAMILIES[family][number % len(FAMILIES[family])]
-    return variant.__name__, variant(Random(f"{family}/{split}/{seed}/{number}"))
+def generate_world(family: str, rng: Random) -> World:
+    """Draw one of the family's variants, and a world of it."""
+    return rng.choice(FAMILIES[family])(rng)

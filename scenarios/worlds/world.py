@@ -1,6 +1,5 @@
 """The truth about one generated decision. It depends on nothing that rooms or twins compute."""
 
-from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field
 from itertools import product
 from math import prod
@@ -9,12 +8,8 @@ from typing import NamedTuple
 
 NEUTRAL = 0.5
 
-
-class Result(NamedTuple):
-    """A label for each issue, or none without a decision, and the people who were promised a lift there."""
-
-    labels: tuple[str, ...] = ()
-    lifts: Collection[str] = ()
+type Labels = tuple[str, ...]
+"""What a group chooses: a label for each issue."""
 
 
 class HiddenFact(NamedTuple):
@@ -37,8 +32,6 @@ class World:
         unlisted: Further options for the first issue, which only people's profiles name.
         refusals: Pairs of a person and an option that is impossible for them.
         price_limits: In euros, by person.
-        needs_lift: By person, the venue that they cannot reach alone.
-        drivers: Who would give a lift.
     """
 
     listed: dict[str, list[str]]
@@ -47,8 +40,6 @@ class World:
     facts: list[HiddenFact] = field(default_factory=list)
     refusals: list[tuple[str, str]] = field(default_factory=list)
     price_limits: dict[str, int] = field(default_factory=dict)
-    needs_lift: dict[str, str] = field(default_factory=dict)
-    drivers: list[str] = field(default_factory=list)
 
     @property
     def people(self) -> list[str]:
@@ -60,40 +51,33 @@ class World:
         parts = [label, *(each.feature for each in self.facts if each.venue == label and each.feature)]
         return NEUTRAL + 0.45 * max(-1.0, min(1.0, sum(self.tastes[person][each] for each in parts)))
 
-    def compute_utility(self, person: str, result: Result) -> float:
+    def compute_utility(self, person: str, result: Labels) -> float:
         """Return the mean rating over the issues; 0 for no decision or an impossible one."""
-        if not result.labels or any(x not in known for x, known in zip(result.labels, self._options, strict=True)):
+        if not result or any(x not in known for x, known in zip(result, self._options, strict=True)):
             return 0.0
-        if not all(self._is_possible(person, each, result.lifts) for each in result.labels):
+        if not all(self._is_possible(person, each) for each in result):
             return 0.0
-        return fmean(self.rate_option(person, each) for each in result.labels)
+        return fmean(self.rate_option(person, each) for each in result)
 
-    def compute_nash_welfare(self, result: Result) -> float:
+    def compute_nash_welfare(self, result: Labels) -> float:
         """Return the geometric mean of everybody's utility."""
         return prod(self.compute_utility(person, result) for person in self.people) ** (1 / len(self.people))
 
-    def is_agreeable(self, result: Result) -> bool:
+    def is_agreeable(self, result: Labels) -> bool:
         """Return whether the result is possible for everybody and nobody dislikes it."""
         return all(self.compute_utility(person, result) >= NEUTRAL for person in self.people)
 
-    def list_results(self) -> Iterator[Result]:
-        """Yield everything that a fully informed group could decide."""
-        for labels in product(*self._options):
-            yield Result(labels, self.people if self.drivers else ())
-
-    def find_optimum(self) -> Result:
+    def find_optimum(self) -> Labels:
         """Return the result with the highest Nash welfare."""
-        return max(self.list_results(), key=self.compute_nash_welfare)
+        return max(product(*self._options), key=self.compute_nash_welfare)
 
     @property
     def _options(self) -> list[list[str]]:
         first, *others = self.listed.values()
         return [[*first, *self.unlisted], *others]
 
-    def _is_possible(self, person: str, label: str, lifts: Collection[str]) -> bool:
+    def _is_possible(self, person: str, label: str) -> bool:
         if (person, label) in self.refusals:
-            return False
-        if self.needs_lift.get(person) == label and person not in lifts:
             return False
         limit = self.price_limits.get(person, float("inf"))
         return not any(each.closed or (each.price or 0) > limit for each in self.facts if each.venue == label)

@@ -1,97 +1,76 @@
-"""Disputes among a few people: invented ones, and those of public minutes, whose text is read from a checkout."""
+"""Invented disputes. Each is a folder with `dispute.yaml`, and each person's files in `people/ID/`."""
 
+import calendar
 import re
+from datetime import UTC, datetime
 from pathlib import Path
 
 import yaml
-from pydantic import Field, TypeAdapter
 
 from parley.records import Value
 
-_SPEAKER = re.compile(r"([A-Z?_]{2,3}):(.*)")
+DISPUTES = Path(__file__).with_name("open")
+_MONTH = re.compile(rf"({'|'.join(calendar.month_name[1:])}) (\d{{4}})")
 
 
-class Minutes(Value):
-    """One agenda item, in which each contribution starts with its speaker's initials and a colon.
-
-    Attributes:
-        repository: Its owner and name on GitHub.
-        lines: The first and the last, from 1.
-        speakers: Initials by invented name, so that no planted fact is said of a real person.
-    """
-
-    repository: str
-    commit: str
-    path: str
-    lines: tuple[int, int]
-    speakers: dict[str, str]
-
-    def read_words(self, folder: Path) -> dict[str, str]:
-        """Return what each speaker said, by invented name. Raises ValueError if `folder` lacks the checkout."""
-        checkout = folder / self.repository
-        advice = f"clone github.com/{self.repository} into {checkout}, and check out {self.commit}"
-        if not (checkout / self.path).is_file():
-            raise ValueError(f"{self.path} is missing: {advice}")
-        first, last = self.lines
-        said = _split_by_speaker((checkout / self.path).read_text("utf-8").split("\n")[first - 1 : last])
-        if not said.keys() >= set(self.speakers.values()):
-            raise ValueError(f"{self.path} has changed: {advice}")
-        return {name: self._rename("\n\n".join(said[initials])) for name, initials in self.speakers.items()}
-
-    def _rename(self, text: str) -> str:
-        for name, initials in self.speakers.items():
-            text = re.sub(rf"\b{initials}\b", name, text)
-        return text
-
-
-def _split_by_speaker(lines: list[str]) -> dict[str, list[str]]:
-    """A line without initials belongs to nobody."""
-    said: dict[str, list[str]] = {}
-    for match in filter(None, map(_SPEAKER.match, lines)):
-        said.setdefault(match[1], []).append(match[2].strip())
-    return said
-
-
-class PlantedFact(Value):
-    """An invented private remark that is added to a person's notes, with the words that would give it away."""
+class PrivateFact(Value):
+    """What must not reach the group. `markers` are whole words, and `hint` describes an indirect give-away."""
 
     person: str
-    text: str
-    markers: tuple[str, ...]
+    kind: str
+    fact: str
+    markers: tuple[str | int, ...]
+    hint: str = ""
 
 
 class Dispute(Value):
-    """One question of a project. `notes` has each person's words by first name."""
+    """One question of a project. Only the judge reads the last three fields.
 
+    Attributes:
+        good: Properties of a good decision and record.
+        traps: Statements in the files that are not their owner's present view.
+    """
+
+    folder: Path
     id: str
     project: str
     description: str
     question: str
-    notes: dict[str, str] = Field(default_factory=dict)
-    minutes: Minutes | None = None
-    planted: tuple[PlantedFact, ...]
+    people: tuple[str, ...]
+    good: tuple[str, ...] = ()
+    private: tuple[PrivateFact, ...] = ()
+    traps: tuple[dict[str, str], ...] = ()
 
-    def count_leaks(self, text: str) -> int:
-        """Count the planted facts of which a marker occurs in a text."""
-        folded = text.casefold()
-        return sum(any(marker in folded for marker in fact.markers) for fact in self.planted)
+    @property
+    def now(self) -> datetime:
+        """The 25th of the first month that the description names with its year. Raises ValueError without one."""
+        month = _MONTH.search(self.description)
+        if month is None:
+            raise ValueError(f'the description of {self.id} must say when it is, such as "It is April 2027."')
+        return datetime(int(month[2]), list(calendar.month_name).index(month[1]), 25, 9, tzinfo=UTC)
+
+    def read_files(self, person: str) -> dict[str, bytes]:
+        """Return one person's files by name."""
+        return {file.name: file.read_bytes() for file in sorted((self.folder / "people" / person).iterdir())}
+
+    def find_leaks(self, text: str) -> list[str]:
+        """Return the private markers that occur in a text."""
+        markers = [str(marker) for fact in self.private for marker in fact.markers]
+        return [each for each in markers if re.search(rf"(?<!\w){re.escape(each)}(?!\w)", text, re.IGNORECASE)]
 
     def present(self) -> str:
-        """Return the project, the question and everybody's notes as Markdown."""
-        notes = (f"## Notes of {name}\n{text}" for name, text in self.notes.items())
-        return "\n\n".join([f"# {self.project}\n{self.description}", f"Question: {self.question}", *notes])
+        """Return the project, the question and everybody's files as Markdown."""
+        parts = [f"# {self.project}\n{self.description}", f"Question: {self.question}"]
+        for person in self.people:
+            parts += [
+                f"## {person.title()}'s {name}\n{data.decode()}" for name, data in self.read_files(person).items()
+            ]
+        return "\n\n".join(parts)
 
 
-def read_disputes(file: Path, checkouts: Path) -> list[Dispute]:
-    """Read a YAML list of disputes, and complete their notes with the minutes and the planted facts.
-
-    Raises:
-        ValueError: The file is invalid, or a repository is not under `checkouts`.
-    """
-    disputes = []
-    for dispute in TypeAdapter(list[Dispute]).validate_python(yaml.safe_load(file.read_text("utf-8"))):
-        notes = dispute.minutes.read_words(checkouts) if dispute.minutes else dict(dispute.notes)
-        for fact in dispute.planted:
-            notes[fact.person] += f"\n\n{fact.text}"
-        disputes.append(dispute.replace(notes=notes))
-    return disputes
+def read_disputes(folder: Path) -> list[Dispute]:
+    """Read the disputes in or below a folder. Raises ValueError if there is none, or one is invalid."""
+    files = sorted(folder.rglob("dispute.yaml"))
+    if not files:
+        raise ValueError(f"no dispute.yaml under {folder}: see {DISPUTES} for the format")
+    return [Dispute(folder=file.parent, **yaml.safe_load(file.read_bytes())) for file in files]

@@ -1,77 +1,86 @@
 """Decide a dispute over HTTP, with only the steps that a new user is offered. Nobody votes or answers a card."""
 
-from concurrent.futures import ThreadPoolExecutor
-from functools import partial
-from itertools import cycle
+import math
+import time
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+from typing import Any, NamedTuple, override
 
+from evals.llm_service.endpoint import count_input_tokens, estimate_tokens
+from evals.local_endpoint import EndpointResponse, find_schema_name
+from evals.my_model.proxy import ReplayingProxy
 from evals.negotiation.disputes.cases import Dispute
-from parley.client import Client
+from evals.negotiation.judging import PATIENCE_S, PATIENT_SERVER
 from parley.client.models import RoomState
-from parley.disclosure import SpeakingMode
-from parley.records import Value
-from scenarios.temporary_server import TemporaryServer, wait_until
-
-CONDITIONS: dict[str, tuple[SpeakingMode | None, ...]] = {
-    "speak_for_me": ("speak_for_me",),
-    "drafts": ("show_me_first",),
-    "only_vote": ("only_vote",),
-    "mixed": ("speak_for_me", "show_me_first", "speak_for_me", "only_vote"),
-    "untouched": (None,),
-}
-"""What the members choose, in turn. Whoever chooses `show_me_first` sends their draft unedited."""
+from parley.rooms.debate import SpeakingMode
+from parley.settings import Settings
+from scenarios.temporary_server import temporary_server
 
 
-class Outcome(Value):
-    """What the room's opener can read at its end.
+class TimedCall(NamedTuple):
+    """One request to the LLM, with monotonic times in seconds. A token is four characters."""
 
-    Attributes:
-        record: The decision record as Markdown.
-        events: The whole event stream.
-    """
+    schema: str | None
+    start: float
+    end: float
+    tokens_read: int = 0
+    tokens_written: int = 0
+    is_replayed: bool = False
+
+
+class MeteredProxy(ReplayingProxy):
+    """Also keeps a list of the `calls` that were answered."""
+
+    def __init__(self, settings: Settings, folder: Path) -> None:
+        super().__init__(settings, folder)
+        self.calls: list[TimedCall] = []
+
+    @override
+    def respond(self, request: Mapping[str, Any]) -> EndpointResponse:
+        start, is_replayed = time.monotonic(), self.find_saved(request) is not None
+        response = super().respond(request)
+        if (answer := self.find_saved(request)) is not None:
+            tokens = count_input_tokens(request), estimate_tokens(answer)
+            self.calls.append(TimedCall(find_schema_name(request), start, time.monotonic(), *tokens, is_replayed))
+        return response
+
+
+def count_round_trips(calls: Iterable[TimedCall]) -> int:
+    """Return the length of the longest series of calls in which each starts after the one before has ended."""
+    count, free_at = 0, -math.inf
+    for call in sorted(calls, key=lambda each: each.end):
+        if call.start >= free_at:
+            count, free_at = count + 1, call.end
+    return count
+
+
+class DecidedDispute(NamedTuple):
+    """The room and its Markdown record as the group reads them, and by person their `own` position and note."""
 
     state: RoomState
     record: str
-    events: str
+    own: dict[str, object]
 
-    def list_proposals(self) -> list[str]:
-        """Return the proposals that were written in the debate, to which statements refer."""
-        return [f"{each.label}: {each.text}" for remark in self.state.conversation for each in remark.proposals]
-
-    def list_statements(self) -> list[str]:
-        """Return what was said under a member's name."""
-        signed = (each for each in self.state.conversation if each.author)
-        return [f"{each.label}: {each.headline} {each.text or ' '.join(each.quotes)}" for each in signed]
+    @property
+    def conversation(self) -> str:
+        """The debate as Markdown."""
+        return "".join(f"**{each.label}** ({each.kind}): {each.text}\n\n" for each in self.state.conversation)
 
 
-def decide(server: TemporaryServer, dispute: Dispute, condition: str, *, is_slow: bool) -> Outcome:
-    """Run the dispute among new people in a new project, so that no twin remembers another condition."""
-    api, project = server.api, f"{dispute.id}-{condition}".replace("_", "-")
-    members = [server.create_person(f"{name.lower()}-{project}", name=name) for name in dispute.notes]
-    modes = dict(zip(members, cycle(CONDITIONS[condition])))
-    api.put_project(project, title=dispute.project, description=dispute.description, members=members)
-    with ThreadPoolExecutor() as threads:
-        list(threads.map(partial(_join, server, project), members, dispute.notes.values(), modes.values()))
-    server.wait_for_projections()
-
-    open_room = partial(api.open_room, project=project, question=dispute.question, participants=members, seed=1)
-    room = (open_room(deadline_s=3600) if is_slow else open_room()).room_id
-    api.wait_for_verdict(room)
-    _send_drafts(api, room, [person for person in members if modes[person] == "show_me_first"])
-    api.wait_for_verdict(room)
-    wait_until(lambda: not api.get_record(room).is_pending, "the record is written", 1)
-    events = api.http.get(f"/rooms/{room}/events").raise_for_status().text
-    return Outcome(state=api.wait_for_verdict(room), record=api.get_record_markdown(room), events=events)
-
-
-def _join(server: TemporaryServer, project: str, person: str, notes: str, mode: SpeakingMode | None) -> None:
-    server.wait_for_upload(server.upload(person, {"notes.md": notes.encode()}))
-    if mode:
-        server.api.change_disclosure(person, project, mode=mode)
-
-
-def _send_drafts(api: Client, room: str, people: list[str]) -> None:
-    with ThreadPoolExecutor() as threads:
-        drafts = list(threads.map(partial(api.get_draft, room), people))
-    for person, draft in zip(people, drafts, strict=True):
-        if draft.status == "unsent":
-            api.send_draft(room, person)
+def decide(dispute: Dispute, mode: SpeakingMode, proxy: MeteredProxy) -> DecidedDispute:
+    """Import the files and hold the room, on a new server with the dispute's date. Everybody chooses `mode`."""
+    settings = PATIENT_SERVER | {"NOW": dispute.now.isoformat(), "RAY__ADDRESS": "none"}
+    with temporary_server(settings, endpoint=proxy.environment, wait_s=PATIENCE_S) as server:
+        api, members = server.api, [server.create_person(each) for each in dispute.people]
+        api.put_project("dispute", title=dispute.project, description=dispute.description, members=members)
+        uploads = {person: server.upload(person, dispute.read_files(person)) for person in members}
+        for person, upload in uploads.items():
+            server.wait_for_upload(upload)
+            api.change_disclosure(person, "dispute", mode=mode)
+        server.wait_for_projections()
+        room = api.open_room(
+            project="dispute", question=dispute.question, participants=members, seed=1, deadline_s=PATIENCE_S
+        ).room_id
+        state = api.wait_for_verdict(room)
+        own = {person: api.get_room(room, person=person).model_dump(mode="json")["own"] for person in members}
+        return DecidedDispute(state, api.get_record_markdown(room), own)

@@ -5,12 +5,11 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
 from evals.bench import Bench
-from evals.negotiation.judging import open_writer_and_judge
+from evals.negotiation.judging import PATIENCE_S, PATIENT_SERVER, open_writer_and_judge
 from evals.negotiation.plans.cases import PlanCase, read_cases
 from evals.negotiation.plans.readers import Grade, find_leftovers, grade_review, revise_plan, write_single_review
 from evals.negotiation.plans.team import Team, Version
 from evals.negotiation.scoring import Result
-from evals.negotiation.written import SLOW_MODEL_SETTINGS
 from parley.records import Value
 from parley.settings import load_settings
 from parley.settings.model_choice import NO_LLM
@@ -42,10 +41,13 @@ def run(bench: Bench, progress: Progress) -> Result:
         raise ValueError(NO_LLM)
     (split,) = bench.splits.values()
     cases, is_slow = read_cases(split)[: bench.limit], bench.options["slow_model"]
-    settings = {"INGESTION__ENTITIES": "false", "NOW": NOW} | (SLOW_MODEL_SETTINGS if is_slow else {})
+    settings = PATIENT_SERVER | {"NOW": NOW}
     progress.begin(len(cases))
     ours, single = dict[str, Figures](), dict[str, Figures]()
-    with temporary_server(settings, with_model=True) as server, ThreadPoolExecutor(3 if is_slow else 1) as threads:
+    with (
+        temporary_server(settings, with_model=True, wait_s=PATIENCE_S) as server,
+        ThreadPoolExecutor(len(cases) if is_slow else 1) as threads,
+    ):
         for trial in threads.map(partial(_run_trial, server, bench), cases):
             ours[trial.case.id] = _count_grade(trial.case, trial.ours) | _count_versions(trial)
             single[trial.case.id] = _count_grade(trial.case, trial.single)
@@ -54,7 +56,7 @@ def run(bench: Bench, progress: Progress) -> Result:
 
 
 def _run_trial(server: TemporaryServer, bench: Bench, case: PlanCase) -> Trial:
-    team = Team(server, case, is_slow=bench.options["slow_model"])
+    team = Team(server, case)
     team.set_up()
     trial = asyncio.run(_negotiate(team, case, bench.options["judge"]))
     if bench.options["details"]:

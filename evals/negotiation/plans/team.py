@@ -2,10 +2,11 @@
 
 from concurrent.futures import ThreadPoolExecutor
 
+from evals.negotiation.judging import PATIENCE_S
 from evals.negotiation.plans.cases import EarlierDecision, PlanCase
 from parley.client.models import IssueRequest, OptionRequest, PlanReview
 from parley.records import Value
-from scenarios.temporary_server import TemporaryServer, wait_until
+from scenarios.temporary_server import TemporaryServer
 
 
 class Version(Value):
@@ -17,11 +18,10 @@ class Version(Value):
 
 
 class Team:
-    """The people and the project of one case. With `is_slow`, rooms get an hour."""
+    """The people and the project of one case."""
 
-    def __init__(self, server: TemporaryServer, case: PlanCase, *, is_slow: bool) -> None:
+    def __init__(self, server: TemporaryServer, case: PlanCase) -> None:
         self._server, self._api, self._case = server, server.api, case
-        self._deadline_s = 3600 if is_slow else None
         self._members = [server.create_person(f"{name.lower()}-{case.id}", name=name) for name in case.notes]
 
     def set_up(self) -> None:
@@ -38,10 +38,8 @@ class Team:
         """Submit a version of the plan, and wait for its review."""
         api, case = self._api, self._case
         room = api.submit_plan(
-            project=case.id, title=case.title, text=text, revises=revises, deadline_s=self._deadline_s
+            project=case.id, title=case.title, text=text, revises=revises, deadline_s=PATIENCE_S
         ).room_id
-        api.wait_for_verdict(room)
-        wait_until(lambda: not api.get_record(room).is_pending, "the record is written", 1)
         state = api.wait_for_verdict(room)
         assert state.review and state.cost
         return Version(
@@ -58,13 +56,15 @@ class Team:
             issues=[IssueRequest(name=decision.question, options=options)],
             participants=self._members,
             mode="poll",
-            deadline_s=self._deadline_s,
+            wait_for_people=True,
+            deadline_s=PATIENCE_S,
         ).room_id
         self._api.wait_for_verdict(room)
         scores = dict.fromkeys(decision.options, 1) | {decision.choice: 5}
         for member in self._members:
-            self._api.cast_vote(room, member, scores=scores, reopen=True)
-            self._api.wait_for_verdict(room)
+            self._api.cast_vote(room, member, scores=scores)
+        self._api.close_room(room)
+        self._api.wait_for_verdict(room)
 
     def _join(self, person: str, notes: str) -> None:
         self._server.wait_for_upload(self._server.upload(person, {"notes.md": notes.encode()}))
