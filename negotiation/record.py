@@ -6,6 +6,7 @@ The mediator's checked lines are used as they are. Without them, code writes the
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
+from itertools import chain
 from string import digits
 from zoneinfo import ZoneInfo
 
@@ -95,7 +96,8 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
     )
     sealed, result = shown.round.verdict, shown.result
     if sealed is None or result is None or history.is_cancelled or result.outcome != sealed.outcome:
-        return record
+        note = _compare_with_last_closing(history, None) if history.status == "open" else ""
+        return record.replace(sections=[RecordSection(name="notes", title="Notes", lines=(note,))] if note else [])
     writer, lines = _Writer(shown, result), defaultdict[SectionName, list[str]](list)
     text = history.debate.find_text(writer.winner) if shown.shows_prose and result.outcome != "failed" else None
     if text:
@@ -265,7 +267,7 @@ class _Writer:
             "decision": list(self._state_decision(winner)),
             "reasons": [self._explain_winner(winner), *support, *self._quote(proposing), *self._cite_context("met")],
             "alternatives": alternatives,
-            "dissent": [*self._quote(refusals), *self._report_votes(winner, {"no": "{} did not vote for {}."})],
+            "dissent": [*self._quote(refusals), *self._report_votes(winner, {"no": "{} voted against {}."})],
             "positions": self._quote(others),
         }
 
@@ -289,7 +291,7 @@ class _Writer:
     def list_notes(self, sealed: Result) -> Iterator[str]:
         """Yield what the result does to earlier ones, and what the count assumed."""
         config, asked = self._config, self._asked
-        yield self._compare_with_last_closing()
+        yield _compare_with_last_closing(self._history, self.winner)
         if not self._is_open:
             yield from describe_effects(asked.project_context, sealed)
         if config.discarded:
@@ -356,7 +358,11 @@ class _Writer:
         votes, parts = self._shown.votes, [] if winner.wording else self._asked.list_parts(winner)
         rows = [("it", votes.collect_whole_scores(winner))]
         for issue, candidate in parts:
-            rows.append((self._name_part(issue, candidate), votes.collect_scores(issue, candidate)))
+            scores = votes.collect_scores(issue, candidate)
+            for abstention in (each for each in issue.candidates if each.attributes.stands_for == "abstention"):
+                abstained = votes.collect_scores(issue, abstention)
+                scores = {person: score for person, score in scores.items() if score >= abstained.get(person, 0)}
+            rows.append((self._name_part(issue, candidate), scores))
         subjects = defaultdict[tuple[str, str], list[str]](list)
         for answer, sentence in sentences.items():
             for subject, scores in rows:
@@ -419,19 +425,6 @@ class _Writer:
             case _:
                 return ""
 
-    def _compare_with_last_closing(self) -> str:
-        earlier = [each for each in self._history.closings if self._is_open or each is not self._shown.round]
-        before = earlier[-1].verdict.winner if earlier and earlier[-1].verdict else None
-        if before is None:
-            return ""
-        label = label_winner(before, self._history.get_config(earlier[-1]).proposal)
-        if self._is_open:
-            return f"The room was reopened. Its earlier result holds until it closes again: {label}."
-        dates = [each.dates for each in before.choices]
-        if self.winner and self.winner.id == before.id and [each.dates for each in self.winner.choices] == dates:
-            return "The room was counted again, and the result is unchanged."
-        return f"The room was counted again. This replaces its earlier result: {label}."
-
     def _list_task_assumptions(self) -> Iterator[str]:
         if self._tasks.assumed:
             yield f"Where no working hours are known, {FULL_DAY_HOURS:g} h a working day were assumed."
@@ -461,6 +454,19 @@ class _Writer:
         return [*lines, "The room has the whole conversation."] if len(messages) > len(lines) else lines
 
 
+def _compare_with_last_closing(history: RoomHistory, winner: Option | None) -> str:
+    earlier = history.closings if history.status == "open" else history.closings[:-1]
+    before = earlier[-1].verdict.winner if earlier and earlier[-1].verdict else None
+    if before is None:
+        return ""
+    label = label_winner(before, history.get_config(earlier[-1]).proposal)
+    if history.status == "open":
+        return f"The room was reopened. Its earlier result holds until it closes again: {label}."
+    if winner and winner.id == before.id and [x.dates for x in winner.choices] == [x.dates for x in before.choices]:
+        return "The room was counted again, and the result is unchanged."
+    return f"The room was counted again. This replaces its earlier result: {label}."
+
+
 def _suggest_fit(shortfall: Shortfall | None) -> str:
     if shortfall is None:
         return ""
@@ -475,11 +481,8 @@ def _suggest_fit(shortfall: Shortfall | None) -> str:
 def _list_proposing(history: RoomHistory, option: Option) -> list[Message]:
     """Return the posted messages, hidden or not, that put a part of an option forward."""
     labels = {each.label.casefold() for choice in option.choices for each in choice.candidates}
-    found = []
-    for posted in history.debate.messages:
-        if any(each.label.casefold() in labels for added in posted.content.proposed.values() for each in added):
-            found.append(posted.content)
-    return found
+    posted = (each.content for each in history.debate.messages)
+    return [x for x in posted if any(each.label.casefold() in labels for each in chain(*x.proposed.values()))]
 
 
 def _is_refusal(option: Option, asked: Proposal) -> bool:

@@ -21,7 +21,7 @@ from parley.context import ContextRule
 from parley.context_checks import fill_shortlists
 from parley.messages import Message
 from parley.options import NO_OPINION, Candidate, Option
-from parley.outcomes import Attendance, PendingCheck
+from parley.outcomes import Attendance
 from parley.proposals import Proposal, format_option
 from parley.public.messages import OwnPart, PublicMessage, publish_message
 from parley.public.results import (
@@ -31,7 +31,9 @@ from parley.public.results import (
     OptionTotal,
     PublicAttendance,
     PublicBallot,
+    PublicIneligible,
     PublicMember,
+    PublicPendingCheck,
     PublicResult,
     PublicTally,
     TaskShare,
@@ -251,7 +253,7 @@ class Visibility:
         if result is None or self.history.is_withheld(record):
             return None
         absences = [each for each in result.certificate.absences if self._may_name(each.person)]
-        tally = PublicTally.pick(result.certificate).replace(absences=absences)
+        tally = PublicTally.pick(result.certificate.replace(absences=absences))
         winner, asked = self.publish_option(result.winner), self.history.get_config(record).proposal
         if result.winner and winner is None:
             return PublicResult(round=record.number, outcome="incomplete", winner=None, certificate=tally)
@@ -273,7 +275,9 @@ class Visibility:
             questions=tuple(x for x in result.questions if x.person == self.reader.person and not hidden),
             members=PublicMember.pick_each(each for each in result.members if self._shows_label(each.label)),
             ruled_out=self._list_ruled_out(record, result),
-            ineligible=tuple(x for x in ineligible if x.id not in hidden and self._shows_label(x.label)),
+            ineligible=PublicIneligible.pick_each(
+                x for x in ineligible if x.id not in hidden and self._shows_label(x.label)
+            ),
             best_attended=tuple(self._publish_attendance(each, record) for each in offers),
             accepted=self._publish_attendance(result.accepted, record) if result.accepted else None,
             context=hide_citations(checks) if self.reader.is_guest else checks,
@@ -285,13 +289,13 @@ class Visibility:
         """Whether to name a person for a technical gap, such as an absent twin. A secret poll names nobody."""
         return not self.history.is_secret or person == self.reader.person
 
-    def _publish_pending(self, result: Result) -> tuple[PendingCheck, ...]:
+    def _publish_pending(self, result: Result) -> tuple[PublicPendingCheck, ...]:
         """Neither the number nor the order of anonymous doubts may tell whose they are."""
-        checks = set[PendingCheck]()
+        checks = set[PublicPendingCheck]()
         for each in result.pending:
             is_technical = each.kind in ("import", "absent") and self._may_name(each.person)
             is_named = is_technical or each.person == self.reader.person
-            checks.add(PendingCheck(kind=each.kind, person=each.person if is_named else None))
+            checks.add(PublicPendingCheck(kind=each.kind, person=each.person if is_named else None))
         return tuple(sorted(checks, key=lambda each: (each.kind, each.person or "")))
 
     def _list_ruled_out(self, record: RoundRecord, result: Result) -> tuple[str, ...]:

@@ -3,12 +3,11 @@
 from datetime import date
 from typing import Literal
 
-from parley.ballots import Absence
 from parley.context import ContextCheck
-from parley.errors import LlmFailure
+from parley.errors import ErrorCode, LlmFailure
 from parley.estimates import Basis
 from parley.options import Option
-from parley.outcomes import Ineligible, Outcome, PendingCheck, Question, Turnout
+from parley.outcomes import IneligibleReason, Outcome, PendingReason, Question, Turnout
 from parley.public import Public
 from parley.results import Rule
 
@@ -75,11 +74,35 @@ class VoteGrid(Public):
     rows: tuple[GridRow, ...]
 
 
+class PublicAbsence(Public):
+    """A twin's failure to cast a ballot."""
+
+    person: str
+    code: ErrorCode
+    reason: str
+
+
+class PublicPendingCheck(Public):
+    """Why a result is provisional. A doubt has no `person`, unless that is the reader."""
+
+    kind: PendingReason
+    person: str | None
+
+
+class PublicIneligible(Public):
+    """A candidate of `issue` that cannot win, or a whole option if that is empty."""
+
+    issue: str
+    id: str
+    label: str
+    reason: IneligibleReason
+
+
 class PublicTally(Public):
     """How the count was made: from `present` ballots, of which `quorum` are required."""
 
     rule: Rule
-    absences: tuple[Absence, ...]
+    absences: tuple[PublicAbsence, ...]
     quorum: int
     present: int
     seed: int
@@ -143,12 +166,12 @@ class PublicResult(Public):
     turnout: Turnout | None = None
     provisional: bool = False
     best_guess: bool = False
-    pending: tuple[PendingCheck, ...] = ()
+    pending: tuple[PublicPendingCheck, ...] = ()
     llm_failure: LlmFailure | None = None
     questions: tuple[Question, ...] = ()
     members: tuple[PublicMember, ...] = ()
     ruled_out: tuple[str, ...] = ()
-    ineligible: tuple[Ineligible, ...] = ()
+    ineligible: tuple[PublicIneligible, ...] = ()
     best_attended: tuple[PublicAttendance, ...] = ()
     accepted: PublicAttendance | None = None
     context: tuple[ContextCheck, ...] = ()

@@ -108,14 +108,14 @@ def test_people_answer_for_what_twins_cannot_check(client: ApiClient, family: st
     room = api.submit_plan(**plan, idempotency_key="1").room_id
     assert api.submit_plan(**plan, idempotency_key="1").room_id == room
     assert api.get_room(room, wait_s=50).review.status == "awaiting_people"
-    [question] = api.list_room_questions(room, mark)
-    api.answer_room(room, mark, question=question.id, answer="yes")
+    [question] = client.http.get(f"/people/{mark}/questions", params={"room": room}).json()
+    client.http.post(f"/people/{mark}/answers", json={"question": question["id"], "answer": "yes"}).raise_for_status()
     assert api.get_room(room, wait_s=50).review.status == "accepted"
 
     revision = api.submit_plan(**plan | {"items": [*plan["items"], {"label": "Campsite"}]}, revises=room).room_id
     assert api.get_room(revision, wait_s=50).review.status == "accepted"  # Mark is not asked again
     api.cast_vote(revision, mark, option="no", reopen=True)
-    assert api.get_room(revision, wait_s=50, person=mark).review.responses[1].response == "reject"
+    assert api.get_room(revision, wait_s=50).voted == [mark]
     other = client.create_project(f"other-{family}", *list_members(family))
     with pytest.raises(Problem, match="404"):
         api.submit_plan(**plan | {"project": other}, revises=room)
@@ -133,11 +133,11 @@ async def test_the_loop_over_mcp(server: RunningServer, client: ApiClient, famil
         brief = await call_tool(mcp, "get_brief", project=family, topic="A holiday")
         assert [len(each["needs"] + each["wants"]) for each in brief["members"]] == [1, 0, 2]
         assert brief["context"] == (await call_tool(mcp, "list_context", project=family))["entries"] != []
-        assert [(each.brief, len(each.named)) for each in client.api.list_disclosures(helen)] == [(True, 1)]
+        assert [(each.room, len(each.named)) for each in client.api.list_disclosures(helen)] == [(None, 1)]
 
         room = (await call_tool(mcp, "submit_plan", project=family, title="Nice", **NICE))["room_id"]
         review = await call_tool(mcp, "get_plan", room_id=room, wait_s=50)
-        assert review["status"] == "needs_revision" and brief["context"][0]["text"] in review["explanation"]
+        assert review["status"] == "needs_revision" and brief["context"][0]["text"] in "\n".join(review["report"])
         assert "action" in await call_expecting_error(mcp, "record_action", room_id=room, action="accepted")
         assert client.api.get_room(room).actions == []
         asked = {"project": family, "participants": members, "question": "Pizza or sushi?"}

@@ -1,4 +1,4 @@
-"""Rooms over HTTP: verdicts follow people's files, and can be explained and audited."""
+"""Rooms over HTTP: results follow people's files, and can be explained and audited."""
 
 from collections.abc import Iterable
 from datetime import datetime
@@ -30,10 +30,18 @@ def certificate(state: dict[str, Any]) -> dict[str, Any]:
     return state["verdict"]["certificate"]
 
 
-def list_vetoes(state: dict[str, Any]) -> set[tuple[str, str]]:
-    """(person, label of the option) of every veto in the certificate."""
-    labels = {option["id"]: option["choices"][0]["candidates"][0]["label"] for option in state["options"]}
-    return {(veto["person"], labels[veto["option"]]) for veto in certificate(state)["vetoes"]}
+def read_ballots(client: ApiClient, state: dict[str, Any]) -> dict[str, Any]:
+    """Return each participant's ballot, as they see it."""
+    ballots = {}
+    for person in state["participants"]:
+        [ballots[person]] = client.http.get(f"/rooms/{state['room_id']}", params={"person": person}).json()["ballots"]
+    return ballots
+
+
+def list_vetoes(client: ApiClient, state: dict[str, Any]) -> set[tuple[str, str]]:
+    """Return the person and the option's label for every veto."""
+    ballots = read_ballots(client, state).items()
+    return {(who, state["labels"][x["option"]]) for who, ballot in ballots for x in ballot["ratings"] if x["veto"]}
 
 
 @pytest.fixture(scope="module")
@@ -46,26 +54,23 @@ def cast(client: ApiClient) -> dict[str, str]:
         "dora": {},
         "emil": {},
     }
-    people = dict(zip(files, client.create_group("dinner", files, opted_in=True), strict=True))
-    private = [each.id for each in client.api.get_profile(people["ben"]).entries if each.private]  # his operation
-    client.api.change_disclosure(people["ben"], "dinner", entries=dict.fromkeys(private, "quoted"))
-    return people
+    return dict(zip(files, client.create_group("dinner", files, opted_in=True), strict=True))
 
 
-# --- verdicts follow people's files
+# --- results follow people's files
 
 
-def test_verdict_follows_a_dealbreaker_and_its_removal(client: ApiClient) -> None:
+def test_result_follows_a_dealbreaker_and_its_removal(client: ApiClient) -> None:
     _, ben = people = client.create_group(
         "changing", {"ana": {"a.md": LIKES_SUSHI}, "ben": {"b.md": NO_FISH}}, opted_in=True
     )
     before = client.decide("changing", DINNER, people, issues=MENU, seed=1)
     assert get_winner(before) == "Pizza"
-    assert list_vetoes(before) == {(ben, "Sushi")}
+    assert list_vetoes(client, before) == {(ben, "Sushi")}
     client.upload(ben, {"later.md": "Date: 2026-05-28\n\nI can eat fish again.\nI love sushi.\n"})
     after = client.decide("changing", DINNER, people, issues=MENU, seed=1)
     assert get_winner(after) == "Sushi"
-    assert list_vetoes(after) == set()
+    assert list_vetoes(client, after) == set()
     assert certificate(after)["config_hash"] == certificate(before)["config_hash"]
 
 
@@ -82,7 +87,7 @@ SATURDAY_TAKEN = ("20260711T120000Z", "20260711T140000Z", "Dentist")
 SUNDAY_TAKEN = ("20260712T120000Z", "20260712T140000Z", "Match")
 
 
-def test_verdict_follows_calendars(client: ApiClient) -> None:
+def test_result_follows_calendars(client: ApiClient) -> None:
     files = {
         "ana": {"a.ics": calendar(SATURDAY_TAKEN)},
         "ben": {"b.ics": calendar(SUNDAY_TAKEN)},
@@ -91,11 +96,10 @@ def test_verdict_follows_calendars(client: ApiClient) -> None:
     ana, ben, free = client.create_group("calendars", files, opted_in=True)
     taken = client.decide("calendars", "When do we meet?", [ana, ben], issues=DAYS, seed=1)
     assert taken["verdict"]["outcome"] == "all_vetoed"
-    assert list_vetoes(taken) == {(ana, "Saturday"), (ben, "Sunday")}
+    assert list_vetoes(client, taken) == {(ana, "Saturday"), (ben, "Sunday")}
     freed = client.decide("calendars", "When do we meet?", [ana, free], issues=DAYS, seed=1)
     assert get_winner(freed) == "Sunday"
-    assert list_vetoes(freed) == {(ana, "Saturday")}
-    assert {each["veto"]["kind"] for state in (taken, freed) for each in certificate(state)["vetoes"]} == {"calendar"}
+    assert list_vetoes(client, freed) == {(ana, "Saturday")}
     assert "Dentist" not in str(taken) + str(freed)
 
 
@@ -103,9 +107,7 @@ def strip_room_identity(state: dict[str, Any]) -> dict[str, Any]:
     """Everything of a decision but the room's own ids and times."""
     config = {key: value for key, value in state["config"].items() if key != "proposal"}
     kept = {key: state[key] for key in ("question", "participants", "config_hash", "options", "verdict")}
-    ballots = {ballot["person"]: ballot for ballot in state["ballots"]}
-    debate = [(move["speaker"], move["kind"], move["option"], move["evidence"]) for move in state["debate"]]
-    return kept | {"config": config, "ballots": ballots, "debate": debate}
+    return kept | {"config": config, "debate": [(each["author"], each["text"]) for each in state["conversation"]]}
 
 
 @pytest.mark.slow
@@ -138,31 +140,30 @@ def test_all_vetoed_outcome_is_explained(client: ApiClient, cast: dict[str, str]
     )
     assert state["verdict"]["outcome"] == "all_vetoed"
     assert get_winner(state) is None
-    assert list_vetoes(state) == {(cast["ben"], "Grilled fish")}
-    assert "Ben" in state["verdict"]["explanation"]
+    assert list_vetoes(client, state) == {(cast["ben"], "Grilled fish")}
+    assert "Not possible for somebody: Grilled fish." in str(state["record"])
 
 
-def test_empty_twin_is_neutral_and_named_in_the_explanation(client: ApiClient, cast: dict[str, str]) -> None:
+def test_empty_twin_is_neutral(client: ApiClient, cast: dict[str, str]) -> None:
     state = client.decide("dinner", DINNER, [cast["ana"], cast["emil"]], issues=MENU)
     assert get_winner(state) == "Sushi"
-    [ballot] = [each for each in state["ballots"] if each["person"] == cast["emil"]]
+    ballot = read_ballots(client, state)[cast["emil"]]
     assert {rating["score"] for rating in ballot["ratings"]} == {2.5}
-    assert "Emil" in state["verdict"]["explanation"]
 
 
 def test_open_question_with_empty_twins_has_no_candidates(client: ApiClient, cast: dict[str, str]) -> None:
     state = client.decide("dinner", "What should be on the menu?", [cast["dora"], cast["emil"]])
     assert state["verdict"]["outcome"] == "no_candidates"
-    assert state["verdict"]["explanation"]
+    assert "suggest an option" in str(state["record"])
 
 
 def test_no_opinion_asks_people_instead_of_breaking_a_tie(client: ApiClient, cast: dict[str, str]) -> None:
     people = [cast["dora"], cast["emil"]]
     state = client.decide("dinner", DINNER, people, issues=MENU)
     verdict = state["verdict"]
-    assert (verdict["outcome"], verdict["winner"], verdict["certificate"]["tied"]) == ("no_opinion", None, [])
+    assert (verdict["outcome"], verdict["winner"]) == ("no_opinion", None)
     for person in people:
-        [card] = client.http.get(f"/rooms/{state['room_id']}/questions/{person}").json()
+        [card] = client.http.get(f"/people/{person}/questions", params={"room": state["room_id"]}).json()
         assert card["kind"] == "rating"
 
 
@@ -170,8 +171,7 @@ def test_mentions_in_others_files_create_no_preferences(client: ApiClient, cast:
     assert client.profile(cast["dora"])["entries"] == []
     state = client.decide("dinner", DINNER, [cast["ana"], cast["dora"]], issues=MENU)
     assert get_winner(state) == "Sushi"
-    assert certificate(state)["vetoes"] == []
-    assert "Dora" in state["verdict"]["explanation"]
+    assert not list_vetoes(client, state)
 
 
 def test_tasks_are_given_to_people_who_can_do_them(client: ApiClient) -> None:
@@ -214,18 +214,13 @@ def test_events_resume_after_last_event_id(client: ApiClient, streamed: Streamed
     assert list(client.events(opened["room_id"], after=live[-1].id)) == []
 
 
-def test_phases_come_in_order_and_ballots_stay_sealed_until_all_are_in(
+def test_the_stream_shows_the_debate_and_then_the_result(
     client: ApiClient, cast: dict[str, str], streamed: StreamedRoom
 ) -> None:
-    people, (_, received) = sorted([cast["ana"], cast["ben"], cast["dora"]]), streamed
-    kinds = [event.kind for event in received]
-    phases = ["opened", "position", "pool", "ballot", "unsealed", "move", "turn", "debated", "tally", "verdict"]
-    assert list_distinct(kinds) == phases
-    unsealed = kinds.index("unsealed")
-    sealed = [event.json for event in received[:unsealed] if event.kind == "ballot"]
-    assert sorted(each["person"] for each in sealed) == people
-    assert all(set(each) == {"person", "sealed", "at"} for each in sealed)
-    assert sorted(each["person"] for each in received[unsealed].json["ballots"]) == people
+    _, received = streamed
+    assert list_distinct(event.kind for event in received) == ["opened", "pass", "message", "text", "verdict"]
+    said = {event.json["author"]: event.json["text"] for event in received if event.kind == "message"}
+    assert "I love sushi." in said[cast["ana"]]
     moments = [datetime.fromisoformat(event.json["at"]) for event in received]
     assert moments == sorted(set(moments))
 
@@ -235,8 +230,7 @@ def test_the_evidence_of_a_veto_is_in_the_profile_and_its_quote_never_in_the_roo
 ) -> None:
     opened, received = streamed
     state = client.room(opened["room_id"])
-    [veto] = certificate(state)["vetoes"]
-    assert veto["person"] == cast["ben"]
+    [veto] = [each for each in read_ballots(client, state)[cast["ben"]]["ratings"] if each["veto"]]
     entries = {each["evidence"]["id"]: each for each in client.profile(cast["ben"])["entries"]}
     entry = entries[veto["veto"]["evidence_id"]]
     assert entry["hard"] and "Xylophon" in entry["evidence"]["quote"]
@@ -259,15 +253,12 @@ def decided(client: ApiClient, cast: dict[str, str]) -> dict[str, Any]:
 
 def test_graph_returns_current_and_earlier_votes(client: ApiClient, decided: dict[str, Any]) -> None:
     path = f"/proposals/{decided['proposal_id']}/status"
-    now = client.http.get(path).raise_for_status().json()
-    before = client.http.get(path, params={"as_of": find_time(decided, "unsealed")}).raise_for_status().json()
-    cast = {ballot["person"]: ballot for ballot in decided["ballots"]}
-    final = {person: cast[person] for person in decided["participants"]}
-    assert (now["status"], now["winner"]) == ("decided", get_winner(decided))
-    assert (now["provisional"], before["provisional"]) == (decided["verdict"]["provisional"], False)
-    assert scores(now) == {person: get_ballot_scores(ballot) for person, ballot in final.items()}
-    assert before["status"] == "open" and before["winner"] is None
-    assert scores(before) == {person: get_ballot_scores(cast[person]) for person in decided["participants"]}
+    for person, ballot in read_ballots(client, decided).items():
+        now = client.http.get(path, params={"person": person}).raise_for_status().json()
+        assert (now["status"], now["winner"]) == ("decided", get_winner(decided))
+        assert scores(now)[person] == get_ballot_scores(ballot)
+    before = client.http.get(path, params={"as_of": find_time(decided, "pass")}).raise_for_status().json()
+    assert (before["status"], before["winner"], before["votes"]) == ("open", None, [])
 
 
 def scores(status: dict[str, Any]) -> dict[str, dict[str, float]]:
@@ -293,7 +284,7 @@ def test_operators_voting_rule_decides_a_room(client: ApiClient, cast: dict[str,
     assert client.api.get_server().voting_rules["nash_product"] == "Nash product"
     state = client.decide("dinner", DINNER, [cast["ana"], cast["cleo"]], issues=MENU, rule="nash_product")
     assert (certificate(state)["rule"], get_winner(state)) == ("nash_product", "Sushi")
-    assert "Nash product" in state["verdict"]["explanation"]
+    assert "Nash product" in str(state["record"])
 
 
 # --- rooms that are refused

@@ -13,18 +13,17 @@ from negotiation.context.reader import ContextReader
 from parley.context import DecisionSource
 from parley.decisions import LogEntry, LoggedDecision
 from parley.errors import LlmError, LlmTooLarge, RequestError
-from parley.identity import room_address
+from parley.messages import Withdrawal
 from parley.ports import ChatMessage
 from parley.profile.conditions import TextConstraint
 from parley.profile.work import Capacity
 from parley.public.plans import PlanReview
 from parley.questions.plan import MAX_PLAN_ITEMS
 from parley.records import Value
-from serving.erasure.redaction import RoomRedaction
 from tests.fakes.judgements import make_judgement
 from tests.plans import type_plan
 from tests.unit.negotiation.test_llm_parser import Json
-from tests.unit.negotiation.test_plans import DRAFT, PROSE, add_entry, submit
+from tests.unit.negotiation.test_plans import DRAFT, PROSE, add_entry, list_causes, list_objections, submit
 from tests.unit.negotiation.test_project_context import Project
 from tests.unit.privacy.group import Group
 
@@ -81,10 +80,6 @@ def decide_against_income(group: Group, question: str = "Should profiles show in
     return project
 
 
-def list_causes(review: PlanReview) -> dict[str, str]:
-    return {each.label: " ".join(each.causes) for each in review.findings if each.blocks}
-
-
 async def vote(group: Group, room: str, person: str, answer: str) -> PlanReview:
     paper = await group.get_paper(room)
     await group.submit(room, paper.parse_vote(person, answer, {}))
@@ -111,7 +106,7 @@ async def test_minorities_do_not_add_up_and_stay_listed() -> None:
     await group.allow_everything("ana")
     review = await submit(group, "Hiking, museums, bowling")
     assert review.status == "accepted"
-    assert review.report[:2] == ("Reservation: museums", "  Ana is against it: “I hate museums.”")
+    assert review.report[:2] == ("Reservation: museums", '  Ana\'s twin objects: "I hate museums."')
 
 
 async def test_votes_by_hand_outrank_twins() -> None:
@@ -171,10 +166,11 @@ async def test_an_owners_hours_are_added_up_over_the_period_less_absences() -> N
     text = "- Backend (Ana, 20 h)\n- Search (Ana, {} h)\n- Hiking (Ben, 90 h)"
     assert (await submit(group, text.format(7), period=FOUR_WEEKS)).status == "accepted"
     overloaded = await submit(group, text.format(8), period=FOUR_WEEKS)
-    assert list_causes(overloaded) == {"Backend": "hours", "Search": "hours"}
-    assert "20 + 8 = 28 hours" in overloaded.findings[0].summary
+    assert list_causes(overloaded) == {"Backend": "constraint", "Search": "constraint"}
+    assert not list_objections(overloaded)
+    assert ("Search", "hours") in list_objections((await group.read(overloaded.room_id, "ana")).review)
     assert (await submit(group, text.format(7))).status == "awaiting_people"
-    for rate, causes in ((9, {}), (10, {"Support": "hours"})):
+    for rate, causes in ((9, {}), (10, {"Support": "constraint"})):
         items = [{"label": "Support", "owner": "Ana", "weekly_hours": rate}]
         assert list_causes(await submit(group, "", items=items, period=FOUR_WEEKS)) == causes
 
@@ -253,12 +249,9 @@ async def test_advice_goes_with_anything_that_the_editor_read(team: dict[str, An
     room, jazz = (await submit(text=LONG_PLAN, **team)).room_id, await group.find_entry("ana", "jazz")
     assert "jazz" in await group.read_everything(room, "dev")
     assert "jazz" not in await group.read_everything(room, "eve", insider=False)
-    await group.allow("ana", entries={jazz: "counts"})
+    await group.submit(room, Withdrawal(person="ana", sources=(jazz,)), reopen=False)
     shown = await group.read_everything(room, "dev")
     assert "jazz" not in shown and "make it plain" not in shown
-    events = await group.world.journal.read(room_address(room))
-    redaction = RoomRedaction(events, "ana", {jazz}.__contains__)
-    assert "jazz" not in str([redaction.redact(each.event) for each in events])
 
 
 @pytest.mark.parametrize(
@@ -288,19 +281,13 @@ async def test_a_revision_sends_no_unchanged_typed_item_to_the_parser(team: dict
     assert (second.items, team["model"].prompts) == (first.items[1:], [])
 
 
-async def test_oversized_checks_and_advice_are_split(team: dict[str, Any]) -> None:
+async def test_oversized_checks_are_split(team: dict[str, Any]) -> None:
     def check_a_few(data: Json) -> Json:
         if len(data["issues"][0]["options"]) > 5:
             raise LlmTooLarge("too long")
         return ScriptedReviewer().check(data)
 
-    def edit_one(data: Json) -> Json:
-        items = {number: item for number, item in data["items"].items() if "problems" in item}
-        if len(items) > 1:
-            raise LlmTooLarge("too long")
-        return ScriptedReviewer().edit(data | {"items": items})
-
-    team["model"].check, team["model"].edit = check_a_few, edit_one
+    team["model"].check = check_a_few
     review = await submit(text=LONG_PLAN, **team)
     assert list_causes(review) == {"part3x": "opposed", "part9x": "decision"}
     assert [each.change for each in review.findings if each.change] == ["Make it plain."] * 2

@@ -26,7 +26,6 @@ from parley.profile.facts import Knowledge
 from parley.profile.values import ProfileValue
 from parley.public.plans import PlanReview
 from parley.questions.request import PlanRequest
-from serving.erasure.redaction import RoomRedaction
 from tests.fakes.judgements import make_judgement
 from tests.plans import type_plan
 from tests.profiles import NOW, make_entry
@@ -75,53 +74,38 @@ async def submit(
     return review
 
 
-async def test_what_a_member_reads_of_a_plan(group: Group) -> None:
-    verdict = (await group.read((await submit(group, "15 June, chicken satay, hiking")).room_id, "ben")).verdict
-    assert verdict and verdict.summary.lines == [
-        "The plan needs changes.",
-        "The plan is not possible for everybody as it stands.",
-        "You settle for “no” and give up “yes”. Your twin answered for you.",
-    ]
+def list_causes(review: PlanReview) -> dict[str, str]:
+    return {each.label: " ".join(each.causes) for each in review.findings if each.blocks}
 
 
-async def test_each_objection_names_the_change_that_removes_it(group: Group) -> None:
+def list_objections(review: PlanReview) -> list[tuple[str, str]]:
+    return [(finding.label, each.kind) for finding in review.findings for each in finding.objections]
+
+
+async def test_a_veto_is_anonymous_even_if_the_group_may_hear_the_limit(group: Group) -> None:
     await group.allow_everything("ana")
-    ana, ben = (await submit(group, "Chicken satay, 13 June, hiking, €50 each")).responses
-    assert (ana.response, ben.response) == ("accept_if", "accept")
-    assert [each.change for each in ana.objections] == [
-        "Replace it with something free from peanut.",
-        "Move it to Monday 15 June 2026.",
-        "Lower the total to 36 EUR per person.",
-    ]
+    review = await submit(group, "15 June, chicken satay, hiking")
+    assert review.explanation == "The plan needs changes."
+    assert review.report == (
+        "Must change: chicken satay",
+        "  It is not possible for everybody.",
+        "  Change: Replace or drop it.",
+    )
+    assert "peanut" not in await group.read_everything(review.room_id, "ben")
+    assert list_objections((await group.read(review.room_id, "ana")).review) == [("chicken satay", "violated")]
+
+
+async def test_each_broken_limit_blocks_its_item(group: Group) -> None:
+    review = await submit(group, "Chicken satay, 13 June, hiking, €50 each")
+    assert [each.label for each in review.findings if not each.blocks] == ["hiking"] and len(review.findings) == 4
+    assert "peanut" not in str(await group.world.journal.read(room_address(review.room_id)))
     assert (await submit(group, "15 June, rice, hiking, €36 each")).status == "accepted"
 
 
 async def test_having_nothing_against_a_plan_neither_accepts_nor_blocks_it(group: Group) -> None:
-    await group.allow_everything("ana")
-    liked = await submit(group, "Hiking, €20 each")
-    assert ([each.response for each in liked.responses], liked.status) == (["no_opinion", "accept"], "accepted")
+    assert (await submit(group, "Hiking, €20 each")).status == "accepted"
     await add_entry(group, "ben", TextConstraint(text="No pork", topic="food", excludes=("pork",)))
-    unknown = await submit(group, "Bowling, €20 each")
-    assert ([each.response for each in unknown.responses], unknown.status) == (["no_opinion"] * 2, "awaiting_people")
-
-
-async def test_objections_follow_disclosure_and_erasure(group: Group) -> None:
-    text, allergy = "Chicken satay, hiking, €20 each", await group.find_entry("ana", "peanuts")
-    secret = await submit(group, text)
-    assert (secret.responses[0].response, [each.label for each in secret.blocked]) == ("secret", ["Chicken satay"])
-    assert "peanut" not in str(await group.world.journal.read(room_address(secret.room_id)))
-
-    await group.allow_everything("ana")
-    room = (await submit(group, text)).room_id
-    assert "peanut" in await group.read_everything(room, "ben")
-    assert "peanut" not in await group.read_everything(room, "eve", insider=False)
-    await group.allow("ana", entries={allergy: "counts"})
-    shown = await group.read_everything(room, "ben")
-    assert "peanut" not in shown and '"response":"reject"' in shown
-    events = await group.world.journal.read(room_address(room))
-    assert "peanut" not in str(
-        [RoomRedaction(events, "ana", {allergy}.__contains__).redact(each.event) for each in events]
-    )
+    assert (await submit(group, "Bowling, €20 each")).status == "awaiting_people"
 
 
 async def test_revisions_with_close_prices_are_judged_by_the_real_limit(group: Group) -> None:
@@ -140,8 +124,7 @@ async def add_entry(group: Group, person: str, value: ProfileValue, *, disclosed
 
 async def test_a_twin_objects_to_a_venue_that_it_knows_to_be_closed(group: Group) -> None:
     await add_entry(group, "ben", Knowledge(subject="Lido", text="The Lido has closed", available=False))
-    ben = (await submit(group, "Hiking, Lido, €20 each")).responses[1]
-    assert (ben.response, [(x.label, x.kind) for x in ben.objections]) == ("accept_if", [("Lido", "unavailable")])
+    assert list_objections(await submit(group, "Hiking, Lido, €20 each")) == [("Lido", "unavailable")]
 
 
 async def test_an_llm_judges_an_item_that_the_tables_do_not_know() -> None:
@@ -150,8 +133,7 @@ async def test_an_llm_judges_an_item_that_the_tables_do_not_know() -> None:
     world.dependencies = replace(world.dependencies, matcher=build_matcher(model))
     group.twins["ben"] = await world.twin("ben")
     await add_entry(group, "ben", TextConstraint(text="Nothing high up"))
-    ana, ben = (await submit(group, "Skywalk, €20 each")).responses
-    assert (ana.response, [x.change for x in ben.objections]) == ("secret", ["Change it to fit: Nothing high up."])
+    assert list_objections(await submit(group, "Skywalk, €20 each")) == [("Skywalk", "violated")]
 
 
 async def test_a_plan_that_overflows_the_answer_is_read_in_halves(group: Group) -> None:
@@ -165,7 +147,7 @@ async def test_a_plan_that_overflows_the_answer_is_read_in_halves(group: Group) 
 
 async def test_the_items_prices_are_added_up(group: Group) -> None:
     text = "Hiking for €25 each, Bowling for €25 each"
-    assert [each.item for each in (await submit(group, text)).blocked] == ["sum"]
+    assert [each.item for each in (await submit(group, text)).findings if each.blocks] == ["sum"]
     assert (await submit(group, text, price={"amount": 20, "per": "person"})).status == "awaiting_people"
 
 
@@ -178,11 +160,7 @@ async def test_a_plan_with_an_invented_item_is_not_reviewed(group: Group) -> Non
 async def test_people_are_asked_about_unread_text(group: Group) -> None:
     review = await submit(group, PROSE, DRAFT | {"items": [HIKING]})
     assert "satay" in review.unread[0]
-    assert (review.status, review.responses[1].response, review.responses[1].asked) == (
-        "awaiting_people",
-        "unknown",
-        True,
-    )
+    assert review.status == "awaiting_people" and (await group.get_history(review.room_id)).list_open_questions("ben")
 
 
 async def test_text_without_an_llm_is_refused() -> None:
@@ -194,7 +172,7 @@ async def test_text_without_an_llm_is_refused() -> None:
 async def test_an_llm_reads_a_long_plan_and_a_revision_that_gives_only_the_change(group: Group) -> None:
     filler = " ".join(f"Remark {number} recalls how much we all enjoyed last year." for number in range(250))
     first = await submit(group, f"{PROSE} {filler}", DRAFT | {"background": [1, *range(5, 255)]})
-    assert ([each.label for each in first.blocked], first.unread) == (["chicken satay"], ())
+    assert (list(list_causes(first)), first.unread) == (["chicken satay"], ())
     change: Json = {"items": [{"label": "rice", "sentences": [2]}], "kept": ["item-2", "total"], "background": [1]}
     second = await submit(group, "As before, but another dish. Rice.", change, revises=first.room_id)
     assert (second.status, second.version, len(second.items)) == ("accepted", 2, 3)
@@ -211,7 +189,7 @@ async def test_a_closure_that_a_secret_voter_knows_reaches_the_planner(group: Gr
     await add_entry(group, "ana", Knowledge(subject="Lido", text="has asbestos", available=False))
     await group.allow("ana", mode="show_me_first")
     review = await submit(group, "Hiking, Lido, €20 each")
-    assert [(x.label, x.kind, x.reason) for x in review.blocked] == [("Lido", "unavailable", "")]
+    assert list_causes(review) == {"Lido": "unavailable"} and "asbestos" not in str(review)
 
 
 async def test_long_items_are_scored_in_one_call() -> None:
@@ -226,7 +204,7 @@ async def test_long_items_are_scored_in_one_call() -> None:
     group.twins["ben"] = await world.twin("ben")
     facts = ["in the old town, a short walk from the station and the river"]
     review = await submit(group, "", items=[{"label": x, "facts": facts} for x in ("Hotel", "Market", "Blue Note")])
-    assert [each.label for each in review.responses[1].objections] == ["Blue Note"]
+    assert list_objections(review) == [("Blue Note", "dislike")]
 
 
 async def test_a_revision_keeps_the_length_of_a_stay(group: Group) -> None:

@@ -5,7 +5,7 @@ from typing import NamedTuple
 import pytest
 
 from parley.questions.request import IssueRequest
-from parley.rooms.submissions import CloseRequested
+from tests.fakes.room_people import make_config
 from tests.unit.privacy.polls import Poll, ask
 
 ALLERGY = "I am allergic to peanuts."
@@ -167,14 +167,6 @@ async def test_what_a_member_reads(name: str, secret: bool) -> None:
     assert " ".join(await poll.read_text("ben")) == (case.secret if secret else case.public)
 
 
-async def test_losing_to_a_veto_is_not_being_outvoted() -> None:
-    poll = await Poll.open(ask("food", "pizza", "satay"), ana=ALLERGY)
-    await poll.vote(ben="ny", cem="yy")
-    await poll.submit(CloseRequested())
-    assert (await poll.read_text("ben"))[-1] == "You settle for pizza and give up satay."
-    assert (await poll.read_text("ana"))[-1] == "You avoid what is not possible for you."
-
-
 async def test_an_item_leads_only_once_somebody_has_rated_it() -> None:
     poll = await Poll.open(ask("snacks", "crisps", "olives", "peanuts", kind="subset"), ana=ALLERGY)
     state = await poll.read("ben")
@@ -186,10 +178,9 @@ async def test_an_item_leads_only_once_somebody_has_rated_it() -> None:
 async def test_abstainers_are_not_said_to_be_against() -> None:
     poll = await Poll.open(ask("motion", "Agree", "Abstain", "Disagree"))
     await poll.vote(ana="ynn", ben="nyn", cem="nyn")
-    assert (await poll.read_text("ben"))[:2] == ["Decided: Agree.", "It works for at least 1 of 3."]
+    assert (await poll.read_text("ben"))[-1] == "Ana voted for Agree."
 
 
-async def test_a_refused_task_is_named_once() -> None:
-    poll = await Poll.open(ask("cook", kind="assignment"), ask("shop", kind="assignment"))
-    await poll.vote(ana="ny", ben="ny", cem="ny")
-    assert (await poll.read_text("ben"))[-1] == "Not possible for you: “cook”."
+def test_a_choice_of_months_is_not_headed_day() -> None:
+    [when] = make_config(["ana", "ben"], {"question": "When shall we go: July or August?"}).proposal.issues
+    assert when.name == "month"

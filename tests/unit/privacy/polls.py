@@ -45,5 +45,5 @@ class Poll:
         return await self.group.read(self.room, person, insider=person in self.group.twins)
 
     async def read_text(self, person: str) -> list[str]:
-        state = await self.read(person)
-        return [state.headline, *(state.verdict.summary.lines[1:] if state.verdict else ())]
+        record = (await self.read(person)).record
+        return [record.headline, *(line for section in record.sections for line in section.lines)]

@@ -9,44 +9,45 @@ from typing import Any, TypeAliasType, get_args
 import pytest
 from pydantic import BaseModel, create_model
 
-from parley.ballots import CountedBallot, Objection, PrivateRating, Veto
-from parley.disclosure import Permissions, anonymise_move, seal_objection, seal_rating
+from parley.ballots import CountedBallot, PrivateRating, Veto
+from parley.disclosure import seal_rating
 from parley.estimates import Ground
 from parley.outcomes import Question, QuestionPart, Turnout
 from parley.proposals import Proposal
-from parley.public.base import Public
-from parley.public.frames import RoomFrame
+from parley.public import Public
 from serving.integrations.operations import RoomReport
 from serving.routes.table import ROUTES
 from serving.schemas.rooms import ProposalStatus, RoomState
-from tests.fakes.room_people import issue, view_openly
-from tests.unit.negotiation.test_debate import CLOSED, OUTING, Negotiation, lake_fans, make_twin, museum_fans
-from tests.unit.rating.fixtures import PEANUT
+from serving.schemas.streams import RoomStreamEvent, SentEvent
+from tests.fakes.room_people import view_openly
+from tests.unit.negotiation.test_pass import PROPOSAL, Outing
 
-ROOM_VIEWS = (RoomState, RoomFrame, ProposalStatus, RoomReport)
+ROOM_VIEWS = (RoomState, RoomStreamEvent, ProposalStatus, RoomReport)
 PUBLISHED_FIELDS = Path(__file__).with_name("published_fields.txt")
 MARKER = "not for readers"
 SEALED_MODULES = (
     "parley.ballots",
     "parley.results",
     "parley.outcomes",
-    "parley.terms",
     "parley.rooms",
     "parley.events",
 )
 TWIN_MODULES = ("parley.profile", "parley.estimates", "parley.matching", "actors")
-STANCE = PrivateRating(
+RATING = PrivateRating(
     option="satay",
     score=0,
     confidence=1,
     reasons=("avoids peanuts",),
     grounds=(Ground(text="avoids peanuts", evidence_id="e1"),),
-    veto=Veto(kind="dealbreaker", evidence_id="e1", reason="peanuts"),
+    veto=Veto(kind="dealbreaker", evidence_id="e1"),
 )
 
 
 def is_sealed(model: type) -> bool:
-    return model is Proposal or (model.__module__.startswith(SEALED_MODULES) and model is not Turnout)
+    """A question is written for its person, who gets all of it."""
+    return model is Proposal or (
+        model.__module__.startswith(SEALED_MODULES) and model not in (Turnout, Question, QuestionPart)
+    )
 
 
 def is_private(model: type) -> bool:
@@ -97,11 +98,11 @@ def test_views_of_a_room_hold_no_sealed_or_twin_type(response: Any) -> None:
 
 
 def list_published_fields() -> list[str]:
-    """Return a line for each type outside `parley.public` that a view of a room can contain."""
+    """Return a line for each type that a view of a room can contain, other than the `Public` ones."""
     lines = []
     for model in {each for view in ROOM_VIEWS for each in find_models(view)}:
         assert issubclass(model, BaseModel) or not get_annotations(model), "Only the fields of models are checked."
-        if issubclass(model, BaseModel) and model.model_fields and not model.__module__.startswith("parley.public."):
+        if issubclass(model, BaseModel) and model.model_fields and not issubclass(model, Public | SentEvent):
             fields = sorted([*model.model_fields, *model.model_computed_fields])
             lines.append(f"{model.__name__}: {' '.join(fields)}")
     return sorted(lines)
@@ -113,49 +114,33 @@ def test_a_new_field_of_a_shared_type_must_be_declared_public() -> None:
     )
 
 
-def test_no_response_holds_a_sealed_type_except_own_questions() -> None:
+def test_no_response_holds_a_sealed_type() -> None:
     found = {}
     for routes in ROUTES.values():
         for route in routes:
             models = set(find_models(route.operation.signature.return_annotation))
             if any(map(is_sealed, models)):
                 found[route.operation.name] = set(filter(is_sealed, models))
-    assert found == {"list_room_questions": {Question, QuestionPart}}
+    assert not found
 
 
 def test_a_ballot_refuses_a_rating_that_was_not_sealed() -> None:
     with pytest.raises(ValueError, match="Rating"):
-        CountedBallot(person="ana", ratings=(STANCE,))
+        CountedBallot(person="ana", ratings=(RATING,))
 
 
 def test_a_new_field_does_not_leave_the_twin() -> None:
-    everything = Permissions(open_ballot=True, named=frozenset({"e1"}))
-    rating, objection = add_field((STANCE, Objection(candidate="satay", evidence_id="e1", kind="violated")))
-    assert has_marker(rating.veto) and has_marker(rating.grounds) and has_marker(objection)
-    assert seal_rating(rating, everything).reasons == STANCE.reasons
-    assert not has_marker(seal_rating(rating, everything), seal_objection(objection, everything))
+    rating = add_field(RATING)
+    assert has_marker(rating.veto) and has_marker(rating.grounds)
+    assert not has_marker(seal_rating(rating)) and "peanuts" not in repr(seal_rating(rating))
 
 
-ROOMS = {
-    "claim": lambda: Negotiation(museum_fans(CLOSED), OUTING),
-    "commitment": lambda: Negotiation(lake_fans(), OUTING),
-    "veto": lambda: Negotiation([make_twin("ana", PEANUT), make_twin("ben")], issue("dinner", "Peanut curry", "Rice")),
-}
-
-
-@pytest.mark.parametrize("reader", [None, "ana", "ben"])
-@pytest.mark.parametrize("content", ROOMS)
-async def test_a_new_field_reaches_no_reader_even_if_everything_is_allowed(content: str, reader: str | None) -> None:
-    room = ROOMS[content]()
+@pytest.mark.parametrize("reader", [None, "ana", "cara"])
+async def test_a_new_field_reaches_no_reader(reader: str | None) -> None:
+    room = Outing(PROPOSAL)
+    room.ana.rules_out, room.cara.note = frozenset({"hill"}), "No deep water."
     await room.run()
     view = view_openly(add_field(await room.events()), reader)
     state = view.build_state()
-    assert has_marker(view.history.current.verdict) and f'"{content}":{{' in state.model_dump_json()
+    assert has_marker(view.history.current.verdict) and state.verdict.ruled_out and state.conversation
     assert not has_marker(state, *map(view.publish_event, view.episodes))
-
-
-async def test_a_new_field_of_a_secret_move_reaches_no_other_twin() -> None:
-    room = ROOMS["commitment"]()
-    await room.run()
-    moves = add_field((await room.history()).current.moves)
-    assert has_marker(moves) and not has_marker(*map(anonymise_move, moves))

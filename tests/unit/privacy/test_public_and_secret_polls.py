@@ -5,8 +5,6 @@ from pydantic_core import to_json
 
 from graph.projection import build_project_facts
 from parley.errors import RequestError
-from parley.events.room import BallotCounted
-from parley.journal import select
 from parley.questions.request import IssueRequest
 from parley.rooms.submissions import CloseRequested, IssuesReviewed, Left, Removed, Reopened, RoomCancelled
 from serving.schemas.rooms import RoomState
@@ -29,10 +27,9 @@ def read_grid(state: RoomState) -> dict[str, dict[str, str | None]]:
 async def observe(poll: Poll, person: str) -> list[object]:
     """Everything that a participant can get of a room."""
     view = await poll.group.view(poll.room, person)
-    frames = list(map(view.publish_event, view.list_observable()))
-    exported = list(filter(None, map(view.publish_own_event, select(view.episodes, BallotCounted))))
+    frames = [view.publish_event(each) for _, each in view.list_observable()]
     facts = build_project_facts("p", view.episodes)
-    return [view.build_state(), to_json(frames), view.history.list_open_questions(person), exported, facts]
+    return [view.build_state(), to_json(frames), view.history.list_open_questions(person), facts]
 
 
 async def test_the_grid_has_only_what_was_cast_by_hand() -> None:
@@ -73,10 +70,7 @@ async def test_the_timeline_does_not_show_whether_a_removed_person_had_a_veto() 
         group = await Group.create(ben="", **diaries)
         poll = Poll(group, await group.decide("satay", "pizza", "sushi", expected=3))
         await poll.submit(Removed(person="ana"))
-        timeline = (await poll.read("ben")).timeline
-        numbered = (await group.view(poll.room, "ben")).list_observable()
-        steps = [(step.round, step.kind) for step in timeline if step.person == "ana"]
-        seen.append((steps, len(select(numbered, BallotCounted))))
+        seen.append((await poll.read("ben")).timeline)
     assert seen[0] == seen[1]
 
 
@@ -105,9 +99,9 @@ async def test_the_best_attended_time_names_only_who_said_no_in_public() -> None
     await poll.submit(CloseRequested(accept=offered["22 January 2031"].option))
     assert await poll.read_text("ana") == [
         "Decided: 22 January 2031.",
-        "It has the support of at least 2 of 3. Not everybody can take part.",
-        "No time suits everybody, so the organiser accepted the best attended.",
-        "You miss it, and nothing is booked for you.",
+        "22 January 2031",
+        "No time suits everybody, so the organiser accepted the best attended: 22 January 2031 (not everybody can come).",
+        "Ben and Cem voted for 22 January 2031.",
     ]
 
 
@@ -130,7 +124,7 @@ async def test_an_open_secret_poll_still_asks_about_a_constraint() -> None:
     await poll.submit((await poll.group.get_paper(poll.room)).parse_answer(question, "no"))
     await poll.vote(ben="y~", cem="y~")
     await poll.submit(CloseRequested())
-    assert (await poll.read_text("ben"))[:2] == ["Provisional: Blorn stew.", "It may not be possible for somebody."]
+    assert {"Provisional: Blorn stew.", "It may not be possible for somebody."} <= set(await poll.read_text("ben"))
 
 
 async def test_a_vote_cannot_test_which_set_leads_in_secret() -> None:
@@ -152,7 +146,6 @@ async def test_a_secret_poll_shows_only_its_closings_even_afterwards() -> None:
         assert state.status == "closed" or not (state.verdict or state.winner or state.totals or state.options)
     state = view.build_state()
     assert (len(state.history), state.voted, state.grid) == (2, ["ben"], None)
-    assert state.verdict and "somebody's answer changed" in state.verdict.changed
     frames = [view.publish_event(each) for each in view.episodes[1:]]
     assert b"cem" not in to_json([frames, state.timeline, state.history]).lower()
 
@@ -174,17 +167,16 @@ async def test_a_secret_veto_of_a_task_leaves_no_trace() -> None:
     await poll.vote(ana="n", ben="y", cem="~")
     state = await poll.read("cem")
     assert state.verdict and not state.totals
-    assert "Ana" not in state.verdict.model_dump_json(exclude={"summary": {"tasks"}})
+    assert "Ana" not in state.verdict.model_dump_json(exclude={"tasks"})
 
 
 async def test_only_a_second_result_says_what_changed() -> None:
     poll = await Poll.open(FILMS)
     await poll.vote(ana="y~", ben="y~", cem="~y")
-    assert {each.changed for each in (await poll.read("cem")).history} == {""}
+    assert "earlier result" not in str(await poll.read_text("cem"))
     await poll.submit(Reopened(person="ana", stays_open=True))
     await poll.vote(ben="~y")
-    verdict = (await poll.read("cem")).verdict
-    assert verdict and verdict.summary.decision == "Heat leads. 3 have answered."
-    assert verdict.changed == (
-        "Recounted because the room was reopened and somebody's answer changed. The result was Up and is now Heat."
-    )
+    headline, *_, note = await poll.read_text("cem")
+    assert headline == "Heat leads. 3 have answered." and note.endswith("holds until it closes again: Up.")
+    await poll.submit(CloseRequested())
+    assert (await poll.read_text("cem"))[-1] == "The room was counted again. This replaces its earlier result: Up."

@@ -1,0 +1,122 @@
+"""What a debate hides is gone from every read of the room, and what is confidential is in none."""
+
+import pytest
+from pydantic_core import to_json
+
+from negotiation.visibility import Reader
+from parley.context import ContextRule, ProjectContext, RuleJudgement
+from parley.events.room import ContextRead
+from parley.messages import Message, Withdrawal
+from parley.rooms.submissions import GuestsAdmitted, NoteCorrected, ProfileChanged, Reopened, RoomCancelled
+from serving.views.room_view import RoomView
+from tests.fakes.room_people import issue, make_candidates, make_room_stream, view_openly
+from tests.unit.negotiation.test_pass import EXPLANATION, PROPOSAL, Outing
+
+BEN = Reader("ben", insider=True)
+GUEST = Reader("zoe", insider=True, is_guest=True)
+FORGETTING = Withdrawal(person="ana", sources=("ana-view",))
+
+
+async def find_words(room: Outing, words: str, reader: Reader = BEN) -> str:
+    """Return those of the words that are in the stream, or in the room's state as of any time."""
+    view = RoomView(await room.events(), reader)
+    states = [view.rewind_to(each.version).build_state() for each in view.episodes]
+    text = to_json([view.build_state(), states, list(map(view.publish_event, view.episodes))]).decode().lower()
+    return " ".join(word for word in words.split() if word in text)
+
+
+@pytest.mark.parametrize("cancelled", [False, True])
+async def test_a_withdrawal_hides_a_leading_proposal_before_and_after_the_recount(cancelled: bool) -> None:
+    room, words = Outing(PROPOSAL, wait_for_people=True), "swim drive lido shade agree"
+    assert (await room.run()).winner.label == "Lido"
+    assert await find_words(room, words) == words
+    await room.submit(FORGETTING)
+    assert await find_words(room, words) == "agree"
+    state = view_openly(await room.events(), "ben").build_state()
+    assert state.headline == "What led has been withdrawn, so the room counts again."
+    assert [each.describe() for each in state.conversation] == [
+        "Ana's twin: (withdrawn)",
+        f"Cara's twin: {room.cara.says}",
+    ]
+    room.ana.says, room.ben.replies, room.answers = "", "", [{"decision": ["The lake."]}]
+    await room.run(*([RoomCancelled()] if cancelled else []))
+    assert await find_words(room, words) == "agree"
+
+
+async def test_an_adopted_decision_keeps_its_wording_and_loses_its_reasons() -> None:
+    room = Outing(PROPOSAL)
+    await room.run()
+    await room.run(FORGETTING)
+    record = view_openly(await room.events()).build_record()
+    assert (record.written_by, record.sections[0].lines) == ("code", ("We go to the lido.",))
+    assert not await find_words(room, "swim drive shade")
+
+
+async def test_a_twins_idea_disappears_unless_the_room_chose_it() -> None:
+    room = Outing(issues=[issue("place")])
+    room.ana.proposes, room.cara.rules_out = {"place": make_candidates("lake", "sauna")}, frozenset({"sauna"})
+    await room.run()
+    assert await find_words(room, "sauna") == "sauna"
+    await room.run(FORGETTING)
+    assert not await find_words(room, "sauna")
+    assert view_openly(await room.events()).build_state().winner == "lake"
+
+
+async def test_a_corrected_position_leaves_no_earlier_version() -> None:
+    room = Outing(wait_for_people=True)
+    await room.run()
+    await room.run(Message(kind="position", id="own", person="ana", text="I would rather paddle."))
+    assert await find_words(room, "swim paddle") == "paddle"
+
+
+async def test_the_context_does_not_name_the_option_of_an_unchecked_draft() -> None:
+    room = Outing(PROPOSAL, PROPOSAL, EXPLANATION)
+    room.cara.strikes = "lido"
+    await room.run()
+    judgements = [RuleJudgement(label=label, status="met") for label in ("lake", "Lido")]
+    rule = ContextRule(source="s", quote="Outdoors.", issues=("place",), judgements=judgements)
+    events = [*(each.event for each in await room.events()), ContextRead(context=ProjectContext(rules=(rule,)))]
+    [shown] = view_openly(make_room_stream(*events)).build_state().config.proposal.project_context.rules
+    assert [each.label for each in shown.judgements] == ["lake"]
+
+
+async def test_an_unsent_position_and_a_note_are_only_for_their_person() -> None:
+    room = Outing(PROPOSAL)
+    room.ana.mode, room.ana.note = "show_me_first", "No ferries."
+    await room.run()
+    own = view_openly(await room.events(), "ana").build_state().own
+    assert (own.position.text, own.is_posted, own.note) == (room.ana.says, False, "No ferries.")
+    assert view_openly(await room.events(), "cara").build_state().own.is_posted
+    assert not await find_words(room, "swim ferries") and "swim" not in await room.record()
+
+
+async def test_guests_read_only_prose_that_was_written_for_them_and_other_members_none() -> None:
+    room, words = Outing(PROPOSAL), "swim drive shade"
+    await room.run()
+    assert await find_words(room, words) == words
+    assert not await find_words(room, words, GUEST) and not await find_words(room, words, Reader("eve"))
+    room.ana.says, room.ben.replies, room.answers = "I paddle.", "", [PROPOSAL | {"reasons": []}]
+    await room.run(Reopened(), GuestsAdmitted())
+    assert await find_words(room, f"{words} paddle", GUEST) == "paddle"
+
+
+@pytest.mark.parametrize("change", [ProfileChanged(person="ana"), NoteCorrected(id="n", person="ana", text="No cars.")])
+async def test_nobody_can_tell_whose_veto_is_new(change: ProfileChanged | NoteCorrected) -> None:
+    seen = []
+    for person in ("ana", "cara"):
+        room = Outing(wait_for_people=True)
+        await room.run()
+        getattr(room, person).rules_out = frozenset({"hill"})
+        await room.run(change.replace(person=person))
+        view = view_openly(await room.events(), "ben")
+        seen.append((view.build_state(), [view.publish_event(each) for _, each in view.list_observable()]))
+    assert seen[0] == seen[1] and seen[0][0].verdict.ruled_out == ("hill",)
+
+
+@pytest.mark.parametrize("struck", ["", "shade"])
+async def test_the_stream_shows_the_debate_but_no_ballot_or_revision(struck: str) -> None:
+    room = Outing(PROPOSAL)
+    room.cara.strikes = struck
+    await room.run()
+    names = [name for name, _ in view_openly(await room.events()).list_observable()]
+    assert names == ["opened", "pass", "message", "message", "message", "text", "verdict"]
