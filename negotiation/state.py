@@ -376,7 +376,7 @@ class RoomHistory:
     def preview_result(self, event: ResultReached, at: datetime) -> "RoomHistory":
         """Return the room as it will be once its current round has this result. It is only for reading."""
         assert self.last is not None
-        episode = self.last.with_event(event).replace(occurred_at=at)
+        episode = self.last.with_event(event).replace(occurred_at=at).narrow(ResultReached)
         questions = {each.id: each for each in event.verdict.questions}
         later = copy(self)
         later.rounds = [*self.rounds[:-1], replace(self.current, verdict_episode=episode, questions=questions)]

@@ -208,6 +208,8 @@ class _CheckedOutput:
         is_unsupported = not is_supported and "?" not in self._request.message
         is_statement = self._request.is_owner and ("statement" in self.tags or is_unsupported)
         kind: AnswerKind = "unknown" if "unknown" in self.tags and not self._cited else "generated"
+        for result in self._request.results:  # The answer is erased with a room that was read, whatever it cites.
+            self._cited |= {each.id: each for each in result.evidence if each.source == "verdict"}
         return Reply(
             kind=kind if self._text else "recorded",
             text=self._text,

@@ -6,10 +6,12 @@ or `twin`, and then further parts after colons.
 
 import logging
 from collections.abc import AsyncIterator
+from contextlib import suppress
 from textwrap import shorten
 from typing import get_args
 
 from actors.twin import Twin
+from memory.journal.listings import Listings
 from memory.notifications.inbox import InboxStore
 from parley.errors import RequestError, VoteError
 from parley.events.room import PositionWritten
@@ -30,7 +32,6 @@ from serving.schemas.messages import PositionIn
 from serving.schemas.rooms import AnswerIn, CloseIn, SubmissionOut, SupersessionIn
 from serving.services.conflicts import REOPEN, ask_about_conflict, ask_to_reopen, check_room
 from serving.services.decisions import confirm_supersession
-from serving.services.listings import list_uploads
 from serving.services.operation import operation
 from serving.services.participants import add_participant, remove_participant
 from serving.services.replacements import set_replacement
@@ -66,7 +67,7 @@ async def list_questions(replica: Replica, access: Access, uid: Uid, room: Uid |
     for each in await load_listed_rooms(journal, list(dict.fromkeys(streams))):
         if not each.is_over(replica.adapters.clock.now()):
             questions += await _ask_in_room(each, uid, replica, access, may_conflict=each.opening.stream in conflicts)
-    questions += [each async for each in _ask_about_uploads(uid, replica, access)]
+    questions += [each async for each in _ask_about_uploads(uid, replica)]
     return questions + await _ask_about_unread(uid, replica)
 
 
@@ -160,13 +161,15 @@ async def _ask_organiser(room: ListedRoom, person: str, replica: Replica) -> Asy
         yield ask("attendance", best.option, text, "accept")
 
 
-async def _ask_about_uploads(person: str, replica: Replica, access: Access) -> AsyncIterator[Question]:
+async def _ask_about_uploads(person: str, replica: Replica) -> AsyncIterator[Question]:
     def ask(kind: QuestionKind, key: str, title: str, text: str, *answers: str) -> Question:
         return Question(id=f"{_TWIN}:{kind}:{key}", person=person, kind=kind, title=title, text=text, answers=answers)
 
     files = {}
-    for upload in reversed(await list_uploads(replica, access, person, _RECENT_UPLOADS)):
-        files |= {file.sha256: file for file in upload.files if file.state == "ingested"}
+    for id in reversed(await Listings(replica.adapters.postgres, _RECENT_UPLOADS, 0).list_uploads(person)):
+        with suppress(RequestError):  # erased since it was listed
+            upload = await replica.adapters.documents.get_upload(id)
+            files |= {file.sha256: file for file in upload.files if file.state == "ingested"}
     unclear = [(x, await describe_authorship(replica, person, x.sha256)) for x in files.values() if x.needs_answer]
     for group in group_speakers(unclear):
         file = group.files[0]

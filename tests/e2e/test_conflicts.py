@@ -59,7 +59,7 @@ def test_a_dinner_poll_sends_one_calendar_mail_for_each_decision(
     mail.wait_for(f"{ben}@example.org", "Decided")
 
     client.upload(ana, {"note.md": "I am busy on 17 June at 3pm."})
-    assert client.http.get(f"/people/{ana}/conflicts").json() == []
+    assert client.http.get(f"/people/{ana}/questions").json() == []
     reply = client.ask(ana, "I'm lactose intolerant btw", session_id="s")
     assert "the group chose “pizza”" in reply["answer"] and reply["links"][-1]["fragment"] == f"#/rooms/{room}"
     client.wait_for_projections()
@@ -99,7 +99,7 @@ def test_an_upload_a_form_and_a_late_seat_each_tell_once(client: ApiClient, mail
 
     form = {"entries": [{"value": {"type": "allergy", "allergen": "peanut"}}]}
     saved = client.http.post(f"/twin/{ben}/profile/entries", json=form).json()
-    assert [(each["room"], each["may_reopen"]) for each in saved["conflicts"]] == [(room, True)]
+    assert [(each["room"], each["answers"]) for each in saved["conflicts"]] == [(room, ["reopen the decision"])]
     tool = {"name": "list_waiting", "arguments": {}}
     assert "Allergic" in client.ask(ben, "What waits?", session_id="s", tool=tool)["answer"]
     client.http.delete(f"/twin/{ben}/memories/{saved['entries'][0]['id']}").raise_for_status()
@@ -131,8 +131,9 @@ def test_a_late_guest_may_reopen_only_with_a_hard_conflict(server: RunningServer
         gus.ask(uid, "I hate stew.")
         assert_problem(gus.http.post(f"/rooms/{room}/reopen"), 403)
 
-        assert "You can reopen it" in gus.ask(uid, "I'm allergic to peanuts.")["answer"]
-        assert_problem(choir["ana"].http.get(f"/people/{uid}/conflicts"), 403)
+        assert "you can reopen" in gus.ask(uid, "I'm allergic to peanuts.")["answer"]
+        assert_problem(choir["ana"].http.get(f"/people/{uid}/questions"), 403)
         assert_problem(choir["ben"].http.post(f"/rooms/{room}/reopen"), 403)
-        gus.http.post(f"/rooms/{room}/reopen").raise_for_status()
+        [asked] = gus.api.list_questions(uid)
+        gus.api.answer_question(uid, question=asked.id, answer="reopen the decision")
         assert choir.read(room)["winner"] != "Peanut stew"

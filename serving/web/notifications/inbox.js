@@ -4,8 +4,8 @@ import { get, poll, post } from "../lib/api.js";
 import { fill, h, navigate } from "../lib/dom.js";
 import { formatTime, joinParts } from "../lib/format.js";
 import { actions, button, tag } from "../lib/widgets.js";
-import { renderAllConflicts } from "../room/conflicts.js";
 import { renderEmailSettings } from "./email.js";
+import { renderQuestion } from "./questions.js";
 
 const PAGE_SIZE = 20;
 const POLL_SECONDS = 10;
@@ -48,6 +48,18 @@ const renderNotification = ({ heading, title, text, link, created_at, read }) =>
     ),
   );
 
+/**
+ * An element that fills itself, since a conflict may need an LLM.
+ * @param {Session} me
+ */
+function renderWaiting(me) {
+  const element = h(".stack.questions", { "aria-live": "polite" });
+  /** @param {Api.Question} question */
+  const render = (question) => renderQuestion(question, () => navigate());
+  get("/people/{uid}/questions", { uid: me.uid }).then((questions) => fill(element, questions.map(render)));
+  return element;
+}
+
 /** @param {ViewContext} context */
 export async function inboxView({ me }) {
   const [inbox, settings] = await Promise.all([
@@ -80,7 +92,7 @@ export async function inboxView({ me }) {
         inbox.unread > 0 &&
         button("Mark all as read", () => markRead(me, { up_to: newest.id }).then(() => navigate())),
     ),
-    renderAllConflicts(me),
+    renderWaiting(me),
     h(
       ".columns",
       newest

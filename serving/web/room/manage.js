@@ -1,11 +1,10 @@
 // What an organiser does with a room: confirm, correct, close, reopen, cancel and delete it.
 
-import { del, patch, post } from "../lib/api.js";
+import { del, patch, post, put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, button, form, openFormDialog, quietButton, section, submitButton, toast } from "../lib/widgets.js";
 import { createIssueEditor } from "../question/issues.js";
 import { deadlineField, expectedField, readDeadline, readExpected } from "../question/terms.js";
-import { renderReopenRequest } from "./conflicts.js";
 import { announceChange, isActive } from "./status.js";
 
 /** @param {Room} state @param {Api.RoomChangeIn} body */
@@ -46,7 +45,7 @@ export function renderControls(state) {
     may_manage && awaitsAcceptance && button("Accept the plan", () => closeRoom(state, {}), { class: "primary" }),
     managesVote && button("Close the vote", () => openCloseDialog(state)),
     may_reopen && button("Reopen the vote", () => openReopenDialog(state)),
-    status === "closed" && state.isParticipant && !may_reopen && renderReopenRequest(state.me, state.room_id),
+    status === "closed" && state.isParticipant && !may_reopen && renderReopenRequest(state),
     may_manage && isActive(state) && !review && button("Change the options", () => openCorrectionDialog(state)),
     managesVote && config.wait_for_people && button("Change when it closes", () => openClosingTermsDialog(state)),
   ];
@@ -170,3 +169,11 @@ export const renderDeletionReceipt = ({ remains }) => [
       ),
     ),
 ];
+
+/** @param {Room} state */
+function renderReopenRequest({ me, room_id }) {
+  return button("Ask the organiser to reopen", async () => {
+    await put("/rooms/{id}/reopen-requests/{uid}", { id: room_id, uid: me.uid });
+    toast("The organiser was asked, without your name or your reason.");
+  });
+}

@@ -1,6 +1,7 @@
 // A room's people: who has a seat, who asks for one, and the invitation link.
 
 import { renderInvitationLink } from "../invitations/share.js";
+import { renderQuestion } from "../notifications/questions.js";
 import { del, get, poll, put } from "../lib/api.js";
 import { h, navigate, redraw } from "../lib/dom.js";
 import { formatNumber } from "../lib/format.js";
@@ -81,28 +82,10 @@ const renderSeatOffer = (state) =>
  * @param {HTMLElement} element @param {Room} state @param {AbortSignal} signal
  */
 export function watchSeatRequests(element, state, signal) {
-  /** @param {Api.SeatRequestOut} request */
-  const renderRequest = ({ person, name }) =>
-    h(
-      "li.spread",
-      { "aria-label": name },
-      personBadge(name),
-      quietButton("Decline", () => takeSeatAway(state, person).then(load)),
-      button("Approve", () => giveSeat(state, person).then(load)),
-    );
   const load = async () => {
-    const requests = await get("/rooms/{id}/seat-requests", { id: state.room_id, signal });
-    redraw(
-      element,
-      requests,
-      () =>
-        requests.length > 0 &&
-        h(
-          ".card.notice.stack",
-          h("h2", "More people want to take part"),
-          h("ul.stack.seats", requests.map(renderRequest)),
-        ),
-    );
+    const asked = await get("/people/{uid}/questions", { uid: state.me.uid, room: state.room_id, signal });
+    const requests = asked.filter(({ kind }) => kind === "seat");
+    redraw(element, requests, () => requests.map((each) => renderQuestion(each, announceChange, state)));
   };
   load();
   poll(load, () => POLL_SECONDS, signal);

@@ -7,8 +7,7 @@ import { actions } from "../lib/widgets.js";
 import { createRoomChoiceOffer } from "../privacy/choice.js";
 import { renderNotices } from "../privacy/notices.js";
 import { renderUsage } from "../settings/rereading.js";
-import { renderCard } from "./card.js";
-import { renderConflict } from "./conflicts.js";
+import { renderQuestion } from "../notifications/questions.js";
 import { createDebate } from "./debate.js";
 import { renderGrid } from "./grid.js";
 import { renderControls, renderDraft, renderEndings } from "./manage.js";
@@ -20,9 +19,8 @@ import { renderOrigin } from "../projects/messages.js";
 import { renderPlan } from "./plan.js";
 import { createOwnPosition } from "./position.js";
 import { renderPrecedents } from "./precedents.js";
-import { renderQuestions } from "./questions.js";
 import { renderRecord } from "./record.js";
-import { isActive, renderStatus } from "./status.js";
+import { announceChange, isActive, renderStatus } from "./status.js";
 
 /** @param {Room} state */
 export function renderBackLink({ isParticipant, is_guest, project }) {
@@ -41,7 +39,7 @@ export function createScreen(first, remove) {
   const choice = createRoomChoiceOffer();
   // The whole ballot asks what the card does.
   ballot.element.addEventListener("toggle", () => (own.card.hidden = ballot.element.open));
-  const [reasons, seatRequests] = [createOwnReasons(), h("div")];
+  const [reasons, seatRequests] = [createOwnReasons(), h(".stack")];
   const debate = createDebate(first);
   const children = [
     debate.shortcut,
@@ -131,20 +129,25 @@ function createPrivateParts(unfoldBallot) {
   const parts = {
     conflicts: h(".stack"),
     card: h("div"),
-    questions: h("div"),
+    questions: h(".stack"),
     notices: h(".stack"),
   };
   /** @type {Room} */
   let current;
-  /** @param {Room} state @param {Api.Question[]} asked @param {Api.Conflict[]} conflicts */
-  const draw = (state, asked, conflicts) => {
-    const others = asked.filter(({ kind }) => !["rating", "opinion"].includes(kind)); // The ballot asks for opinions.
+  /**
+   * The ballot, the position and the organiser's controls stand for the other kinds.
+   * @param {Room} state @param {Api.Question[]} asked
+   */
+  const draw = (state, asked) => {
+    /** @param {Api.Question} question */
+    const render = (question) => renderQuestion(question, announceChange, state);
+    const [others, conflicts] = ["unknown", "conflict"].map((shown) => asked.filter(({ kind }) => kind === shown));
     const card = showsCard(state) && asked.find(({ kind }) => kind === "rating");
     const isBeingRated = parts.card.querySelector(":checked"); // The room accepts an earlier card too.
-    if (!(card && isBeingRated)) redraw(parts.card, card, () => card && renderCard(state, card));
-    redraw(parts.questions, [others, state.status], () => others.length > 0 && renderQuestions(state, others));
-    redraw(parts.conflicts, conflicts, () => conflicts.map((each) => renderConflict(state.me, each, true)));
-    if (conflicts.some(({ against }) => against === "vote")) unfoldBallot();
+    if (!(card && isBeingRated)) redraw(parts.card, card, () => card && render(card));
+    redraw(parts.questions, [others, state.status], () => others.map(render));
+    redraw(parts.conflicts, conflicts, () => conflicts.map(render));
+    if (conflicts.length && state.status === "open") unfoldBallot();
   };
   /** @param {Room} state */
   const update = async (state) => {
@@ -153,12 +156,9 @@ function createPrivateParts(unfoldBallot) {
     redraw(parts.notices, [takesPart, state.history.length], () => takesPart && renderNotices(me, id));
     if (takesPart && state.phase !== "done") return;
     current = state;
-    if (!takesPart) return draw(state, [], []);
-    const [asked, conflicts] = await Promise.all([
-      get("/rooms/{id}/questions/{uid}", { id, uid: me.uid }),
-      get("/people/{uid}/conflicts", { uid: me.uid, room: id }),
-    ]);
-    if (state === current) draw(state, asked, conflicts);
+    if (!takesPart) return draw(state, []);
+    const asked = await get("/people/{uid}/questions", { uid: me.uid, room: id });
+    if (state === current) draw(state, asked);
   };
   return { ...parts, update };
 }

@@ -5,7 +5,6 @@ import { fill, h } from "../lib/dom.js";
 import { actions, bar, button, field, form, input, section, select, submitButton, tag } from "../lib/widgets.js";
 import { formatList, formatNumber, splitItems } from "../lib/format.js";
 import { renderReasoning } from "./evidence.js";
-import { renderQuestion } from "./questions.js";
 import { listProjects, projectField } from "./tools.js";
 
 const RATINGS = [
@@ -115,12 +114,11 @@ function renderRanking(me, { id, summary, needs_rating, recommendations, importi
       .map((check) => check.question)
       .filter(Boolean)
       .join(" ");
-    return (
-      text &&
-      renderQuestion({ text, answers: ["yes", "no"] }, (answer) =>
-        post("/recommendations/{id}/answer", { id, body: { option, answer } }).then(() => refresh(goal)),
-      )
-    );
+    /** @param {"yes" | "no"} answer */
+    const send = (answer) =>
+      post("/recommendations/{id}/answer", { id, body: { option, answer } }).then(() => refresh(goal));
+    const buttons = [button("Yes", () => send("yes")), button("No", () => send("no"))];
+    return text && h(".stack", { role: "group", "aria-label": text }, h("p", text), actions(buttons));
   };
   const ratings = new Map(recommendations.map(({ option }) => [option, select("rating", RATINGS)]));
   const sendRatings = () => {

@@ -4,7 +4,7 @@ import { get, getSchemas, post } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { buildForm, dateTime, nameReference, record } from "../lib/schema-form.js";
 import { field, input, openFormDialog, select, submitButton, toast } from "../lib/widgets.js";
-import { showConflicts } from "../room/conflicts.js";
+import { showConflicts } from "../notifications/questions.js";
 
 /** @import { Control, JsonSchema } from "../lib/schema-form.js" */
 
@@ -75,7 +75,7 @@ export async function editEntry(me, entry, onSaved, sentence) {
     });
     toast("Saved.");
     await onSaved();
-    showConflicts(me, conflicts);
+    showConflicts(conflicts);
   };
   const types = select(
     "",

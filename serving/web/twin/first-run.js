@@ -5,7 +5,7 @@ import { h, navigate } from "../lib/dom.js";
 import { actions, field, form, input, quietButton, select, toast } from "../lib/widgets.js";
 import { capitalise, pluralise, splitItems } from "../lib/format.js";
 import { CURRENCIES, listChoices, WEEKDAYS } from "../lib/schema-form.js";
-import { showConflicts } from "../room/conflicts.js";
+import { showConflicts } from "../notifications/questions.js";
 import { loadValueSchemas } from "./entry-editor.js";
 
 /** The allergens of Annex II to Regulation (EU) 1169/2011; shellfish stands for crustaceans and molluscs. */
@@ -49,7 +49,7 @@ export async function firstRunView({ me, id }) {
     }
     const { conflicts } = await post("/twin/{uid}/profile/entries", { uid: me.uid, body: { entries } });
     toast(`Recorded ${pluralise(entries.length, "limit")}. You can edit them under Profile.`);
-    showConflicts(me, conflicts, () => navigate(next));
+    showConflicts(conflicts, () => navigate(next));
   };
   return h(
     ".first-run",

@@ -3,7 +3,7 @@
 import { Problem, patch, post } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, checkbox, field, input, openFormDialog, select, submitButton, toast } from "../lib/widgets.js";
-import { showConflicts } from "../room/conflicts.js";
+import { showConflicts } from "../notifications/questions.js";
 import { WEEKDAYS } from "../lib/schema-form.js";
 
 const WORK_STATES = [
@@ -53,10 +53,7 @@ export function editHours(me, entries, onSaved) {
     });
     toast("Saved.");
     await onSaved();
-    showConflicts(
-      me,
-      [asleep, atWork].flatMap((saved) => saved?.conflicts ?? []),
-    );
+    showConflicts([asleep, atWork].flatMap((saved) => saved?.conflicts ?? []));
   };
   /** @param {string} label @param {string} name @param {string} value */
   const clock = (label, name, value) =>

@@ -4,7 +4,7 @@ import { del, get, patch } from "../lib/api.js";
 import { h, navigate, redraw } from "../lib/dom.js";
 import { actions, bar, button, confirmErasure, input, quietButton, section, tag, toast } from "../lib/widgets.js";
 import { formatDate, formatNumber, formatPercent, joinParts, pluralise } from "../lib/format.js";
-import { showConflicts } from "../room/conflicts.js";
+import { showConflicts } from "../notifications/questions.js";
 import { editEntry } from "./entry-editor.js";
 import { renderQuote } from "./evidence.js";
 import { editHours } from "./hours.js";
@@ -171,7 +171,7 @@ function renderEntry(me, entry, reload) {
       });
       await reload();
       toast(`“${entry.description}” ${CHANGES[change][1]}.`);
-      showConflicts(me, conflicts);
+      showConflicts(conflicts);
     });
   const erase = () =>
     confirmErasure(

@@ -18,8 +18,11 @@ const shorten = (quote) => (quote.length > MAX_QUOTE_CHARS ? `${quote.slice(0, M
 /** @param {Session} me @param {Api.UnreadSentence[]} sentences @param {Action} reload */
 export function renderUnread(me, sentences, reload) {
   /** @param {Api.UnreadSentence[]} settled */
-  const dismiss = (settled) =>
-    post("/twin/{uid}/unread/dismiss", { uid: me.uid, body: { ids: settled.map(({ id }) => id) } }).then(reload);
+  const dismiss = async (settled) => {
+    for (const { id } of settled)
+      await post("/people/{uid}/answers", { uid: me.uid, body: { question: `twin:unread:${id}`, answer: "dismiss" } });
+    return reload();
+  };
   /** @param {Api.UnreadSentence} sentence */
   const renderRow = (sentence) =>
     h(

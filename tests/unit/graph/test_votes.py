@@ -1,4 +1,4 @@
-"""A room's ballots and verdicts in its project's graph."""
+"""A room's ballots and results in its project's graph."""
 
 from collections.abc import Sequence
 
@@ -6,7 +6,7 @@ from graph import ontology
 from graph.projection import build_project_facts, build_proposal_nodes
 from negotiation.outcomes.winner import build_blank_certificate
 from parley.ballots import CountedBallot, Rating, Veto
-from parley.events.room import BallotCounted, BallotsUnsealed, PoolBuilt, ResultReached, RoomOpened, RoundStarted
+from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened, RoundStarted
 from parley.journal import Episode, select
 from parley.options import Candidate, Choice, Option
 from parley.records import Fact
@@ -14,7 +14,7 @@ from parley.results import Result
 from parley.rooms.pool import Pool
 from tests.fakes.room_people import issue, make_config, make_room_stream
 
-CONFIG = make_config(["ana", "ben"], {"project": "trip", "question": "Where?", "issues": [issue("where", "a", "b")]})
+CONFIG = make_config(["ana", "ben"], {"project": "trip", "question": "Where?", "issues": [issue("where", "sea", "b")]})
 OPENING = RoomOpened(config=CONFIG.replace(proposal=CONFIG.proposal.replace(id="p1")))
 SEA = Option(id="o1", choices=(Choice(issue="where", candidates=(Candidate(id="sea", label="The sea"),)),))
 
@@ -28,26 +28,24 @@ ROOM = make_room_stream(
     OPENING,
     PoolBuilt(pool=Pool(options=(SEA,))),
     cast(o1=4, o2=1.5),
-    BallotsUnsealed(),
     RoundStarted(number=2, input_version=4),
     cast(o1=1, o2=3),
-    BallotsUnsealed(),
 )
 FIRST, SECOND = select(ROOM, BallotCounted)
 
 
-def list_votes(room: Sequence[Episode], since: int = 0) -> list[Fact]:
-    return [
-        each for each in build_project_facts("trip", room, {"ana": "Ana"}, since) if each.relation in ("VOTED", "ON")
-    ]
+def list_votes(room: Sequence[Episode]) -> list[Fact]:
+    return [each for each in build_project_facts("trip", room, {"ana": "Ana"}) if each.relation in ("VOTED", "ON")]
 
 
-def test_sealed_ballot_is_omitted_until_unsealed() -> None:
-    assert [len(list_votes(ROOM[:length])) for length in (3, 4, 6, 7)] == [0, 2, 2, 4]
+def test_an_option_that_was_added_in_the_room_is_not_named() -> None:
+    added = SEA.replace(choices=[Choice(issue="where", candidates=(Candidate(id="hut", label="Ana's hut"),))])
+    facts = list_votes(make_room_stream(OPENING, PoolBuilt(pool=Pool(options=(added,))), cast(o1=4)))
+    assert facts and "hut" not in str(facts)
 
 
 def test_a_ballot_becomes_a_vote_on_its_proposal() -> None:
-    voted, on = list_votes(ROOM[:4])
+    voted, on = list_votes(ROOM[:3])
     for fact in (voted, on):
         ontology.validate_relation(fact.source, fact.relation, fact.target)
         assert (fact.group, fact.evidence_id, fact.valid_at) == ("project-trip", str(FIRST.id), FIRST.occurred_at)
@@ -65,20 +63,20 @@ def test_a_later_ballot_has_its_own_node_in_the_same_slot() -> None:
     assert first.valid_at < second.valid_at and first.target.key != second.target.key
 
 
-def test_a_ballot_is_shared_once_when_it_is_opened() -> None:
-    shared = [{fact.evidence_id for fact in list_votes(ROOM, since)} for since in (4, 5)]
-    assert shared == [{str(FIRST.id), str(SECOND.id)}, {str(SECOND.id)}]
+def test_a_ballot_that_no_longer_counts_only_ends_the_last_vote() -> None:
+    first, _, ended, _ = list_votes(make_room_stream(OPENING, cast(o1=4), cast()))
+    assert (ended.slot, ended.invalid_at) == (first.slot, ended.valid_at)
 
 
 def test_a_twin_that_accepts_nothing_votes_for_none() -> None:
-    refused = cast(Veto(kind="dealbreaker", evidence_id="e", reason="no sea"), o1=0)
-    voted, _ = list_votes(make_room_stream(OPENING, refused, BallotsUnsealed()))
+    refused = cast(Veto(kind="dealbreaker", evidence_id="e"), o1=0)
+    voted, _ = list_votes(make_room_stream(OPENING, refused))
     assert voted.target.attributes["choice"] == ""
     assert "none of the options" in voted.text
 
 
 def test_opening_and_verdict_set_proposal_status() -> None:
-    verdict = Result(outcome="decided", winner=SEA, explanation="", certificate=build_blank_certificate(CONFIG, (), 1))
+    verdict = Result(outcome="decided", winner=SEA, certificate=build_blank_certificate(CONFIG, (), 1))
     closing = ResultReached(verdict=verdict, closed_by="twins")
     before, after = build_proposal_nodes(make_room_stream(OPENING, closing))
     assert (before.key, before.name, before.attributes["status"]) == ("p1", "Where?", "open")

@@ -1,0 +1,108 @@
+// Whatever waits for the reader's answer, in the inbox, in a room or in a dialog.
+
+import { Problem, path, post } from "../lib/api.js";
+import { h, navigate } from "../lib/dom.js";
+import { capitalise } from "../lib/format.js";
+import { actions, button, form, input, openDialog, quietButton, toast } from "../lib/widgets.js";
+import { ANSWERS, describeOption, findSubject, isLong, renderMarks } from "../room/marks.js";
+import { withLocalTimes } from "../room/times.js";
+
+/** @typedef {(answer: Omit<Api.AnswerIn, "question">) => Promise<unknown>} Send */
+
+/** @type {{ value: Api.BallotRow["answer"] | "cannot", label: string, tone: string }[]} */
+const RATINGS = [...ANSWERS, { value: "cannot", label: "Cannot", tone: "bad veto" }];
+
+/** @param {Api.Question} question */
+function writeHeading({ kind, answers }) {
+  if (kind === "conflict") return answers.length ? "A decision may not work for you" : "Check your vote";
+  return kind === "rating" ? "What works for you?" : "Question for you";
+}
+
+/**
+ * One question. Inside its `room` it has the options' details, and elsewhere a link to what it is about.
+ * @param {Api.Question} question @param {Action} onAnswered @param {Room} [room]
+ */
+export function renderQuestion(question, onAnswered, room) {
+  const { id, person, kind, title } = question;
+  /** @type {Send} */
+  const send = async (answer) => {
+    await post("/people/{uid}/answers", { uid: person, body: { question: id, ...answer } });
+    element.remove();
+    toast(answer.ratings ? "Your ratings are in." : "Answer submitted.");
+    return onAnswered();
+  };
+  const href = question.room ? path`#/rooms/${question.room}` : kind === "unread" ? "#/profile" : "#/sources";
+  const element = h(
+    ".card.stack.question",
+    { class: kind === "rating" ? "rating-card" : "notice", role: "group", "aria-label": writeHeading(question) },
+    h("h2", writeHeading(question)),
+    !room && h("a", { href }, title),
+    kind === "rating" ? renderRatings(question, send, room) : renderAnswers(question, send, room),
+    kind === "conflict" && h("small", "Only you see this. Nobody is told your name or your reason."),
+    kind === "unknown" &&
+      room?.status === "closed" &&
+      h("small", "Your answer reopens the vote, and may change the result."),
+  );
+  return element;
+}
+
+/** @param {Room | undefined} room @param {{ issue?: string, candidate?: string }} about */
+function findOption(room, { issue, candidate }) {
+  const listed = room?.issues.find(({ name }) => name === issue);
+  return findSubject(listed, candidate);
+}
+
+/** @param {Api.Question} question @param {Send} send @param {Room} [room] */
+function renderAnswers(question, send, room) {
+  const option = findOption(room, question);
+  const text = option ? withLocalTimes(question.text, [option], room) : question.text;
+  const field = h(".spread", input("words", { required: true, "aria-label": text }), h("button", "Answer"));
+  return [
+    text.split("\n").map((line) => h("p", line)),
+    option?.text && h("p", `It reads: “${option.text}”`),
+    question.answers.length
+      ? actions(question.answers.map((answer) => button(capitalise(answer), () => send({ answer }))))
+      : question.kind === "opinion" && form((data) => send({ answer: data.get("words") }), field),
+  ];
+}
+
+/** @param {Api.Question} card @param {Send} send @param {Room} [room] */
+function renderRatings(card, send, room) {
+  /** @param {Fields} data */
+  const rate = (data) => {
+    const given = [...data].map(([label, chosen]) => [label, RATINGS.find(({ value }) => value === chosen).value]);
+    if (!given.length) throw new Problem({ detail: "Rate at least one option, or skip." });
+    return send({ ratings: Object.fromEntries(given) });
+  };
+  /** @param {Api.QuestionPart} part */
+  const renderRow = (part) => {
+    const option = { ...findOption(room, part), label: part.label };
+    return h(
+      ".mark-row",
+      { class: isLong(option) && "long", role: "radiogroup", "aria-label": part.label },
+      h("div", describeOption(option, room?.config.proposal.timezone)),
+      renderMarks(part.label, undefined, option.given_up ? ANSWERS : RATINGS),
+    );
+  };
+  const skip = quietButton("Skip", () => send({ answer: card.answers[0] }));
+  return form(
+    rate,
+    h(".mark-section", card.parts.map(renderRow)),
+    h("small", card.text.split("\n").at(-1)), // The rows replace the line that lists them.
+    actions(h("button.primary", "Send my ratings"), skip),
+  );
+}
+
+/**
+ * Show the conflicts that a change of the profile has caused, if any. `onClose` runs when there is nothing more to read.
+ * @param {Api.Question[]} conflicts @param {Action} onClose
+ */
+export function showConflicts(conflicts, onClose = () => {}) {
+  if (!conflicts.length) return onClose();
+  const cards = conflicts.map((each) => renderQuestion(each, () => navigate(path`#/rooms/${each.room}`)));
+  const dialog = openDialog(
+    "Saved, but there is a conflict",
+    h(".stack", cards, actions(button("Not now", () => dialog.close()))),
+  );
+  dialog.addEventListener("close", onClose);
+}
