@@ -185,7 +185,7 @@ class _Room:
                 reply = {"ratings": dict(zip(labels, given, strict=True))}
             case _:
                 reply = {"answer": "no" if None in ratings else "yes"}
-        path = f"{self._path}/answers/{self._uids[card.person]}"
+        path = f"/people/{self._uids[card.person]}/answers"
         response = self._server.api.http.post(path, json={"question": asked["id"], **reply})
         if response.status_code not in (HTTPStatus.NOT_FOUND, HTTPStatus.CONFLICT):  # overtaken by another answer
             response.raise_for_status()

@@ -84,11 +84,11 @@ def test_a_card_is_answered_in_parts_and_teaches_the_twin_all_of_them(client: Ap
     olga, _ = people = client.create_group("chat-card", {"olga": {}, "pim": {}})
     room = client.decide("chat-card", "Dinner: pizza, ramen or sushi?", people)["room_id"]
     [card] = client.api.list_room_questions(room, olga)
-    client.api.answer_room(room, olga, question=card.id, ratings={"ramen": "if_need_be"})
+    client.api.answer_question(olga, question=card.id, ratings={"ramen": "if_need_be"})
     assert client.api.wait_for_room(room).headline == "Best guess: ramen."
 
     [card] = client.api.list_room_questions(room, olga)
-    first, retry = (client.api.answer_room(room, olga, question=card.id, answer="no, yes") for _ in range(2))
+    first, retry = (client.api.answer_question(olga, question=card.id, answer="no, yes") for _ in range(2))
     assert first == retry and client.api.wait_for_room(room).winner == "sushi"
     client.wait_for_projections()
     again = client.decide("chat-card", "Dinner: pizza, ramen or sushi?", people)["room_id"]

@@ -75,7 +75,7 @@ def test_a_dinner_poll_sends_one_calendar_mail_for_each_decision(
     while state["verdict"]["provisional"]:
         [question] = client.http.get(f"/rooms/{room}/questions/{ana}").json()
         answer = {"question": question["id"], "answer": "no" if "pizza" in question["text"] else "yes"}
-        client.http.post(f"/rooms/{room}/answers/{ana}", json=answer).raise_for_status()
+        client.http.post(f"/people/{ana}/answers", json=answer).raise_for_status()
         state = wait_for_count(client, room)
     wait_for(lambda: len(list_invitations()) > 1, "the new decision is mailed")
     assert list_invitations() == [("CONFIRMED", "pizza"), ("CONFIRMED", "sushi")]

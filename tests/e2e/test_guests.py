@@ -176,7 +176,7 @@ def test_of_many_who_come_at_once_only_the_expected_get_a_seat(choir: Choir) -> 
     assert choir.uid(approved) in choir[approved].room(room)["voted"]
     assert choir.read(room)["status"] == "open", "the extra seat does not replace Ana's answer"
     assert_problem(choir.join(declined, link), 409)
-    assert len(ana.get(f"/rooms/{room}/seat-requests").json()) == 1
+    assert [each.kind for each in choir["ana"].api.list_questions(choir.uid("ana"), room=room)].count("seat") == 1
 
     ana.delete(f"{choir.path}/links/{link['id']}?remove_people=true").raise_for_status()
     assert choir.read(room)["participants"] == [choir.uid("ana")]

@@ -173,9 +173,7 @@ def test_an_answer_makes_a_verdict_firm_and_holds_until_a_constraint_is_added(cl
     assert first["verdict"]["open_questions"] == ["Is it possible for Ana?"]
     [question] = client.http.get(f"/rooms/{room}/questions/{ana}").json()
     assert "peanut" in question["text"] and "peanut" not in str([first, *client.events(room)])
-    client.http.post(
-        f"/rooms/{room}/answers/{ana}", json={"question": question["id"], "answer": "yes"}
-    ).raise_for_status()
+    client.http.post(f"/people/{ana}/answers", json={"question": question["id"], "answer": "yes"}).raise_for_status()
     assert not any(wait_for_recount(client, each["room_id"])["verdict"]["provisional"] for each in (first, parallel))
     [advice] = recommend(client, ana, "Zorblat")["recommendations"]
     assert (advice["status"], advice["score"]) == ("met", 2.5)
@@ -199,7 +197,7 @@ def enter_values(client: ApiClient, person: str, *values: dict[str, Any]) -> Non
 def approve(client: ApiClient, room: str, person: str, words: str) -> None:
     [question] = [each for each in client.http.get(f"/rooms/{room}/questions/{person}").json() if words in each["text"]]
     answer = {"question": question["id"], "answer": "yes"}
-    client.http.post(f"/rooms/{room}/answers/{person}", json=answer).raise_for_status()
+    client.http.post(f"/people/{person}/answers", json=answer).raise_for_status()
 
 
 def test_secret_twins_share_a_closure_and_arrange_a_lift(client: ApiClient) -> None:
