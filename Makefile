@@ -30,7 +30,7 @@ extras: ## Add every optional feature: connectors, OCR, voice notes, S3 and stud
 
 dev: .venv/.dev ## Add the extras and the development tools
 
-demo: .venv/.ready ## Watch a team and its twins design a dating profile
+demo: .venv/.ready ## Watch twins plan a barbecue or, with an LLM, design a dating profile
 	@$(PARLEY) demo
 
 test: .venv/.dev ## Test every feature, with a real Ray server and a real browser

@@ -4,7 +4,6 @@ import random
 import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from functools import partial
 from itertools import count
 from typing import NamedTuple
 
@@ -13,7 +12,6 @@ import httpx
 from evals.prose import ProseGenerator
 from parley.client import Client, ClientError, Problem
 from parley.client.models import ChatOut, IssueRequest
-from scenarios.consent import opt_in
 
 PEOPLE = ("ada", "bo", "cy", "di")
 PROJECT = "chaos"
@@ -92,7 +90,6 @@ class ChaosWorkload:
         api.put_project(PROJECT, title="Chaos", members=PEOPLE)
         for uid, dish in zip(PEOPLE, self._dishes, strict=True):
             self.chat(uid, f"I love {dish}.")
-            retry_request(partial(opt_in, api, uid, PROJECT))  # so that kills also hit debates
 
     def _check_response(self, response: httpx.Response) -> None:
         proper = (

@@ -111,8 +111,7 @@ def classify_verdict(verdict: Mapping[str, Any], option: str) -> str:
     """
     if verdict["winner"] and verdict["winner"]["choices"][0]["candidates"][0]["label"] == option:
         return "provisional" if verdict["provisional"] else "firm"
-    vetoed = [*(veto["label"] for veto in verdict["certificate"]["vetoes"]), *verdict["ruled_out"]]
-    return "vetoed" if option in vetoed else "outvoted"
+    return "vetoed" if option in verdict["ruled_out"] else "outvoted"
 
 
 def _summarise(results: Sequence[Mapping[str, Any]]) -> Figures:

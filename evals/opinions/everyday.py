@@ -149,7 +149,7 @@ class _Room:
     def _fetch_cards(self) -> list[tuple[Card, Json]]:
         cards = []
         for person, uid in self._uids.items():
-            questions = self._server.call("GET", f"{self._path}/questions/{uid}")
+            questions = self._server.call("GET", f"/people/{uid}/questions", params={"room": self._state["room_id"]})
             cards += [(self._read_card(person, asked), asked) for asked in questions]
         return cards
 

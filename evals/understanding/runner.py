@@ -133,9 +133,10 @@ class _WorldRun:
         ]
 
     def check_rooms(self) -> list[CheckResult]:
-        """Everybody opts in first: a twin proposes only what it may name."""
-        for person in self._world.people:
-            opt_in(self._server.api, person.id, "world")
+        """Without an LLM to judge audiences, everybody releases their statements first."""
+        if self._server.api.get_server().model is None:
+            for person in self._world.people:
+                opt_in(self._server.api, person.id, "world")
         return self._run_checks(self._check_room, self._world.rooms)
 
     def _run_checks[T](self, judge: Callable[[T], Iterator[CheckResult]], cases: Sequence[T]) -> list[CheckResult]:

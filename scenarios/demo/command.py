@@ -24,7 +24,7 @@ from scenarios.demo.runner import run_story
 from scenarios.demo.story import Story
 
 _KEEP_OPEN_S = 600
-_LLM_WAIT_S = 1_800  # The server has its own, shorter limits, after which it does a job offline.
+_LLM_WAIT_S = 3_900  # longer than a room waits for the LLM
 
 
 def run_demo(story: Story, out: Path, console: Console, *, own_stores: bool, offline: bool, interactive: bool) -> int:
@@ -40,7 +40,7 @@ def run_demo(story: Story, out: Path, console: Console, *, own_stores: bool, off
         The exit code: 0 if all of the story's expectations were met.
 
     Raises:
-        ValueError: Both `own_stores` and `offline` are set.
+        ValueError: Both `own_stores` and `offline` are set, or the story needs an LLM and has none.
     """
     if own_stores and offline:
         raise ValueError("--own-stores uses all of your settings, including the LLM. Leave out one of the two options.")
@@ -51,6 +51,8 @@ def run_demo(story: Story, out: Path, console: Console, *, own_stores: bool, off
     if settings.has_model and not offline:
         environment |= export_llm_variables(settings) | {"PARLEY_ROOM__ANSWER_S": str(settings.room.answer_s)}
         timeouts = Timeouts(request_s=_LLM_WAIT_S, wait_s=_LLM_WAIT_S)
+    elif story.needs_llm:
+        raise ValueError(f"Only an LLM can read the files of {story.name}. Set a key, or run: parley demo barbecue")
     with _run_server(story, console, environment) as url:
         code = run_story(story, url, out, console, timeouts)
         console.print(f"Done in {time.monotonic() - started:.0f} s.")

@@ -4,18 +4,18 @@ The bundled stories are in `scenarios/catalogue/<name>/scenario.yaml`.
 """
 
 from pathlib import Path
-from typing import Any, Literal, Self
+from typing import Any, Self
 
 import yaml
 from pydantic import AwareDatetime, Field, ValidationError, model_validator
 
 from parley.client.models import EntryIn
-from parley.disclosure import SpeakingMode
 from parley.identity import PersonId, ProjectId
 from parley.outcomes import Outcome
 from parley.questions.request import IssueRequest
 from parley.records import Value
 from parley.results import Rule
+from parley.rooms.debate import SpeakingMode
 
 CATALOGUE = Path(__file__).parent.parent / "catalogue"
 
@@ -28,12 +28,7 @@ class StoryPerson(Value):
         entries: What they enter in the profile form.
         ask: A question for their twin, asked before the room opens.
         names: Words that the answer must contain.
-        mode: What they choose on joining the project. None leaves it open, which is like `show_me_first`.
-        releases: What they tick with `speak_for_me`. `unknown` is the one step that offline mode offers. `all` is every
-            entry that is not private, even an allergy.
-        sends_draft: They send the position that their twin drafts, unchanged.
-        comment: What they write in the room, once the drafts are sent.
-        ratings: What they answer, by an option's label, if a card asks them.
+        mode: What they choose on joining the project.
     """
 
     id: PersonId
@@ -44,11 +39,7 @@ class StoryPerson(Value):
     entries: tuple[EntryIn, ...] = ()
     ask: str = ""
     names: tuple[str, ...] = ()
-    mode: SpeakingMode | None = None
-    releases: Literal["nothing", "unknown", "all"] = "unknown"
-    sends_draft: bool = False
-    comment: str = ""
-    ratings: dict[str, Literal["yes", "if_need_be", "no"]] = Field(default_factory=dict)
+    mode: SpeakingMode = "speak_for_me"
 
 
 class StoryProject(Value):
@@ -64,22 +55,19 @@ class RoomPlan(Value):
     """The room request. If it has no issues, they are parsed from the question."""
 
     question: str
-    participants: tuple[PersonId, ...] = Field(min_length=1)
     issues: tuple[IssueRequest, ...] = ()
     rule: Rule | None = None
     seed: int | None = None
     deadline_s: float | None = None
-    wait_for_people: bool = False
 
 
 class Expectation(Value):
-    """The result that a story must reach. An LLM words its own options, so only `private` and `failed` bind it.
+    """The result that a story must reach. An LLM words its own options, so only `private` binds it.
 
     Attributes:
         chosen: Words that the winner's label must contain.
         never_chosen: Words that it must not contain.
         assigned: Words of a task's name, and the person who must get that task.
-        differs_from_poll: The question is also put to a plain poll, which must give another result.
         private: Words from people's files that neither the room nor its record may contain.
     """
 
@@ -87,18 +75,17 @@ class Expectation(Value):
     chosen: tuple[str, ...] = ()
     assigned: dict[str, PersonId] = Field(default_factory=dict)
     never_chosen: tuple[str, ...] = ()
-    differs_from_poll: bool = False
     private: tuple[str, ...] = ()
-    failed: tuple[str, ...] = ()  # names of files that are expected to fail
 
 
 class Story(Value):
-    """A complete demo scenario. `now` sets the server's clock (PARLEY_NOW)."""
+    """A complete demo scenario. `now` sets the server's clock, and `needs_llm` marks files in natural prose."""
 
     name: str
     folder: Path
     title: str
     summary: str = ""
+    needs_llm: bool = False
     now: AwareDatetime
     timezone: str = "UTC"
     project: StoryProject
@@ -108,11 +95,8 @@ class Story(Value):
 
     @model_validator(mode="after")
     def _check_references(self) -> Self:
-        known = {person.id for person in self.people}
-        if len(known) < len(self.people):
+        if len(set(self.members)) < len(self.people):
             raise ValueError("two people have the same id")
-        if unknown := sorted(set(self.room.participants) - known):
-            raise ValueError(f"the room's participant {unknown[0]} is not among the people")
         for person in self.people:
             for name in person.files:
                 self.resolve_file(name)
@@ -131,9 +115,10 @@ class Story(Value):
             raise ValueError(f"the file {name} is missing")
         return path
 
-    def get_name(self, person: str) -> str:
-        """Return a person's display name, or the ID itself if it is unknown."""
-        return next((each.name for each in self.people if each.id == person), person)
+    @property
+    def members(self) -> list[str]:
+        """The people's IDs. All of them take part in the room."""
+        return [person.id for person in self.people]
 
 
 def list_stories() -> list[str]:

@@ -21,8 +21,11 @@ _MIN_RECALL = 0.9
 @command()
 def demo(
     story: Annotated[
-        str, Argument(help="dating-profile, day-out, barbecue, task-split, vacation, or a folder.")
-    ] = "dating-profile",
+        str | None,
+        Argument(
+            help="barbecue (the default), dating-profile (with an LLM), day-out, task-split, vacation, or a folder."
+        ),
+    ] = None,
     out: Annotated[Path | None, Option(help="Folder for the decision record. Default: out/STORY.")] = None,
     own_stores: Annotated[bool, Option("--own-stores", help="Use the stores in your settings.")] = False,
     offline: Annotated[bool, Option("--offline", help="Use no LLM, even if one is configured.")] = False,
@@ -32,8 +35,8 @@ def demo(
     from scenarios.demo.command import run_demo
     from scenarios.demo.story import load_story
 
-    read_settings()  # the demo's data goes into the state folder, which may be refused
-    loaded = load_story(story)
+    has_llm = read_settings().has_model and not offline
+    loaded = load_story(story or ("dating-profile" if has_llm else "barbecue"))
     folder = out or Path("out", loaded.name).resolve()
     interactive = sys.stdin.isatty() and sys.stdout.isatty() and not as_json
     code = run_demo(

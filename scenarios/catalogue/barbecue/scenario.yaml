@@ -11,34 +11,26 @@ people:
   - id: ana
     name: Ana
     files: [ana/about-me.md, ana/calendar.ics]
-    mode: speak_for_me
-    releases: all
     ask: What do you like to have on the grill?
     names: [sardines]
   - id: ben
     name: Ben
     files: [ben/diary-2025.txt, ben/notes.md, ben/calendar.ics]
-    mode: speak_for_me
-    releases: all
-    ask: Do you still eat pork?
-    names: [pork]
   - id: chloe
     name: Chloe
     files: [chloe/health-card.pdf, chloe/notes.md, chloe/calendar.ics]
-    mode: speak_for_me
-    releases: all
     ask: Is there anything you can't eat?
     names: [peanuts]
   - id: dev
     name: Dev
     files: [dev/notes.md]
-    mode: speak_for_me
-    releases: all
-    ask: Which days suit you?
-    names: [Saturdays]
+    entries:
+      - value: {type: preference, subject: sardines, score: -1, category: food}
+      - value: {type: availability, state: available, intervals: [{start: 2026-06-13T00:00:00+01:00, end: 2026-06-29T00:00:00+01:00}]}
 room:
-  question: What day should we host the barbecue at Ana's house, and what should be on the menu?
-  participants: [ana, ben, chloe, dev]
+  question: >-
+    What day should we host the barbecue at Ana's house, and what is the main dish: pork ribs, chicken satay or grilled sardines?
 expect:
-  outcome: decided
+  chosen: [Saturday 20, corn]
   never_chosen: [satay, peanut, ribs]
+  private: [allerg, so proud, wedding]

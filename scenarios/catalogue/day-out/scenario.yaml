@@ -9,8 +9,6 @@ people:
   - id: maya
     name: Maya
     files: [maya/notes.md, maya/calendar.ics]
-    mode: speak_for_me
-    releases: all
     ask: What do you like?
     names: [planetarium]
   - id: omar
@@ -18,8 +16,6 @@ people:
     files: [omar/notes.md]
     entries:
       - value: {type: knowledge, subject: the Planetarium, text: closed for repairs until August, available: false}
-    mode: speak_for_me
-    releases: all
     ask: Do you like Lake Azul?
     names: [Lake]
   - id: rina
@@ -27,8 +23,6 @@ people:
     files: [rina/notes.md]
     entries:
       - value: {type: conditional, subject: Lake Azul, condition: somebody drives me, needs: lift}
-    mode: speak_for_me
-    releases: all
     ask: Do you like the Planetarium?
     names: [planetarium]
   - id: theo
@@ -36,13 +30,9 @@ people:
     files: [theo/notes.md]
     entries:
       - value: {type: offer, kind: lift, text: give a lift, delegated: true}
-    mode: speak_for_me
-    releases: all
     ask: Which days suit you?
     names: [Saturdays]
 room:
   question: "Where shall we go: the Planetarium, Lake Azul or Bowling? Saturday or Sunday?"
-  participants: [maya, omar, rina, theo]
 expect:
   chosen: [Lake, Saturday]
-  differs_from_poll: true

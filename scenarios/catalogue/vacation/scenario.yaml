@@ -11,25 +11,18 @@ people:
   - id: emil
     name: Emil
     files: [emil/notes.md, emil/calendar.ics]
-    mode: speak_for_me
-    releases: all
     ask: What kind of holiday do you like?
   - id: farah
     name: Farah
     files: [farah/notes.txt, farah/calendar.ics]
-    mode: speak_for_me
-    releases: all
     ask: What is out of the question for you?
     names: [hiking]
   - id: goran
     name: Goran
     files: [goran/notes.md]
-    mode: speak_for_me
-    releases: all
     ask: What do you want to do on a holiday?
 room:
   question: Where do we spend our week together, and which week is it?
-  participants: [emil, farah, goran]
   issues:
     - name: Where
       options:

@@ -141,7 +141,9 @@ def admit_and_remove_planner(deployment: Deployment, tab: Tab) -> None:
 
 
 def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
-    tab.type("What shall we decide?", STORY.room.question)
+    tab.type(
+        "What shall we decide?", "What day should we host the barbecue at Ana's house, and what should be on the menu?"
+    )
     expect(tab.page.get_by_text("Invited:")).to_have_count(0)
     tab.press("Continue")
     tab.type("How many are you?", "")
