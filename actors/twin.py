@@ -14,8 +14,7 @@ from typing import Self
 from parley.debate import Speech, Turn
 from parley.drafts import DraftTopic, PositionDraft
 
-from actors.briefing.inquiries import TwinAnswer, answer_inquiry
-from actors.briefing.members import MemberBrief, write_brief
+from actors.brief import MemberBrief, TwinAnswer, answer_inquiry, write_brief
 from actors.chat.conversation import TwinChat, build_answer_draft
 from actors.chat.retraction import load_restored
 from actors.chat.retrieval import Retrieval
@@ -37,16 +36,16 @@ from actors.profile.memories import (
 )
 from actors.profile.overview import DisclosureOverview, build_overview
 from actors.profile.recording import Recorder
-from actors.reconciliation import repair_projections, write_projections
-from actors.review.reviewer import Reviewer
-from actors.values.corrections import plan_value_edit
-from actors.values.llm import WRITE_VALUES
-from actors.values.writer import AccountWriter
 from actors.rating.ballot import Voter
 from actors.rating.conflicts import ConflictChecker
 from actors.rating.evaluation import Evaluator
 from actors.rating.recommendation import Adviser, PrivateAdviser
 from actors.rating.views import Views
+from actors.reconciliation import repair_projections, write_projections
+from actors.review.reviewer import Reviewer
+from actors.values.corrections import plan_value_edit
+from actors.values.llm import WRITE_VALUES
+from actors.values.writer import AccountWriter
 from parley.answers import Answer
 from parley.ballots import Ballot, CountedBallot, SealedCandidates
 from parley.conflicts import ConflictCause, ConflictQuery

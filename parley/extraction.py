@@ -34,6 +34,7 @@ class SourceText(Value):
 
     Attributes:
         text: The text. Quotes must come from here.
+        kind: What it is and whom it addresses, such as "a group chat". An LLM judges audiences by that.
         part: The characters [start, end) to read, if not all. The rest of `text` is then only context.
         written_at: The time that relative dates count from, unless it is only that of the upload.
         dated_by: Where `written_at` comes from.
@@ -49,6 +50,7 @@ class SourceText(Value):
     """
 
     text: str
+    kind: str = ""
     part: tuple[int, int] | None = None
     written_at: AwareDatetime
     dated_by: DatedBy = "message"

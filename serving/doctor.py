@@ -211,12 +211,11 @@ def _list_tests(settings: Settings) -> dict[str, AbilityTest]:
 
     from actors.chat.job import ANSWER
     from actors.matching.job import MATCH
-    from actors.review.llm import SCREEN
     from ingestion.extraction.job import EXTRACT
     from negotiation.parsing.job import PARSE
 
     context = partial(check_context, tokens=settings.model.evidence_tokens + _CHAT_PROMPT_TOKENS)
-    jobs = (EXTRACT, MATCH, PARSE, ANSWER, DEBATE, SCREEN)
+    jobs = (EXTRACT, MATCH, PARSE, ANSWER, DEBATE)
     return {"context length": context, **{job.name: job.test for job in jobs if job.test}}
 
 

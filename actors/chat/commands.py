@@ -19,6 +19,7 @@ from actors.chat.confirmation import (
     describe_entries,
     describe_failure,
     describe_unused,
+    describe_wordings,
 )
 from actors.chat.interface import AnswerRequest, CommandTarget, Selection
 from actors.chat.retraction import build_forgetting_drafts, list_exchange_ids, preview_drafts
@@ -55,18 +56,18 @@ _UNAVAILABLE = Answer(
 )
 _TOO_LATE = "There is nothing to undo: what I forget can be brought back only with your very next message."
 _WITHHELD = "I will not use that message in decisions. Other people never see what you write in this chat."
-_NAMING = "Each project's privacy page sets what I may tell the others."
+_NAMING = "Your profile shows who may hear each entry."
 _NOT_FOUND = {
     "forget": "I found nothing to forget.",
     "keep_private": "I found no entry to make private. Nobody else sees this chat.",
     "do_not_use": "I found no such entry, so nothing has changed.",
-    "share": f"I found no such private entry. {_NAMING}",
+    "share": f"I found no such entry that the group may not hear yet. {_NAMING}",
 }
 _WHICH = {
     "forget": "I have forgotten nothing yet. Pick what to forget, by its number:",
     "keep_private": "I can't tell which entry you mean, so it is not private yet. Pick it by its number:",
     "do_not_use": "Nothing has changed yet. Pick what to stop using in decisions, by its number:",
-    "share": "Nothing has changed yet. Pick what need no longer be private, by its number:",
+    "share": "Nothing has changed yet. Pick what the group may hear, by its number:",
 }
 _MAX_LISTED, _MAX_PICKABLE, _MAX_LINE_CHARS = 4, 8, 160
 _MAX_SIMILAR, _MAX_COMPARED = 20, 150
@@ -170,8 +171,8 @@ class CommandRunner:
             case "keep_private":
                 return self._keep_private(targets)
             case "share":
-                drafts = self._correct(entries, "not_private")
-                text = f"This is no longer private: {_list_targets(targets)}. {_NAMING}"
+                drafts = self._correct(entries, "group")
+                text = f"{describe_wordings(entries)} {_NAMING}"
             case _:
                 drafts = [*self._correct(entries, "do_not_use"), *self._withhold_messages()]
                 text = describe_unused(entries, self.fold)
@@ -228,12 +229,12 @@ class CommandRunner:
         targets = [
             CommandTarget(
                 entry.id,
-                describe_entry(entry, self.fold.timezone),
+                self._name_entry(entry),
                 _locate_entry(entry, sources, sentences.keys()),
                 entry,
             )
             for entry in reversed(entries)
-            if entry.id not in later and (entry.private or self.command.action != "share")
+            if entry.id not in later and (entry.audience != "group" or self.command.action != "share")
         ]
         if forgets:
             targets += [
@@ -251,6 +252,11 @@ class CommandRunner:
 
         marked = (replace(target, recent=target.key in recent) for target in targets)
         return sorted(marked, key=rank, reverse=True)
+
+    def _name_entry(self, entry: ProfileEntry) -> str:
+        """Whoever shares an entry must first see the words that the group would get."""
+        name = describe_entry(entry, self.fold.timezone)
+        return f"{name}: “{entry.wording}”" if self.command.action == "share" else name
 
     async def _list_likeliest(self, candidates: Sequence[CommandTarget]) -> list[CommandTarget]:
         """List what is closest to the topic first, without questions, ended entries and what would not change."""
@@ -310,7 +316,8 @@ class CommandRunner:
         named = dict(islice(_name_targets(targets).items(), _MAX_PICKABLE))
         if not named:
             return Answer(text=_NOT_FOUND[action])
-        lines = [f"{number}. {shorten(name, _MAX_LINE_CHARS)}" for number, name in enumerate(named, 1)]
+        names = [name if action == "share" else shorten(name, _MAX_LINE_CHARS) for name in named]
+        lines = [f"{number}. {name}" for number, name in enumerate(names, 1)]
         keys = [target.key for target in named.values()]
         quoting = (source.evidence for source in sources if not source.sentences.keys().isdisjoint(keys))
         return Answer(

@@ -11,9 +11,7 @@ from actors.profile.fold import ProfileFold
 from parley.answers import PageLink, RecordedEntry
 from parley.errors import LlmError, LlmOverBudget, LlmUnavailable
 from parley.extraction import ProfileUpdate
-from parley.profile.claims import identify_claim
 from parley.profile.entries import ProfileEntry
-from parley.profile.tastes import Leaning
 from parley.profile.unread import UnreadSentence
 from parley.records import Evidence
 from parley.text.quotation import quote_text
@@ -36,16 +34,15 @@ UNCLEAR_AUTHOR = (
     "Some of that may be somebody else's text, so I left it out of your profile. "
     "If it is about you, send just those sentences in a new message."
 )
-STILL_COUNTS = 'It still counts in group decisions, but is never named. To turn it off, say "do not use this".'
+STILL_COUNTS = (
+    "It still counts in group decisions. The mediator may be told the bare limit in confidence, but never why. "
+    'To turn it off, say "do not use this".'
+)
 VETOES_NOTHING = "It is not used in group decisions, so it rules nothing out."
 MESSAGE_WAITS = "Your message waits in the queue, unread. To rule something out now, use the form for limits."
 IMPORT_RUNNING = "An import is still running, so I may not know everything yet."
 _NOT_STRICT = "A limit that is not strict rules nothing out. If it should, say so."
 _KEPT_STRICT = "To be safe, I treat an intolerance as strict until you mark it “Not strict” in your profile."
-_PRIVATE_VIEW = (
-    "By default, a private taste or opinion does not count in group decisions, because my vote could give it away. "
-    "You can let it count, without being named, on a project's privacy page."
-)
 
 
 def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str]:
@@ -75,12 +72,17 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
         yield VETOES_NOTHING
     elif any(entry.confidential and entry.id not in fold.profile.corrected for entry in hard):  # a command has said so
         yield STILL_COUNTS
-    if _has_uncounted_view(recorded.entries, fold):
-        yield _PRIVATE_VIEW
+    if sayable := [entry for entry in recorded.entries if entry.audience == "group" and not entry.superseded_at]:
+        yield describe_wordings(sayable)
     if "kept_strict" in recorded.cautions:
         yield _KEPT_STRICT
     if "unclear_author" in recorded.cautions:
         yield UNCLEAR_AUTHOR
+
+
+def describe_wordings(entries: Iterable[ProfileEntry]) -> str:
+    """Quote what the group may hear of these entries."""
+    return "The group may hear: " + " ".join(dict.fromkeys(f"“{entry.wording}”" for entry in entries))
 
 
 def describe_failure(error: LlmError) -> str:
@@ -150,18 +152,12 @@ def _find_muted(entries: Sequence[ProfileEntry], fold: ProfileFold) -> list[Prof
     return [entry for entry in hard if entry.value.key not in counting and not entry.is_one_off]
 
 
-def _has_uncounted_view(entries: Sequence[ProfileEntry], fold: ProfileFold) -> bool:
-    """Whether a private taste or opinion is among `entries`, and no other entry makes it count by default."""
-    views = [each for each in entries if each.private and isinstance(each.value, Leaning) and not each.superseded_at]
-    if not views:
-        return False
-    counting = set(map(identify_claim, DisclosurePolicy(fold, "").profile.current))
-    return not counting.issuperset(map(identify_claim, views))
-
-
 def describe_entries(entries: Iterable[ProfileEntry], timezone: str) -> str:
     """Join the entries' distinct descriptions with semicolons, marking the private ones."""
-    descriptions = (describe_entry(entry, timezone) + " (private)" * entry.private for entry in entries)
+    descriptions = []
+    for entry in entries:
+        is_private = entry.private and entry.audience != "group"
+        descriptions.append(describe_entry(entry, timezone) + " (private)" * is_private)
     return "; ".join(dict.fromkeys(descriptions))
 
 

@@ -1,6 +1,6 @@
 """Answer one chat message: retrieve, filter by access, generate, run any command, and report changes."""
 
-from collections.abc import Awaitable, Callable, Collection, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 from functools import partial
@@ -38,7 +38,6 @@ from actors.profile.memories import as_stored, build_memories, cite_memory
 from actors.profile.sentence_types import keep_statements
 from parley.answers import Answer, PageLink
 from parley.commands import Command, find_named_secret
-from parley.disclosure import ListAddition
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten
 from parley.extraction import ProfileUpdate
@@ -86,9 +85,7 @@ class TwinChat:
         principal: Principal,
         dependencies: TwinDependencies,
         retrieval: Retrieval,
-        list_additions: Callable[[Collection[str]], Awaitable[list[ListAddition]]],
     ) -> None:
-        self._list_additions = list_additions
         self._principal, self._dependencies, self._retrieval = principal, dependencies, retrieval
 
     async def answer(
@@ -238,9 +235,7 @@ class TwinChat:
         self, message: Episode[MessageSent], recorded: ProfileUpdate, fold: ProfileFold, *, is_statement: bool
     ) -> Answer:
         sentences = list(describe_changes(recorded, fold))
-        additions = await self._list_additions([x.id for x in recorded.entries if not (x.private or x.unused)])
-        sentences += (each.describe() for each in additions)
-        links = [PageLink(label=f"Your list for {x.title}", fragment=f"#/privacy/{x.project}") for x in additions]
+        links = list[PageLink]()
         if recorded.is_waiting:
             sentences.append(MESSAGE_WAITS)
             links.append(LIMITS_LINK)

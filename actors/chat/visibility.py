@@ -148,8 +148,7 @@ class _View:
             span=entry.span,
             private=entry.private,
             confidential=entry.confidential,
-            private_about=entry.private_about,
-            about_person=entry.about_person,
+            audience=entry.audience,
             only_for=entry.only_for,
         )
 

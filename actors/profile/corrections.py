@@ -6,6 +6,7 @@ from math import copysign
 from typing import get_args
 
 from actors.profile.fold import ProfileFold
+from actors.profile.plain_views import is_releasable
 from actors.profile.validity import is_repetition
 from parley.errors import RequestError
 from parley.events.chat import ChatTurn, MessageAnswered
@@ -45,6 +46,16 @@ def plan_correction(fold: ProfileFold, entry: str, change: Change, key: str, at:
     # Confirming revives an ended entry, but must not revive its ended repetitions along with a current one.
     ids = [entry] if change == "confirm" and not target.superseded_at else find_repetitions(profile, target)
     return build_correction(fold, ids, change, key, at)
+
+
+def plan_release(fold: ProfileFold, ids: Set[str], key: str, at: datetime) -> list[Draft]:
+    """Build the event that lets the group hear the entries with these IDs, as far as they are still releasable."""
+    entries = [entry for entry in fold.profile.current if entry.id in ids and is_releasable(entry)]
+    released = {entry.id: fold.statements[entry.id].replace(audience="group") for entry in entries}
+    if not released:
+        return []
+    event = Corrected(ids=tuple(released), change="group", statements=released)
+    return [Draft(stream=twin_address(fold.person), key=f"correction:{key}", occurred_at=at, event=event)]
 
 
 def plan_dismissal(fold: ProfileFold, ids: Iterable[str], key: str, at: datetime) -> list[Draft]:

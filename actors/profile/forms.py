@@ -20,13 +20,13 @@ class Form(Value):
     Attributes:
         transaction: Identifies the request.
         replaces: The ID of the entry that is being edited.
-        makes_public: The edit does not inherit that entry's privacy.
+        sets_audience: The person chose an audience. Otherwise an edit gets no wider one than that entry.
     """
 
     statements: tuple[Statement, ...]
     transaction: str
     replaces: str | None = None
-    makes_public: bool = False
+    sets_audience: bool = False
 
 
 class FormPlan(NamedTuple):
@@ -46,8 +46,8 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
     """
     target = find_entry(fold.profile, form.replaces) if form.replaces else None
     statements = list(form.statements)
-    if target and target.private and not form.makes_public:
-        statements = [statement.copy_privacy(target) for statement in statements]
+    if target and not form.sets_audience:
+        statements = [_inherit_audience(statement, target) for statement in statements]
     saved = {entry.id: fold.statements[entry.id] for entry in fold.profile.current if entry.origin == "form"}
     ids = {_identify(statement): entry_id for entry_id, statement in saved.items()}
     drafts: list[Draft] = []
@@ -62,6 +62,11 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
     if ended := sorted(_find_replaced(fold, statements, target) - set(entry_ids)):
         drafts += build_correction(fold, ended, "not_any_more", form.transaction, statements[0].stated_at)
     return FormPlan(drafts, entry_ids)
+
+
+def _inherit_audience(edited: Statement, target: ProfileEntry) -> Statement:
+    marks = {"private": edited.private or target.private, "confidential": edited.confidential or target.confidential}
+    return edited.restrict(target.audience).replace(**marks)
 
 
 def _find_replaced(fold: ProfileFold, statements: Sequence[Statement], target: ProfileEntry | None) -> set[str]:
@@ -85,7 +90,7 @@ def _build_draft(fold: ProfileFold, statement: Statement, key: str) -> Draft:
 
 def _identify(statement: Statement) -> tuple[object, ...]:
     scope = _get_explicit_start(statement), statement.valid_until, statement.only_for
-    return statement.value, statement.reason, statement.private, scope
+    return statement.value, statement.reason, statement.audience, statement.wording, scope
 
 
 def _get_explicit_start(statement: Statement) -> datetime | None:

@@ -11,6 +11,7 @@ from actors.dependencies import Principal, TwinDependencies
 from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold, drop_credential_entries
+from actors.profile.plain_views import release_plain_view
 from actors.profile.post_context import PostContext
 from actors.profile.validity import contradicts, find_protected
 from parley.cost import Cost, collect_costs
@@ -69,7 +70,11 @@ class Recorder:
         if isinstance(first.event, WordsPosted):
             pending = await self._list_posts(first, event_ids)
             # Others write a post's context and may read the result, so it is read with only what they may know.
-            known = DisclosurePolicy(self._fold, first.event.project or "").list_attributable()
+            policy = DisclosurePolicy(
+                self._fold, first.event.project or "", default_mode=self._dependencies.default_mode
+            )
+            sayable = policy.list_entries("group") if policy.mode == "speak_for_me" else []
+            known = [each for each in known if not each.private and (each in sayable or policy.is_posted(each))]
         sources = await self._build_sources(pending)
         sources = [each.replace(states_nothing=states_nothing and not each.question) for each in sources]
         with collect_costs(costs := list[Cost]()):  # It is journaled with the result, and kept from the caller's total.
@@ -130,7 +135,7 @@ class Recorder:
     ) -> list[Draft]:
         name, events = report.source + (_SET_ASIDE if report.is_set_aside else ""), dict[str, TwinEvent]()
         for number, statement in enumerate(statements):
-            marked = _inherit_privacy(statement, self._fold.profile.current)
+            marked = _inherit_privacy(release_plain_view(statement), self._fold.profile.current)
             events[_make_statement_key(name, number)] = _build_statement(source, marked)
         events[_make_report_key(name)] = report.replace(statements=len(statements))
         return [
@@ -189,10 +194,11 @@ class Recorder:
                 text=event.own_words, written_at=event.decision.at, context=f"{self._person.name}: {choice}"
             )
         turns = await self._find_earlier_turns(event.session_id, pending.version)
-        names = {"person": self._person.name, "twin": "Twin", "guest": "Guest"}
-        lines = (f"{names[turn.event.role]}: {' '.join(turn.event.content.split())}" for turn in turns)
+        own = (turn for turn in turns if turn.event.role == "person")  # The twin's answers may quote a room.
+        lines = (f"{self._person.name}: {' '.join(turn.event.content.split())}" for turn in own)
         return SourceText(
             text=event.content,
+            kind="a private chat with their twin, which speaks for them in groups",
             written_at=pending.occurred_at,
             question=_find_open_question(turns),
             context="\n".join(line[:_CONTEXT_CHARS] for line in lines if not has_credentials(line)),
@@ -234,8 +240,8 @@ def _tie_to_rooms(extraction: Extraction, rooms: tuple[str, ...] | None) -> Extr
 
 def _build_statement(source: Episode, statement: Statement) -> PreferenceStated:
     match source.event:
-        case ChoiceMade():
-            return PreferenceStated(statement=statement, choice=str(source.id))
+        case ChoiceMade():  # A vote is sealed, and its reason was read beside options that others wrote.
+            return PreferenceStated(statement=statement.keep_back(), choice=str(source.id))
         case WordsPosted(project=project):
             return PreferenceStated(
                 statement=statement.replace(source_file=CONVERSATION), project=project, post=str(source.id)

@@ -3,9 +3,10 @@
 IDs and keys depend only on the source and content, never on the order of imports.
 """
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, date, datetime, timedelta
-from functools import cache
+from functools import cache, cached_property
 
 from ingestion.events.attribution import Provenance, attribute_passages, find_provenance
 from ingestion.events.authorship import DocumentAuthorship, build_item_id
@@ -104,6 +105,7 @@ class DocumentItems:
             author=item.author,
             own=self.is_own(item),
             thread=item.thread,
+            listeners=1 if item.is_direct else self._listeners[item.thread],
             links=self.get_links(item),
             dated_by=self._get_dated_by(item),
             text=item.text,
@@ -130,6 +132,11 @@ class DocumentItems:
         if source is None or source.hearsay:
             return Provenance([(item.start, item.end)])
         return find_provenance(source, self._upload.person, self._upload.uploaded_at.date(), item.start)
+
+    @cached_property
+    def _listeners(self) -> Counter[str]:
+        others = {(item.thread, item.author) for item in self._document.items if not self.is_own(item)}
+        return Counter(thread for thread, _ in others)
 
     def _index_neighbours(self) -> dict[int, tuple[Sequence[Item], int]]:
         """Map each item's start to its author's items in that thread and its index among them."""

@@ -46,7 +46,9 @@ def collect_sources(document: ParsedDocument, upload: UploadContext) -> list[Sou
 
 def build_note_source(text: str, written_at: datetime) -> SourceText:
     """Return a calendar note as a text to extract from."""
-    return SourceText(text=text, written_at=written_at, dated_by="header", context=_NOTE_CONTEXT)
+    return SourceText(
+        text=text, written_at=written_at, dated_by="header", context=_NOTE_CONTEXT, kind="their own calendar"
+    )
 
 
 def locate_notes(document: ParsedDocument, upload: UploadContext) -> list[NoteRange]:

@@ -190,8 +190,6 @@ class GroundedBatch:
         since, last_day = self._parse_midnight(more.since), self._parse_midnight(more.until)
         if since and last_day and last_day < since:
             raise ValueError("`until` is before `since`")
-        confidential = claim.private is True or has_credentials(evidence.text) or has_credentials(value.key)
-        privacy = False if claim.private == "people" else claim.private
         statement = Statement(
             value=value,
             quote=evidence.text,
@@ -200,11 +198,10 @@ class GroundedBatch:
             dated_by="header" if written else source.dated_by,
             valid_from=since or min(stated_at, last_day or stated_at),
             valid_until=last_day + timedelta(days=1) if last_day else None,
-            private=confidential or bool(privacy),
-            confidential=confidential,
-            private_about=privacy if isinstance(privacy, str) else None,
-            about_person=claim.private == "people",
         )
+        statement = _assign_audience(statement, claim)
+        if has_credentials(f"{evidence.text}\n{value.key}\n{statement.wording}"):
+            statement = statement.make_private(confidential=True)
         if more.once and _may_be_one_off(value, source):
             return statement.replace(only_for=())
         statement = _keep_secret(statement, self.known)
@@ -223,6 +220,17 @@ class GroundedBatch:
 
     def _look_up(self, numbers: Sequence[int]) -> list[Statement]:
         return [get_numbered(self.known, number, "known entry") for number in numbers]
+
+
+def _assign_audience(statement: Statement, claim: ExtractedClaim) -> Statement:
+    """Take the LLM's audience only with a wording for it. Only its person can give a hard limit to the group."""
+    is_limit = statement.value.is_hard or statement.value.is_soft_limit
+    if claim.private or claim.audience == "self" or (claim.audience == "mediator" and not is_limit):
+        statement = statement.make_private()
+    wording = " ".join((claim.wording or "").split())
+    if claim.audience in (None, "self") or not wording:
+        return statement
+    return statement.replace(audience="mediator" if statement.value.is_hard else claim.audience, wording=wording)
 
 
 def _may_be_one_off(value: ProfileValue, source: SourceText) -> bool:

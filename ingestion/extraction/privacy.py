@@ -1,7 +1,7 @@
 """The privacy filter: requests for secrecy, credentials, and a person's health, money, beliefs and legal trouble.
 
-Private text can steer its author's twin but is never shown to others. An allergy, a diet or a price limit is not
-private by itself, because a host needs to know it. The filter runs with and without an LLM.
+Every extracted statement passes it. A request for secrecy always narrows a statement's audience; a sensitive topic does
+so only if no LLM has judged that. An allergy, a diet or a price limit is not private by itself.
 """
 
 from collections.abc import Callable, Sequence
@@ -9,9 +9,7 @@ from functools import cached_property, lru_cache
 
 from ingestion.extraction import privacy_patterns as patterns
 from ingestion.extraction.spans import CharSpan, flatten, merge_spans, overlaps
-from parley.profile.base import PrivateMatter
 from parley.profile.entries import Statement
-from parley.profile.tastes import Opinion
 from parley.text.credentials import find_credentials
 from parley.text.quotation import QUOTATION
 from parley.text.sentences import Block, BlockKind, split_blocks, split_sentences
@@ -31,12 +29,7 @@ class PrivacyFilter:
         """Mark the statement as private if the characters [start, end) are. An existing mark is never cleared."""
         if not overlaps(self._private, start, end):
             return statement
-        confidential = overlaps(self._confidential_spans, start, end)
-        topic = statement.private_about or _find_topic(_normalize(self._text[start:end]))
-        is_judged_view = statement.origin == "llm" and isinstance(statement.value, Opinion)
-        if is_judged_view and not confidential and _is_only_about_money(_normalize(self._text[start:end])):
-            return statement  # Only an LLM can tell whether "we cannot afford it" is about a household or a project.
-        return statement.make_private(confidential=confidential, about=topic)
+        return statement.make_private(confidential=overlaps(self._confidential_spans, start, end))
 
     @cached_property
     def _private(self) -> list[CharSpan]:
@@ -52,10 +45,9 @@ def is_private(text: str) -> bool:
     return bool(find_private_spans(text))
 
 
-def find_sensitive_topic(text: str) -> PrivateMatter | None:
-    """Return the sensitive topic of a short first-person text, or None if it is not private."""
-    topic = _find_topic(_normalize(text))
-    return topic if topic != "other" or is_private(text) else None
+def is_private_entry(description: str) -> bool:
+    """Check a form's entry, which is about its author although it has no subject."""
+    return patterns.HEALTH.search(_normalize(description)) is not None or is_private(description)
 
 
 def find_private_spans(text: str) -> list[CharSpan]:
@@ -123,21 +115,6 @@ def _is_sensitive(sentence: str) -> bool:
         and patterns.PERSON.search(sentence)
         and not patterns.NOT_HEALTH.search(sentence)
     )
-
-
-def _is_only_about_money(sentence: str) -> bool:
-    rest, count = patterns.MONEY.subn("", sentence)
-    return count == 1 and not _is_sensitive(rest)
-
-
-def _find_topic(sentence: str) -> PrivateMatter:
-    if patterns.HEALTH.search(sentence):
-        return "health"
-    if patterns.MONEY.search(sentence):
-        return "money"
-    if patterns.BELIEFS.search(sentence):
-        return "beliefs"
-    return "law" if patterns.LEGAL.search(sentence) else "other"
 
 
 def _find_spans(text: str, matches: Callable[[str], bool]) -> list[CharSpan]:

@@ -61,11 +61,8 @@ def _is_listed(allergy: ExtractedStatement) -> bool:
 
 def _inherit_privacy(allergy: ExtractedStatement, found: Sequence[ExtractedStatement]) -> ExtractedStatement:
     """An added allergy must not reveal a sentence that the LLM found private."""
-    private = [each.statement for each in found if each.statement.private and _overlap(allergy, each)]
-    if not private:
-        return allergy
-    confidential = any(each.confidential for each in private)
-    return allergy.replace(statement=allergy.statement.make_private(confidential=confidential))
+    overlapping = (each.statement for each in found if _overlap(allergy, each))
+    return allergy.replace(statement=allergy.statement.inherit_privacy(overlapping))
 
 
 def _overlap(one: ExtractedStatement, other: ExtractedStatement | ByteRange) -> bool:

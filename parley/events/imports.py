@@ -144,6 +144,7 @@ class ItemImported(_TextImported):
         own: The person wrote or reposted it.
         source: The file's format, such as "whatsapp".
         thread: The title of its conversation.
+        listeners: How many other people write in that conversation, or 1 for a direct message within it.
         private: It is never shared.
         confidential: Its author asked for secrecy in a message next to it.
         is_bulk: It is one of very many, on which fewer LLM tokens are spent.
@@ -156,6 +157,7 @@ class ItemImported(_TextImported):
     own: bool
     source: str
     thread: str = ""
+    listeners: int = 0
     links: ReplyLinks = ReplyLinks()
     private: bool = False
     confidential: bool = False

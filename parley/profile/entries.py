@@ -122,8 +122,8 @@ class Statement(Value):
         return self.value.is_soft_limit and other.value.is_hard
 
     def hide_words(self, timezone: str = "UTC") -> Self:
-        """Return a copy without the reason, which quotes the value's description, with times in an IANA zone."""
-        return self.replace(quote=self.value.describe(timezone), reason=None)
+        """Return a copy without reason and wording, which quotes the value's description in an IANA time zone."""
+        return self.replace(quote=self.value.describe(timezone), reason=None, wording="")
 
     def restate(self, timezone: str = "UTC") -> Self:
         """Return a copy that quotes the value's description and the reason, as an entry from a form does."""

@@ -15,6 +15,13 @@ from parley.profile.time import Availability
 from parley.profile.work import Capacity, Skill
 
 _IMPORTANCE = {"high": " That matters a lot to me.", "low": " That matters little to me."}
+_TIMES = {
+    "unavailable": "I am not free",
+    "only": "I am only free",
+    "available": "I am free",
+    "preferred": "I prefer",
+    "avoided": "I would rather avoid",
+}
 _LEVELS = {"none": "I have no experience of", "beginner": "I am new to", "expert": "I am an expert in"}
 
 

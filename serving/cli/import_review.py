@@ -21,6 +21,9 @@ def describe_review(review: models.UploadReview) -> Iterator[str]:
         "Whose words were read": _limit(speakers),
         "Hard constraints": [_quote(entry) for entry in review.learned if entry.hard],
         "Learned": [*(_quote(entry) for entry in review.learned if not entry.hard), *review.totals],
+        "The group may hear": _limit([each.text for each in review.group]),
+        "The mediator may hear, in confidence": _limit([each.text for each in review.mediator]),
+        "Kept to yourself, unless you import with --release": _limit([each.text for each in review.releasable]),
         "Not understood": _describe_unread(review),
         "No longer holds": _limit([_quote(entry) for entry in review.ended]),
         "Replaced": _limit(replaced),
@@ -64,8 +67,7 @@ def _list_speakers(group: models.SpeakerGroup) -> list[str]:
 def _quote(entry: models.ProfileEntryOut) -> str:
     quote = " ".join(entry.evidence.quote.split())
     ellipsis = "…" if len(quote) > _MAX_QUOTE_LENGTH else ""
-    privacy = " (private)" if entry.private else ""
-    return f"{entry.description.rstrip('.')}{privacy}: “{quote[:_MAX_QUOTE_LENGTH]}{ellipsis}”"
+    return f"{entry.description.rstrip('.')}: “{quote[:_MAX_QUOTE_LENGTH]}{ellipsis}”"
 
 
 def _limit(lines: Sequence[str], limit: int = _MAX_LINES) -> list[str]:

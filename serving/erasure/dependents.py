@@ -8,7 +8,6 @@ from parley.events.base import Event
 from parley.events.chat import MessageAnswered, MessageSent, SessionSummarised
 from parley.events.twin import (
     Corrected,
-    EntriesReviewed,
     Forgotten,
     PreferenceStated,
     Retracted,
@@ -105,10 +104,6 @@ def _strip_erased(event: Event, rewrite: JournalRewrite) -> Event | None:
             ids = [id for id in event.ids if id not in erased]
             statements = {id: each for id, each in event.statements.items() if id in ids}
             return event.replace(ids=ids, statements=statements) if ids else None
-        case EntriesReviewed():  # The other entries stay as they were judged.
-            screenings = {id: each for id, each in event.screenings.items() if id not in erased}
-            relevance = {id: each for id, each in event.relevance.items() if id not in erased}
-            return event.replace(screenings=screenings, relevance=relevance)
         case SessionSummarised() | ValuesWritten():  # A background job writes it again.
             return None
         case _:

@@ -3,10 +3,14 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence, Set
 
+from actors.profile.plain_views import is_releasable
 from actors.twin import Twin
 from memory.journal.speakers import SELF, UNNAMED
 from memory.journal.uploads import FileStatus, UploadStatus
+from parley.messages import Source
+from parley.profile.claims import list_standing
 from parley.profile.description import join_phrases
+from parley.profile.entries import ProfileEntry
 from serving.imports.learning import compare_profiles, list_file_entries
 from serving.imports.replacements import list_replacements
 from serving.imports.speakers import describe_authorship
@@ -47,6 +51,7 @@ async def build_review(replica: Replica, upload: UploadStatus) -> UploadReview:
     spans = [*(entry.span for entry in entries), *(each.busy.span for each in profile.busy)]
     is_offline = replica.adapters.llm.model is None
     quoted = {span.document for span in spans if span}
+    standing = [x for x in list_standing(profile) if x.span and x.span.document in files and not x.unused]
 
     return UploadReview(
         upload_id=upload.id,
@@ -54,6 +59,9 @@ async def build_review(replica: Replica, upload: UploadStatus) -> UploadReview:
         done=upload.is_done,
         authorship=group_speakers(authored),
         learned=[present_entry(entry, profile.timezone) for entry in difference.learned],
+        group=_list_wordings(entry for entry in standing if entry.audience == "group"),
+        mediator=_list_wordings(entry for entry in standing if entry.audience == "mediator"),
+        releasable=_list_wordings(filter(is_releasable, standing)),
         unread=[each for each in profile.unread if each.span and each.span.document in files],
         notice=_READ_OFFLINE if is_offline and files else "",
         totals=difference.totals + merge_notes(_explain_no_effect(others, new, quoted)),
@@ -62,6 +70,10 @@ async def build_review(replica: Replica, upload: UploadStatus) -> UploadReview:
         failed=merge_notes((file.name, _explain_failure(file)) for file in upload.files if file.state == "failed"),
         skipped=[*merge_notes(_list_skipped(list(files.values()))), *upload.left_out],
     )
+
+
+def _list_wordings(entries: Iterable[ProfileEntry]) -> list[Source]:
+    return [Source(id=entry.id, text=entry.wording) for entry in entries]
 
 
 def warn_of_replacements(sha256: str, replacements: Iterable[FileReplacement]) -> Iterator[str]:

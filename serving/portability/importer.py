@@ -32,7 +32,6 @@ from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
     Disclosed,
-    EntriesReviewed,
     Explained,
     Forgotten,
     Recommended,
@@ -59,7 +58,6 @@ _LOCAL_KINDS = {
     for each in (
         ConsentChanged,
         Disclosed,
-        EntriesReviewed,
         Explained,
         TimeBooked,
     )

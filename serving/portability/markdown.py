@@ -55,7 +55,7 @@ def _render_profile(profile: Profile) -> Iterator[str]:
         for entry in entries:
             source = entry.source_file or ("form" if entry.origin == "form" else "chat")
             marks = [source, f"{entry.known_start:%Y-%m-%d}" if entry.known_start else "undated", entry.status]
-            marks += ["private"] * entry.private + ["superseded"] * bool(entry.superseded_at)
+            marks += [f"audience: {entry.audience}"] + ["superseded"] * bool(entry.superseded_at)
             marks += ["only this time"] * entry.is_one_off
             description = entry.value.describe(profile.timezone)
             yield f'- **{description}**: "{" ".join(entry.quote.split())}" ({", ".join(marks)})'

@@ -1,4 +1,7 @@
-"""Read the events in an export of version 0.2.0. Fields that were removed since are ignored."""
+"""Read the events in an export of version 0.2.0. Fields that were removed since are ignored.
+
+Its entries have no audience, so they get the default: `self`, or `mediator` for a hard limit.
+"""
 
 from typing import Any
 
@@ -25,11 +28,14 @@ def convert_episode(episode: Payload) -> Episode | None:
     event = episode["event"]
     if event["kind"] == "interview_answered":  # It only counted steps. The answers are messages and choices.
         return None
+    if event["kind"] in ("consent_changed", "entries_reviewed", "position_drafted", "draft_discarded"):
+        return None  # They concern the projects of that server.
     if event["kind"] == "preference_stated":
         event["statement"] = _convert_statement(event["statement"])
     if event["kind"] == "item_imported":
         event["is_bulk"] = event.get("deferred", False)
     if event["kind"] == "corrected":
+        event["change"] = "use" if event["change"] == "not_private" else event["change"]
         event["statements"] = {id: _convert_statement(each) for id, each in event["statements"].items()}
     return Episode.model_validate_json(to_json(episode), extra="ignore")
 

@@ -146,6 +146,7 @@ ROUTES: dict[str, list[Route]] = {
         Route("PUT /people/{uid}/documents/{sha256}/replaces/{earlier}", replacements.set_replacement, errors=[404]),
         Route("GET /uploads/{id}", uploads.get_upload, errors=[404], core=True),
         Route("GET /uploads/{id}/review", uploads.review_upload, errors=[404]),
+        Route("POST /uploads/{id}/release", uploads.release_upload, errors=[404]),
         Route("PUT /people/{uid}/documents/{sha256}/speaker", speakers.set_speaker, status=204, errors=[404, 409]),
     ],
     "ingestion": [

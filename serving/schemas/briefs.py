@@ -2,9 +2,7 @@
 
 from pydantic import ConfigDict, Field
 
-from actors.briefing.comparison import BriefPoint
-from actors.briefing.inquiries import TwinAnswer
-from actors.briefing.members import MemberBrief
+from actors.brief import BriefPoint, MemberBrief, TwinAnswer
 from memory.journal.project_context import ProjectNote
 from parley.decisions import ExplainedDecision
 from parley.identity import PersonId

@@ -5,6 +5,7 @@ from typing import Literal
 from pydantic import ConfigDict, Field
 
 from parley.identity import PersonId
+from parley.messages import Source
 from parley.profile.unread import UnreadSentence
 from serving.schemas.base import Schema
 from serving.schemas.profiles import ProfileEntryOut
@@ -81,6 +82,9 @@ class UploadReview(Schema):
     done: bool
     authorship: list[SpeakerGroup] = Field(description="Whose words were read. Open questions come first.")
     learned: list[ProfileEntryOut] = Field(description="The most important entries, hard constraints first.")
+    group: list[Source] = Field(description="All that the group may hear from these files, by entry ID.")
+    mediator: list[Source] = Field(description="All that the mediator may be told in confidence.")
+    releasable: list[Source] = Field(description="Plain views that no LLM has judged. `release_upload` releases them.")
     unread: list[UnreadSentence] = Field(description="Enter those that state a limit, and then dismiss them.")
     notice: str = Field(description="What reading without an LLM leaves out. Empty if an LLM read all files.")
     totals: list[str] = Field(description="Sentences about what `learned` does not list, such as busy times.")

@@ -7,7 +7,6 @@ from pydantic import ConfigDict, Field
 
 from memory.monitoring.metrics import ReconciliationReport
 from parley.cost import PricedCost
-from parley.disclosure import ListAddition
 from parley.identity import PersonId
 from serving.schemas.base import Schema
 from serving.schemas.settings import ConnectorOut, GoogleCodeIn
@@ -144,10 +143,6 @@ class UploadStatus(Schema):
     done: bool = Field(description="Whether every file has been ingested or has failed.")
     left_out: list[str] = Field([], description="Zip members that were skipped, with reasons.")
     files: list[FileStatus]
-    added: list[ListAddition] | None = Field(
-        default=None,
-        description="What the twin may now repeat, by project. Null until `done`, or if it cannot be reached.",
-    )
     cost: PricedCost = PricedCost()
 
 

@@ -11,7 +11,7 @@ from parley.attributes import Phrase
 from parley.identity import PersonId, SessionId
 from parley.outcomes import Question
 from parley.profile.account import ValueStatement
-from parley.profile.base import PrivateMatter
+from parley.profile.base import Audience
 from parley.profile.entries import Change, EntryOrigin, EntryStatus
 from parley.profile.ratings import Manner, VoiceRequest
 from parley.profile.tastes import Leaning
@@ -20,7 +20,7 @@ from parley.profile.unread import UnreadSentence
 from parley.profile.values import ProfileValue
 from parley.records import Evidence
 from parley.schedule import Timestamp
-from serving.schemas.base import Schema, ShortText, Uid
+from serving.schemas.base import FreeText, Schema, ShortText, Uid
 
 _YEARS = range(1900, 2200)
 EXAMPLE_VALUES: list[dict[str, Any]] = [
@@ -70,7 +70,9 @@ class ProfileEntryOut(Schema):
     confirmed: bool = Field(description="Whether the person has confirmed or corrected it.")
     reason: str | None = Field(default=None, description="Why, in the person's words.")
     only_for: tuple[str, ...] | None = Field(default=None, description=_ONLY_FOR)
-    private: bool
+    audience: Audience = Field(default="self", description="Who may hear `wording`.")
+    wording: str = Field(default="", description="All that the group or the mediator would get of it.")
+    private: bool = Field(description="Its sentence is withheld even from a project with which its file is shared.")
     unused: bool = Field(False, description="Its person said not to use it, so it counts in no room.")
     valid_from: datetime
     valid_until: datetime | None = None
@@ -78,7 +80,6 @@ class ProfileEntryOut(Schema):
     superseded: bool
     superseded_at: datetime | None
     evidence: Evidence
-    private_about: PrivateMatter | None = None
 
     def is_valid_at(self, at: datetime) -> bool:
         """Return whether the entry had begun and was not yet superseded at this time."""
@@ -196,15 +197,16 @@ class EntryIn(Schema):
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"value": EXAMPLE_VALUES[0]}]})
     value: ProfileValue
-    reason: ShortText | None = Field(None, description="Why they hold this view. `speak_for_me` may cover it.")
+    reason: ShortText | None = Field(None, description="Why they hold this view. Only their own twin reads it.")
     only_for: list[Uid] | None = Field(None, max_length=50, description=_ONLY_FOR)
     valid_from: Timestamp | None = Field(None, description="Defaults to now.")
     valid_until: Timestamp | None = Field(None, description="Exclusive. Defaults to no end.")
-    private: bool | None = Field(
+    audience: Audience | None = Field(
         None,
-        description="A private entry is never named to others; a private hard constraint still counts in rooms. "
-        "Sensitive topics are always saved as private. If omitted, an edited entry keeps its privacy.",
+        description="Who may hear it. By default: `mediator` for a hard limit, `group` for a plain taste, skill or "
+        "opinion, and otherwise `self`. An edit then gets no wider audience than the entry that it replaces.",
     )
+    wording: FreeText = Field("", max_length=1000, description="What that audience gets. By default, the bare value.")
 
     @model_validator(mode="after")
     def _check_reason(self) -> Self:

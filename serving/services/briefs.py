@@ -3,9 +3,7 @@
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 
-from actors.briefing.comparison import COMPARE_VIEWS, ComparisonRequest, compare_offline
-from actors.briefing.inquiries import TwinAnswer
-from actors.briefing.members import MemberBrief
+from actors.brief import COMPARE_VIEWS, ComparisonRequest, MemberBrief, TwinAnswer, compare_offline
 from actors.twin import Twin
 from negotiation.names import distinguish_names
 from parley.context import ProjectDecision

@@ -2,10 +2,8 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
-from typing import Annotated
 
-from pydantic import Field
-
+from actors.profile.disclosure import DisclosureOut
 from actors.twin import Twin
 from negotiation.audit import find_own_event
 from negotiation.journal import find_opening
@@ -28,7 +26,6 @@ from serving.room_index import read_rooms
 from serving.schemas.base import Limit, Offset, Uid
 from serving.schemas.disclosure import (
     DisclosureIn,
-    DisclosureOut,
     LoggedDisclosure,
     Notice,
     OwnRating,
@@ -37,59 +34,34 @@ from serving.schemas.disclosure import (
 )
 from serving.services.operation import operation
 from serving.services.projects import require_member_or_guest
-from serving.services.rooms import load_own_room
 from serving.views.advice import describe_certainty
-from serving.views.changes_of_mind import report_changes
 from serving.views.profile_view import cite_statement, load_evidence
 from serving.views.room_view import RoomView
 
 _MAX_CHECKED_ROOMS = 10
-_UNDESCRIBED = "A post or comment of yours, an appointment, or something since removed"
+_UNDESCRIBED = "A post of yours, an appointment, or something since removed"
 
 
 @operation(is_self("uid"))
-async def get_disclosure(
-    replica: Replica,
-    access: Access,
-    uid: Uid,
-    id: Uid,
-    review: Annotated[bool, Field(description="Wait until the LLM, if any, has judged new entries.")] = True,
-) -> DisclosureOut:
-    """Get a person's mode in a project, and the words that `speak_for_me` covers or would cover there."""
+async def get_disclosure(replica: Replica, access: Access, uid: Uid, id: Uid) -> DisclosureOut:
+    """Get your mode in a project, and what the group and the mediator may hear. `correct_entry` sets an audience."""
     await replica.adapters.registry.get_person(uid)
-    if review and await _takes_part(replica, uid, id):
-        await replica.twin(uid).call(Twin.review_entries, id)
-    return await _present_disclosure(replica, uid, id)
+    return await replica.twin(uid).call(Twin.get_disclosure, id)
 
 
 @operation(is_self("uid"))
 async def change_disclosure(replica: Replica, access: Access, uid: Uid, id: Uid, body: DisclosureIn) -> DisclosureOut:
-    """Choose how your twin represents you in a project, or tick and untick single entries.
+    """Choose how your twin represents you in a project.
 
-    `speak_for_me` opens your ballot, and lets members, planners and a room's guests read what is relevant and not
-    sensitive, including later entries. `show_me_first` holds until you choose. Withdrawing a permission also hides
-    the information in earlier rooms.
+    With `speak_for_me` it posts your position, and planners may read your `group` entries. With `show_me_first` only
+    the mediator reads your position until you send it. With `only_vote` your twin only casts sealed ballots.
     """
     await replica.adapters.registry.get_person(uid)
-    if body.mode == "speak_for_me" or "quoted" in body.entries.values():
+    if body.mode == "speak_for_me":
         await require_member_or_guest(replica, uid, id)  # Somebody who has left may only restrict.
-    change = DisclosureChange(project=id, mode=body.mode, entries=body.entries)
-    await replica.twin(uid).call(Twin.change_disclosure, change, new_transaction())
-    return await _present_disclosure(replica, uid, id)
-
-
-async def _takes_part(replica: Replica, uid: str, project: str) -> bool:
-    is_member = project in await replica.adapters.registry.get_memberships(uid)
-    return is_member or uid in await replica.memberships.list_guests(project)
-
-
-async def _present_disclosure(replica: Replica, uid: str, project: str) -> DisclosureOut:
-    registry, names = replica.adapters.registry, list[str]()
-    if await _takes_part(replica, uid, project):
-        others = [each for each in (await registry.get_project(project)).members if each != uid]
-        names = [each.name for each in await registry.list_people(others)]
-    overview = await replica.twin(uid).call(Twin.get_disclosure, project, names)
-    return DisclosureOut(**dict(overview))
+    twin = replica.twin(uid)
+    await twin.call(Twin.change_disclosure, DisclosureChange(project=id, mode=body.mode), new_transaction())
+    return await twin.call(Twin.get_disclosure, id)
 
 
 async def list_own_ratings(view: RoomView, uid: str, replica: Replica) -> list[OwnRating]:
@@ -170,7 +142,7 @@ async def list_disclosures(
 
 @operation(is_self("uid"))
 async def list_notices(replica: Replica, access: Access, uid: Uid) -> list[Notice]:
-    """List your twin's changes of mind, and decisions against your veto or an unused constraint."""
+    """List the decisions that went against your veto or an unused constraint."""
     await replica.adapters.registry.get_person(uid)
     descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
     journal, notices = replica.adapters.journal, list[Notice]()
@@ -178,19 +150,7 @@ async def list_notices(replica: Replica, access: Access, uid: Uid) -> list[Notic
         history = RoomHistory(episodes)
         if is_current(history, replica.adapters.clock.now()):
             notices += await _list_room_notices(uid, history, descriptions, replica)
-            notices += await _list_changes_of_mind(uid, history, replica)
     return notices
-
-
-async def _list_changes_of_mind(uid: str, history: RoomHistory, replica: Replica) -> list[Notice]:
-    positions = [each.positions[uid] for each in history.completed_rounds if uid in each.positions]
-    if not (positions and positions[-1].changes) or uid not in history.get_config().proposal.participants:
-        return []
-    reasons = {id for change in positions[-1].changes for id in change.reasons}
-    evidence = await load_evidence(replica.adapters.journal, twin_address(uid), sorted(reasons))
-    evidence = await replica.twin(uid).call(Twin.remove_forgotten, evidence)
-    view = await load_own_room(uid, history.get_config().proposal.room, replica)
-    return list(report_changes(uid, view, {each.id: each.quote for each in evidence}))
 
 
 def _describe_entries(profile: Profile) -> dict[str, str]:
@@ -213,7 +173,6 @@ def _present_rating(
         explanation=explanations.get(rating.option, ""),
         status=rating.status,
         reasons=[reason for reason in reasons if reason.evidence.id in ids],
-        disclosed=list(rating.reasons),
     )
 
 
@@ -233,7 +192,6 @@ async def _summarise_room(
         question=opening.event.config.proposal.question if opening else records[0].question or None,
         brief=records[0].room.startswith(BRIEF_PREFIX),
         audience=sorted({person for record in records for person in record.audience}),
-        open_ballot=any(record.open_ballot for record in records),
         named=describe(id for record in records for id in record.named),
         checked=describe(id for record in records for id in record.checked),
     )

@@ -10,9 +10,10 @@ from pydantic import Field
 from actors.prediction.faithfulness import describe_tendencies
 from actors.profile.forms import Form
 from actors.profile.golden import GoldenFactResult, build_golden_set
+from actors.profile.plain_views import release_plain_view
 from actors.profile.voice import estimate_manner, measure_manner
 from actors.twin import Twin
-from ingestion.extraction.privacy import find_sensitive_topic
+from ingestion.extraction.privacy import is_private_entry
 from memory.monitoring.metrics import MetricsStore
 from parley.errors import RequestError
 from parley.events.chat import AnswerRated, MessageAnswered, MessageSent
@@ -104,7 +105,7 @@ async def _save(replica: Replica, uid: str, entries: Sequence[EntryIn], replaces
         statements=tuple(_build_statement(entry, person.timezone, now) for entry in entries),
         transaction=new_transaction(),
         replaces=replaces,
-        makes_public=entries[0].private is False,
+        sets_audience=all(entry.audience for entry in entries),
     )
     return [present_entry(entry, person.timezone) for entry in await replica.twin(uid).call(Twin.save_form, form)]
 
@@ -113,8 +114,7 @@ def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
     if entry.valid_until and entry.valid_until <= now:
         raise RequestError("`valid_until` is in the past.", 422, "Give a future time, or delete the entry to end it.")
     description = entry.value.describe(timezone)
-    topic = find_sensitive_topic(description)
-    return Statement(
+    statement = Statement(
         value=entry.value,
         quote=description,
         status="confirmed",
@@ -122,16 +122,22 @@ def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
         stated_at=now,
         valid_from=entry.valid_from or now,
         valid_until=entry.valid_until,
-        private=bool(entry.private or topic),
-        private_about=topic,
         reason=entry.reason,
         only_for=None if entry.only_for is None else tuple(sorted(set(entry.only_for))),
     ).restate(timezone)
+    if is_private_entry(f"{description}\n{entry.wording}"):
+        statement = statement.make_private()
+    statement = release_plain_view(statement)
+    if entry.audience is None:
+        return statement if statement.private else statement.replace(wording=entry.wording)
+    if entry.audience == "self" or (entry.audience == "mediator" and not entry.value.is_hard):
+        statement = statement.make_private(confidential=True)
+    return statement.replace(audience=entry.audience, wording=entry.wording)
 
 
 @operation(is_self("uid"))
 async def correct_entry(replica: Replica, access: Access, uid: Uid, entry: Uid, body: CorrectionIn) -> CorrectionOut:
-    """Correct an entry and its repetitions. Answers change at once, and open rooms are recounted."""
+    """Correct an entry and its repetitions, or set its audience. Answers change at once, and rooms follow."""
     await replica.adapters.registry.get_person(uid)
     profile = await replica.twin(uid).call(Twin.correct, entry, body.change, new_transaction())
     return CorrectionOut(

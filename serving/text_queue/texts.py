@@ -89,11 +89,9 @@ class StoredText:
         if isinstance(stored, ChunkImported):
             page = stored.page and stored.page + bisect_right(stored.page_breaks, start)
             return statement.replace(span=Span(document=stored.sha256, start=start, end=end, page=page))
-        return statement.replace(
-            span=Span(document=stored.sha256, start=start, end=end),
-            private=statement.private or stored.private,
-            confidential=statement.confidential or (stored.confidential and statement.origin != "llm"),
-        )
+        if stored.private or stored.confidential:
+            statement = statement.make_private(confidential=stored.confidential)
+        return statement.replace(span=Span(document=stored.sha256, start=start, end=end))
 
 
 class StatementIndex:
@@ -145,7 +143,10 @@ def _rebuild_document(
     blanked = text.encode()
     for chunk in wanted:
         part = len(blanked[: chunk.event.start].decode()), len(blanked[: chunk.event.end].decode())
-        source = SourceText(text=text, part=part, written_at=chunk.occurred_at, dated_by=chunk.event.dated_by)
+        kind = f"a document, such as a diary, note or letter, in the file {chunk.event.name}"
+        source = SourceText(
+            text=text, kind=kind, part=part, written_at=chunk.occurred_at, dated_by=chunk.event.dated_by
+        )
         yield StoredText(source, 0, chunk)
 
 
@@ -166,9 +167,21 @@ def _rebuild_items(events: Sequence[Episode[ItemImported]], ids: Set[str], silen
         if str(episode.id) in ids:
             text = messages[item.revision.item].text
             source = SourceText(text=text, written_at=episode.occurred_at, dated_by=item.dated_by, hearsay=not item.own)
-            source = add_origin(source, item.source, item.thread)
+            source = add_origin(source, item.source, item.thread).replace(kind=_describe_kind(item))
             links = item.links.replace(quote=_blank_silenced(item.links.quote, silenced))
             yield StoredText(add_context(source, links, messages), item.start, episode)
+
+
+def _describe_kind(item: ItemImported) -> str:
+    if item.source == "mail":
+        return "an e-mail"
+    if item.source == "assistant":
+        return "a private chat with an AI assistant"
+    if item.item_kind != "message" and item.source in ("twitter", "linkedin", "website"):
+        return f"a public {item.item_kind} ({item.source})"
+    if item.listeners == 0:
+        return f"a {item.item_kind} whose readers are unknown, in the file {item.name}"
+    return "a one-to-one chat" if item.listeners == 1 else f"a group chat with at least {item.listeners} others"
 
 
 def _blank_silenced(text: str, silenced: Set[str]) -> str:

@@ -1,18 +1,15 @@
 """Word a brief and the twins' answers. Why a part is empty is told from public settings, never from a profile."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 
-from actors.briefing.comparison import BriefPoint
-from actors.briefing.inquiries import TwinAnswer
-from actors.briefing.members import BriefEntry, MemberBrief
+from actors.brief import BriefPoint, MemberBrief, TwinAnswer
 from parley.decisions import ExplainedDecision
 from parley.text.quotation import quote_text
 from serving.schemas.briefs import BriefFacts, ReportItem, ReportSection
 
 _NO_ANSWER = "Their twin could not answer. Try again."
 _MODES = {
-    None: "Has not chosen “Speak for me” yet, so only what they posted or shared here can appear.",
-    "show_me_first": "Chose “Show me first”, so only what they posted or shared here can appear.",
+    "show_me_first": "Has not chosen “Speak for me”, so only what they posted here can appear.",
     "only_vote": "Chose “Only vote”. Their twin says nothing, but reviews every plan.",
 }
 _HOW_TO_SPEAK = "Members can write in the project's conversation, or tell their twin and choose “Speak for me”."
@@ -83,7 +80,7 @@ def _word_point(point: BriefPoint, names: Mapping[str, str]) -> ReportItem:
     details = []
     for side in point.sides:
         holders = ", ".join(dict.fromkeys(names[each.person] for each in side.quotes))
-        details.append(f"{side.view or 'One view'} ({holders})")
+        details.append(f"{side.view} ({holders})")
         details += [f"{names[each.person]}: {quote_text(each.text)}" for each in side.quotes]
     if point.settled_by:
         details.append("A standing decision settles this.")
@@ -103,7 +100,7 @@ def _explain_no_points(members: Sequence[MemberBrief], *, is_offline: bool) -> s
 def _build_work_section(members: Sequence[MemberBrief]) -> ReportSection:
     items, notes = [], []
     for member in members:
-        details = _describe_entries((*member.skills, *member.hours))
+        details = [each.words for each in (*member.skills, *member.hours)]
         if member.hours_in_period is not None:
             details.append(f"Up to {member.hours_in_period:g} hours in the period, less any absence that is not listed")
         if details:
@@ -114,16 +111,8 @@ def _build_work_section(members: Sequence[MemberBrief]) -> ReportSection:
         if names:
             notes.append(f"No {part} shared: {', '.join(names)}.")
     if notes:
-        notes.append(_HOW_TO_SPEAK)
+        notes.append("Members can let the group hear these in their profile, and choose “Speak for me”.")
     return ReportSection(title="Skills and hours", items=items, note=" ".join(notes))
-
-
-def _describe_entries(entries: Iterable[BriefEntry]) -> list[str]:
-    lines = []
-    for entry in entries:
-        until = f" (ends {entry.valid_until:%Y-%m-%d})" if entry.valid_until else ""
-        lines.append(entry.description + until)
-    return list(dict.fromkeys(lines))
 
 
 def _word_members(brief: BriefFacts) -> list[ReportItem]:
@@ -132,9 +121,8 @@ def _word_members(brief: BriefFacts) -> list[ReportItem]:
     quoted = {(quote.person, quote.text) for side in sides for quote in side.quotes}
     items = []
     for member in brief.members:
-        said = [each.words for each in member.needs if each.words != each.description]
-        said += [*(each.words for each in member.wants), *(each.text for each in member.posts)]
-        details = [f"Hard constraint: {each}" for each in _describe_entries(member.needs)]
+        said = [*(each.words for each in member.wants), *(each.text for each in member.posts)]
+        details = [f"Hard limit: {each.words}" for each in member.needs]
         details += [quote_text(each) for each in dict.fromkeys(said) if (member.person, each) not in quoted]
         details += _explain_gaps(member)
         if details:
@@ -151,5 +139,5 @@ def _explain_gaps(member: MemberBrief) -> list[str]:
     if member.mode in _MODES:
         notes.append(_MODES[member.mode])
     elif not (member.left_out or member.list_sources()):
-        notes.append("Their list is empty. They can tell their twin more, and check what it may repeat.")
+        notes.append("The group may hear nothing of theirs yet. They can tell their twin more.")
     return notes

@@ -57,7 +57,6 @@ def _present_routine(label: str, first: KnownBusy, ended: datetime | None) -> Pr
         confidence=1.0,
         confirmed=False,
         private=True,  # As for any appointment, the time counts but the title is never shown.
-        private_about="other",
         valid_from=busy.start,
         dated_by="calendar",
         superseded=ended is not None,
@@ -119,7 +118,8 @@ def present_entry(
         description=entry.value.describe(timezone),
         confidence=1.0 if confirmed else round(1 - _UNCONFIRMED_PENALTY / mentions, 3),
         confirmed=confirmed,
-        private_about=(entry.private_about or "other") if entry.private else None,
+        audience=entry.audience,
+        wording=entry.wording,
         hard=entry.value.is_hard,
         reason=entry.reason,
         only_for=entry.only_for,

@@ -4,23 +4,23 @@ import json
 from collections.abc import Awaitable, Callable
 from typing import Any
 
+from actors.briefing import inquiries
 from actors.drafting.interface import DraftMaterial
 from actors.drafting.writer import DRAFT
 from actors.moves.job import DEBATE
+from actors.review.llm import JUDGE_RELEVANCE, SCREEN, QuotedEntry
+from negotiation.advice.editor import EDIT_PLAN, advise_planner
 from negotiation.mediation.interface import MediationRequest
 from negotiation.mediation.job import MEDIATE, WRITE_SLATE
 
-from actors.briefing import inquiries
-from actors.briefing.comparison import COMPARE_VIEWS, ComparisonRequest
+from actors.brief import COMPARE_VIEWS, ComparisonRequest
 from actors.chat.interface import AnswerRequest, CommandTarget
 from actors.chat.job import ANSWER, SELECT_TARGETS
 from actors.matching.job import MATCH, SUGGEST, build_matcher
 from actors.profile.summaries import SUMMARISE, TurnSentence
-from actors.review.llm import JUDGE_RELEVANCE, SCREEN, QuotedEntry
 from actors.values.llm import WRITE_VALUES, OwnWords, ValuesMaterial
 from evals.local_endpoint import find_schema_name
 from ingestion.extraction.job import EXTRACT
-from negotiation.advice.editor import EDIT_PLAN, advise_planner
 from negotiation.context.reader import READ_CONTEXT
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.job import PARSE

@@ -53,6 +53,4 @@ def _match_topic(command: Command, candidates: Sequence[CommandTarget]) -> list[
 def _list_stems(target: CommandTarget) -> frozenset[str]:
     if (entry := target.entry) is None:
         return collect_stems(target.text)
-    return collect_stems(
-        f"{target.text} {_TYPE_WORDS.get(entry.value.type, entry.value.type)} {entry.private_about or ''}"
-    )
+    return collect_stems(f"{target.text} {_TYPE_WORDS.get(entry.value.type, entry.value.type)}")

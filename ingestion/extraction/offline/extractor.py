@@ -156,7 +156,6 @@ def _ends_something(value: ProfileValue, segment: LayoutSegment, earlier: Sequen
 
 def _inherit_privacy(statement: Statement, earlier: Sequence[Statement]) -> Statement:
     """An ending repeats the value that it ends, so it is as private as that value."""
-    ended = (each for each in earlier if each.private and each.value == statement.value)
-    if statement.is_ending and (secret := next(ended, None)):
-        return statement.copy_privacy(secret)
-    return statement
+    if not statement.is_ending:
+        return statement
+    return statement.inherit_privacy(each for each in earlier if each.value == statement.value)

@@ -7,9 +7,7 @@ from typing import Any
 
 import pytest
 
-from actors.briefing.comparison import COMPARE_VIEWS, BriefPoint, ComparisonRequest, compare_offline
-from actors.briefing.inquiries import TwinAnswer
-from actors.briefing.members import MemberBrief
+from actors.brief import COMPARE_VIEWS, BriefPoint, ComparisonRequest, MemberBrief, TwinAnswer, compare_offline
 from parley.errors import LlmError
 from parley.events.twin import Disclosed
 from parley.journal import select_events

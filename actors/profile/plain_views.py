@@ -1,0 +1,31 @@
+"""What the group may hear of the entries whose audience no LLM has judged."""
+
+from parley.profile.entries import Statement
+from parley.profile.tastes import Leaning, Preference
+from parley.profile.work import Skill
+from parley.text.given_names import load_given_names
+from parley.text.locale import load_locales
+from parley.text.words import split_words
+
+
+def is_releasable(statement: Statement) -> bool:
+    """Return whether a `self` statement is a plain taste, skill or opinion that the privacy filter has not flagged."""
+    if statement.origin == "llm" or statement.audience != "self" or statement.private:
+        return False
+    value = statement.value
+    return isinstance(value, Skill) or (isinstance(value, Leaning) and not _may_concern_person(value))
+
+
+def release_plain_view(statement: Statement) -> Statement:
+    """Let the group hear a statement from a form or a chat, if it is releasable."""
+    return statement.replace(audience="group") if is_releasable(statement) else statement
+
+
+def _may_concern_person(view: Leaning) -> bool:
+    """Whether it has a given name, or a subject such as "my boss"."""
+    if isinstance(view, Preference):
+        head = view.subject.rpartition(" ")[2].casefold()
+        if any(head in locale.people for locale in load_locales()):
+            return True
+    capitalised = " ".join(word.removesuffix("'s") for word in view.describe().split() if word[0].isupper())
+    return not load_given_names().isdisjoint(split_words(capitalised))
