@@ -30,10 +30,6 @@ async def _list_no_rooms(person: str) -> Mapping[str, str]:
     return {}
 
 
-async def _describe_nothing(project: str) -> str:
-    return ""
-
-
 async def _schedule_nothing(person: str) -> None:
     pass
 
@@ -130,7 +126,6 @@ class TwinDependencies:
     model: ChatModel | None = None
     default_mode: SpeakingMode = "show_me_first"  # of a member who has not chosen
     move_policy: MovePolicy | None = None
-    get_description: Callable[[str], Awaitable[str]] = _describe_nothing  # of a project
     load_decision_log: Callable[[str], Awaitable[ProjectLog]] | None = None  # of a project
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing
     queue_messages: Callable[[str, Sequence[str]], Awaitable[None]] = _queue_nothing  # for `Twin.read_messages`

@@ -23,8 +23,8 @@ from actors.drafting.store import DraftStore
 from actors.drafting.writer import DraftWriter
 from actors.mailbox import Mailbox
 from actors.matching.similarity import SimilarityService
-from actors.profile.corrections import find_entry, plan_correction, plan_dismissal
-from actors.profile.disclosure import DisclosurePolicy, build_consent_drafts
+from actors.profile.corrections import find_entry, plan_correction, plan_dismissal, plan_release
+from actors.profile.disclosure import DisclosureOut, DisclosurePolicy
 from actors.profile.fold import FoldState, ProfileFold, drop_credential_entries
 from actors.profile.forms import Form, plan_form
 from actors.profile.golden import GoldenFact, GoldenFactResult
@@ -34,7 +34,6 @@ from actors.profile.memories import (
     make_account_memory_id,
     make_style_memory_id,
 )
-from actors.profile.overview import DisclosureOverview, build_overview
 from actors.profile.recording import Recorder
 from actors.rating.ballot import Voter
 from actors.rating.conflicts import ConflictChecker
@@ -42,7 +41,6 @@ from actors.rating.evaluation import Evaluator
 from actors.rating.recommendation import Adviser, PrivateAdviser
 from actors.rating.views import Views
 from actors.reconciliation import repair_projections, write_projections
-from actors.review.reviewer import Reviewer
 from actors.values.corrections import plan_value_edit
 from actors.values.llm import WRITE_VALUES
 from actors.values.writer import AccountWriter
@@ -50,13 +48,9 @@ from parley.answers import Answer
 from parley.ballots import Ballot, CountedBallot, SealedCandidates
 from parley.conflicts import ConflictCause, ConflictQuery
 from parley.cost import Cost, collect_costs
-from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, ListAddition, Permissions
+from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord
 from parley.errors import (
     LlmError,
-    LlmRefusal,
-    LlmTooLarge,
-    LlmUnavailable,
-    LlmUnusable,
     RetrievalError,
     SyncError,
     TwinError,
@@ -64,7 +58,7 @@ from parley.errors import (
     is_outage,
 )
 from parley.events.chat import MessageSent
-from parley.events.twin import Disclosed, DraftDiscarded, EntriesReviewed, Explained, PreferenceStated, Recommended
+from parley.events.twin import ConsentChanged, Disclosed, DraftDiscarded, Explained, Recommended
 from parley.extraction import ProfileUpdate
 from parley.identity import derive_id, make_chat_key, new_transaction, person_group, twin_address
 from parley.journal import Draft, Episode, select_events
@@ -87,7 +81,7 @@ log = logging.getLogger(__name__)
 
 _BATCH_SIZE = 1000
 _SNAPSHOT_INTERVAL = 200  # events
-_SNAPSHOT_SCHEMA = "profile-10"  # Change it when the fold changes, so that older snapshots are ignored.
+_SNAPSHOT_SCHEMA = "profile-11"  # Change it when the fold changes, so that older snapshots are ignored.
 
 
 class _Snapshot(Value):
@@ -113,8 +107,7 @@ class Twin:
         self._recorder, self._extraction_lock = Recorder(principal, dependencies, self._fold), asyncio.Lock()
         self._similarity = SimilarityService(dependencies.embedder)
         self._retrieval = Retrieval(principal, dependencies)
-        self._reviewer = Reviewer(self._fold, dependencies, self._save_review)
-        self._conversation = TwinChat(principal, dependencies, self._retrieval, self._reviewer.list_additions)
+        self._conversation = TwinChat(principal, dependencies, self._retrieval)
         evaluator = Evaluator(dependencies.matcher, self._fold, self._retrieval.load_namespace, uses_choices=True)
         self._adviser = Adviser(evaluator)
         self._voter, self._private_adviser = (
@@ -306,8 +299,7 @@ class Twin:
                 await self._project(self._unprojected[:_BATCH_SIZE])
             await self._update_profile_memories()
             await self._save_snapshot()
-        has_unreviewed = self._fold.list_speaking_projects() and select_events(batch, PreferenceStated)
-        if self._dependencies.model and (self._fold.state.account.is_due or has_unreviewed):
+        if self._dependencies.model and self._fold.state.account.is_due:
             await self._dependencies.schedule_values(self.principal.uid)
         return self._position
 
@@ -518,16 +510,6 @@ class Twin:
             await self._catch_up()
             return [find_entry(self._fold.profile, entry_id) for entry_id in plan.entry_ids]
 
-    async def do_background_work(self) -> None:
-        """Review new entries, and rewrite the account of values.
-
-        Raises:
-            LlmUnavailable: The LLM is down or over budget. What is done is kept; call again later for the rest.
-        """
-        await self.refresh_lists()
-        with suppress(LlmRefusal, LlmUnusable, LlmTooLarge):
-            await self.refresh_values()
-
     # --- the account of values
 
     async def refresh_values(self, *, force: bool = False) -> None:
@@ -564,49 +546,24 @@ class Twin:
 
     # --- disclosure
 
-    async def get_disclosure(self, project: str, names: Sequence[str] = ()) -> DisclosureOverview:
-        """Return the person's settings and list for a project whose members have these `names`."""
+    async def get_disclosure(self, project: str) -> DisclosureOut:
+        """Return the person's mode in a project, and what each audience may hear there."""
         await self._refresh()
-        return await asyncio.to_thread(build_overview, await self._load_policy(project), names)
+        return (await self._load_policy(project)).build_overview()
 
     async def change_disclosure(self, change: DisclosureChange, transaction: str) -> None:
-        """Apply a change once per transaction. Raises RequestError (404)."""
-        async with self._edit_lock:
-            await self._refresh()
-            drafts = build_consent_drafts(self._fold, change, transaction, self._dependencies.clock.now())
-            await self._dependencies.journal.append(drafts, transaction, fence=self.fence)
-        await self._catch_up()
-        if change.mode == "speak_for_me":
-            with suppress(LlmUnavailable):
-                await self._reviewer.review(change.project, is_choosing=True)
-
-    async def review_entries(self, project: str) -> None:
-        """Have the LLM, if one is available, judge what `speak_for_me` would cover in a project."""
-        await self._refresh()
-        with suppress(LlmUnavailable):
-            await self._reviewer.review(project)
-
-    async def refresh_lists(self) -> None:
-        """Review new entries wherever the twin speaks for its person, so that no room has to wait for that."""
-        await self._refresh()
-        for project in await self._reviewer.list_projects():
-            await self._reviewer.review(project)
-
-    async def list_additions(self, documents: Collection[str]) -> list[ListAddition]:
-        """Return what the files with these SHA-256 hashes have added to the list of each project."""
-        entries = (await self.profile()).current
-        return await self._reviewer.list_additions({x.id for x in entries if x.span and x.span.document in documents})
-
-    async def _save_review(self, event: EntriesReviewed) -> None:
-        transaction, now = new_transaction(), self._dependencies.clock.now()
-        draft = Draft(stream=self._stream, key=f"review:{transaction}", occurred_at=now, event=event)
+        """Set the person's mode in a project, once per transaction."""
+        event, now = ConsentChanged(change=change), self._dependencies.clock.now()
+        draft = Draft(stream=self._stream, key=f"consent:{transaction}", occurred_at=now, event=event)
         await self._apply_written(await self._dependencies.journal.append([draft], transaction, fence=self.fence))
 
-    async def resolve_permissions(self, project: str, evidence: Sequence[Collection[str]]) -> list[Permissions]:
-        """Return what the person allows now, for each of several ballots with these evidence IDs."""
-        await self._catch_up()
-        policy = await self._load_policy(project)
-        return [policy.resolve_permissions(each) for each in evidence]
+    async def release_entries(self, ids: Collection[str]) -> None:
+        """Let the group hear those of these entries that are plain views. Safe to retry."""
+        async with self._edit_lock:
+            await self._refresh()
+            transaction = new_transaction()
+            if drafts := plan_release(self._fold, set(ids), transaction, self._dependencies.clock.now()):
+                await self._dependencies.journal.append(drafts, transaction, fence=self.fence)
 
     async def brief(self, project: str, topic: str, period: Period | None = None) -> MemberBrief:
         """Return what the person discloses on a topic, after journaling it."""
@@ -624,7 +581,6 @@ class Twin:
 
     async def _prepare_policy(self, project: str, topic: str) -> DisclosurePolicy:
         await self._read_ahead_of_queue()
-        await self._reviewer.catch_up(project)
         return await self._load_policy(project, topic=topic)
 
     async def _log_briefing(
@@ -652,7 +608,7 @@ class Twin:
             self._fold,
             project,
             is_guest=project not in await self._dependencies.people.get_memberships(self.principal.uid),
-            needs_review=bool(self._dependencies.model and (proposal or topic)),  # What was said earlier stays.
+            default_mode=self._dependencies.default_mode,
             proposal=proposal,
             conversation=await self._retrieval.shared.search_messages(proposal) if proposal else (),
             posts=await self._retrieval.shared.list_own_posts(project, proposal.question if proposal else topic),
@@ -779,7 +735,6 @@ class Twin:
             if self._fold.state.has_deferred_items:  # first, so that a finished import's statements are all read
                 self._fold.is_importing = await self._dependencies.is_importing(self.principal.uid)
             await self._refresh()
-            await self._reviewer.catch_up(proposal.project)
             policy = await self._load_policy(proposal.project, proposal)
             with bind_scope(room=proposal.room):
                 yield policy

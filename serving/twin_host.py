@@ -18,7 +18,6 @@ from actors.local_stores import LocalStores
 from actors.matching.job import build_matcher
 from actors.twin import Twin
 from ingestion.extraction.job import build_extractor
-from memory.journal.project_context import ContextStore
 from memory.journal.snapshots import PostgresSnapshots
 from memory.text_queue.store import TextQueue
 from parley.errors import Fenced
@@ -89,7 +88,7 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         publish=adapters.streams.publish,
         extractor=build_extractor(adapters.model),
         matcher=build_matcher(adapters.model),
-        get_description=ContextStore(adapters.postgres).get_description,
+        default_mode="speak_for_me" if settings.auth.issuer is None else "show_me_first",
         load_decision_log=adapters.decisions.load,
         is_importing=adapters.documents.has_unfinished_import,
         queue_messages=lambda person, ids: TextQueue(adapters.postgres, person).add_messages(ids),

@@ -22,6 +22,7 @@ def import_files(
     person: Annotated[str, Option(help="The ID of the person whose data it is.")],
     project: Annotated[str | None, Option(help="Share the content with this project's members.")] = None,
     dry_run: Annotated[bool, Option("--dry-run", help="Report what the files contain and store nothing.")] = False,
+    release: Annotated[bool, Option("--release", help="Without an LLM: let groups hear the plain views.")] = False,
     url: Url = None,
     as_json: Json = False,
 ) -> None:
@@ -29,12 +30,11 @@ def import_files(
     from serving.cli.uploads import FileImport
 
     with open_client(url) as client:
-        result = FileImport(client, person, project, dry_run)
+        result = FileImport(client, person, project, dry_run, release)
         result.run(paths, interactive=_is_terminal() and not as_json)
     output = {
         "files": result.files,
         "left_out": result.skipped,
-        "added": result.added,
         "reviews": result.reviews,
         "costs": result.costs,
     }

@@ -13,7 +13,6 @@ from rich.table import Table
 from ingestion.folders import format_path, list_files
 from parley.client import Client, Problem, models
 from parley.cost import PricedCost
-from parley.disclosure import ListAddition
 from serving.cli.console import build_page_link, build_table, describe_costs
 from serving.cli.import_review import ask_questions, describe_review
 
@@ -32,9 +31,9 @@ class FileImport:
     Attributes:
         project: The project to share the content with, if any.
         dry_run: Whether the server only parses the files and stores nothing.
+        release: Whether the group may hear the plain views that no LLM has judged.
         files: The result for each file, filled by `run`. An archive has one per member.
         skipped: The server's notes on what it skipped, such as the images in an archive.
-        added: What the twin may now repeat, by project.
         reviews: The review of each upload. A large import has several, and a dry run none.
         costs: The LLM usage of each upload.
     """
@@ -43,9 +42,9 @@ class FileImport:
     person: str
     project: str | None = None
     dry_run: bool = False
+    release: bool = False
     files: list[models.FileStatus] = field(default_factory=list)
     skipped: list[str] = field(default_factory=list)
-    added: list[ListAddition] = field(default_factory=list)
     reviews: list[models.UploadReview] = field(default_factory=list)
     costs: list[PricedCost] = field(default_factory=list)
     _unsent: list[models.FileStatus] = field(default_factory=list)
@@ -76,7 +75,9 @@ class FileImport:
                     time.sleep(_POLL_INTERVAL_S)
         for upload in uploads:
             review = self.client.review_upload(upload)
-            self.reviews.append(ask_questions(self.client, review) if interactive else review)
+            if interactive:
+                review = ask_questions(self.client, review)
+            self.reviews.append(self.client.release_upload(upload) if self.release else review)
             self._record(self.client.get_upload(upload))
 
     @property
@@ -97,8 +98,6 @@ class FileImport:
         for review in self.reviews:
             yield from describe_review(review)
         yield from (f"Failed: {file.name}: {file.reason}" for file in self._unsent)
-        for each in self.added:
-            yield f"{each.describe()} To change that: {build_page_link(self.client, f'sharing/{each.project}')}"
         yield from describe_costs(*self.costs)
         if self.reviews:
             yield f"To answer questions or correct the review: {build_page_link(self.client, 'sources')}"
@@ -148,7 +147,6 @@ class FileImport:
     def _record(self, status: models.UploadStatus) -> None:
         self.files += status.files
         self.skipped += status.left_out
-        self.added += status.added or ()
         self.costs.append(status.cost or PricedCost())
 
     def _record_failure(self, name: str, error: OSError | Problem) -> None:

@@ -209,6 +209,12 @@ class EntryIn(Schema):
     wording: FreeText = Field("", max_length=1000, description="What that audience gets. By default, the bare value.")
 
     @model_validator(mode="after")
+    def _check_wording(self) -> Self:
+        if self.wording and self.audience is None:
+            raise ValueError("choose the `audience` that may hear this `wording`")
+        return self
+
+    @model_validator(mode="after")
     def _check_reason(self) -> Self:
         if self.reason and not isinstance(self.value, Leaning):
             raise ValueError("only a preference or an opinion has a `reason`: leave it out")

@@ -10,7 +10,7 @@ from negotiation.journal import find_opening
 from negotiation.outcomes.conflicts import is_current
 from negotiation.state import RoomHistory, RoundRecord
 from parley.ballots import Rating
-from parley.disclosure import BRIEF_PREFIX, DisclosureChange, collect_evidence
+from parley.disclosure import BRIEF_PREFIX, DisclosureChange
 from parley.events.imports import AppointmentImported
 from parley.events.twin import Disclosed, PreferenceStated, TimeBooked
 from parley.identity import new_transaction, room_address, sanitize_title, twin_address
@@ -67,18 +67,16 @@ async def change_disclosure(replica: Replica, access: Access, uid: Uid, id: Uid,
 async def list_own_ratings(view: RoomView, uid: str, replica: Replica) -> list[OwnRating]:
     """List a twin's score for each candidate, with its evidence, for its own person alone."""
     history = view.history
-    record = next((each for each in reversed(history.rounds) if uid in each.positions), None)
-    if record is None:
+    record = history.last_count
+    if uid not in record.ballots:
         return []
-    position = view.get_round(record).reseal_position(record.positions[uid])
-    ratings = position.index_ratings()
-    evidence = await load_evidence(
-        replica.adapters.journal, twin_address(uid), sorted(collect_evidence(ratings.values()))
-    )
+    ratings = record.ballots[uid].index_ratings()
+    ids = {id for rating in ratings.values() for id in _collect_evidence(rating)}
+    evidence = await load_evidence(replica.adapters.journal, twin_address(uid), sorted(ids))
     descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
     evidence = await replica.twin(uid).call(Twin.remove_forgotten, evidence)
     explanations = await replica.twin(uid).call(Twin.load_explanations, history.get_config().proposal.room)
-    if view.taken_back.has_lost_wording:  # an explanation may repeat it
+    if any(each.is_withdrawn for each in history.debate.contributions):  # An explanation may repeat them.
         explanations = {}
     reasons = [OwnReason(description=descriptions.get(each.id, ""), evidence=each) for each in evidence]
     return [
@@ -92,18 +90,15 @@ async def list_own_ratings(view: RoomView, uid: str, replica: Replica) -> list[O
 
 
 async def list_own_vetoes(view: RoomView, uid: str, replica: Replica) -> list[OwnVeto]:
-    """List a person's vetoes in the latest verdict, with the file and quote behind each, for them alone."""
-    verdict = view.build_state().verdict
-    if verdict is None:
+    """List a person's vetoes in the latest result, with the file and quote behind each, for them alone."""
+    counted = view.history.published
+    if counted is None or counted.verdict is None:
         return []
-    own = [record for record in verdict.certificate.vetoes if record.person == uid]
+    own = [record for record in counted.verdict.certificate.vetoes if record.person == uid]
     evidence = {}
     for id in {record.veto.evidence_id for record in own}:
         evidence[id] = _cite_veto(await find_own_event(uid, id, replica.adapters.journal.find_by_id))
-    return [
-        OwnVeto(option=each.option, label=each.label, reason=each.veto.reason, evidence=evidence[each.veto.evidence_id])
-        for each in own
-    ]
+    return [OwnVeto(option=each.option, label=each.label, evidence=evidence[each.veto.evidence_id]) for each in own]
 
 
 def _cite_veto(cited: Draft | None) -> Evidence | None:
@@ -158,10 +153,14 @@ def _describe_entries(profile: Profile) -> dict[str, str]:
     return entries | {id: decision.description for id, decision in profile.decisions.items()}
 
 
+def _collect_evidence(rating: Rating) -> set[str]:
+    return {*rating.evidence, *rating.obstacles, *rating.joint_constraints}
+
+
 def _present_rating(
     issue: str, label: str, rating: Rating, reasons: Sequence[OwnReason], explanations: Mapping[str, str]
 ) -> OwnRating:
-    ids = collect_evidence([rating])
+    ids = _collect_evidence(rating)
     return OwnRating(
         issue=issue,
         candidate=rating.option,

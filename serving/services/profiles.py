@@ -125,11 +125,10 @@ def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
         reason=entry.reason,
         only_for=None if entry.only_for is None else tuple(sorted(set(entry.only_for))),
     ).restate(timezone)
-    if is_private_entry(f"{description}\n{entry.wording}"):
+    if is_private_entry(description):
         statement = statement.make_private()
-    statement = release_plain_view(statement)
     if entry.audience is None:
-        return statement if statement.private else statement.replace(wording=entry.wording)
+        return release_plain_view(statement)
     if entry.audience == "self" or (entry.audience == "mediator" and not entry.value.is_hard):
         statement = statement.make_private(confidential=True)
     return statement.replace(audience=entry.audience, wording=entry.wording)

@@ -1,7 +1,6 @@
 """Uploads: the original is stored, and reading it is queued as a job."""
 
 from collections.abc import AsyncGenerator, Sequence
-from contextlib import suppress
 from typing import BinaryIO
 
 from actors.twin import Twin
@@ -10,7 +9,7 @@ from memory.journal.registry import Person
 from memory.journal.uploads import NewUpload
 from memory.journal.uploads import UploadStatus as StoredUpload
 from memory.text_queue.store import TextQueue
-from parley.errors import RequestError, TwinError
+from parley.errors import RequestError
 from parley.identity import new_transaction
 from serving.auth.access import Access
 from serving.auth.rules import if_present, is_member, is_self, owns_upload
@@ -115,6 +114,15 @@ async def review_upload(replica: Replica, access: Access, id: str) -> UploadRevi
     return await build_review(replica, await replica.adapters.documents.get_upload(id))
 
 
+@operation(owns_upload("id"))
+async def release_upload(replica: Replica, access: Access, id: str) -> UploadReview:
+    """Let the group hear what an upload's review lists as `releasable`, and return the review. Safe to retry."""
+    upload = await replica.adapters.documents.get_upload(id)
+    review = await build_review(replica, upload)
+    await replica.twin(upload.person).call(Twin.release_entries, [each.id for each in review.releasable])
+    return await build_review(replica, upload)
+
+
 async def present_upload(replica: Replica, status: StoredUpload) -> UploadStatus:
     """Convert an upload to its API form. Its files are not compared with earlier ones, which takes longer."""
     id, done = status.id, status.is_done
@@ -127,10 +135,4 @@ async def present_upload(replica: Replica, status: StoredUpload) -> UploadStatus
         for file in status.files
     ]
     left_out, cost = list(status.left_out), await replica.adapters.ledger.get_upload_cost(id)
-    added = None
-    if done:
-        with suppress(TwinError):  # The files are safe, whether or not the twin answers.
-            added = await replica.twin(status.person).call(Twin.list_additions, {file.sha256 for file in status.files})
-    return UploadStatus(
-        upload_id=id, person=status.person, done=done, left_out=left_out, files=files, added=added, cost=cost
-    )
+    return UploadStatus(upload_id=id, person=status.person, done=done, left_out=left_out, files=files, cost=cost)

@@ -25,7 +25,7 @@ from memory.journal.registry import Person
 from memory.journal.uploads import READ_FILE_TASK, FileContents, FileKey
 from memory.subscriptions.calendar_feeds import CalendarFeedStore
 from memory.text_queue.store import READ_TEXT_TASK
-from parley.errors import LlmUnavailable, TwinError
+from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable, LlmUnusable, TwinError
 from parley.identity import new_transaction
 from parley.llm.cause import Cause, bind_cause
 from parley.ports import ChatModel
@@ -96,7 +96,9 @@ class Dispatcher:
         if task == EXTRACT_ENTITIES_TASK:
             return await self._find_names(args.get("person"), model)
         if task == VALUES_TASK:
-            return await self._twins.twin(args["person"]).call(Twin.do_background_work)
+            with suppress(LlmRefusal, LlmUnusable, LlmTooLarge):  # Only an outage is worth a retry.
+                await self._twins.twin(args["person"]).call(Twin.refresh_values)
+            return None
         if task == POLL_TASK:
             return await self._pool.run(_poll, args, cpus=0)
         return await _MAINTENANCE[task](self._adapters)

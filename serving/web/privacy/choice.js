@@ -1,32 +1,40 @@
 // The one choice on joining a project: how the twin represents its person there.
 
-import { get, path } from "../lib/api.js";
-import { fill, h, redraw } from "../lib/dom.js";
-import { actions, checkbox, form, submitButton, tag } from "../lib/widgets.js";
-import { renderList } from "./list.js";
+import { get, patch, path } from "../lib/api.js";
+import { h, redraw } from "../lib/dom.js";
+import { actions, checkbox, form, submitButton, tag, toast } from "../lib/widgets.js";
+import { renderAudiences } from "./audiences.js";
 
 const QUESTION = "How should your twin represent you?";
 const RECOMMENDED = "speak_for_me";
 const MODES = {
   speak_for_me: [
     "Speak for me",
-    "It argues from the list below, and from what you post. The project’s members and planners, and a room’s guests, read that under your name. Its scores are public, and so is whether you are free, unless a poll is secret. This covers later entries too: each import and chat reply shows what it added.",
+    "It writes your position from what the group may hear, and posts it under your name, labelled as your twin’s. Planners may read those entries too. You can correct or withdraw a position.",
   ],
   show_me_first: [
     "Show me first",
-    "It drafts your position, which you send, edit or discard. Until then it quotes only what you posted to the project. Its scores are secret. This holds until you choose.",
+    "Only the mediator reads your position, in confidence, until you send it. Your twin does not reply.",
   ],
-  only_vote: ["Only vote", "It says nothing, and its scores are secret. Your limits still count."],
+  only_vote: ["Only vote", "It says nothing, even to the mediator. Your limits and wishes count in its sealed ballot."],
 };
 
 /**
  * The form. The mode is saved only when it is submitted.
- * @param {import("./settings.js").Settings} settings @param {string} label @param {Action} [onSaved]
+ * @param {Session} me @param {string} project @param {string} label @param {Action} [onSaved]
  */
-export function renderChoice(settings, label, onSaved) {
-  const current = settings.overview.settings.mode ?? RECOMMENDED;
-  const list = h(".stack.spoken", { hidden: current !== RECOMMENDED });
-  settings.watch((version) => redraw(list, version, () => renderList(settings)));
+export async function renderChoice(me, project, label, onSaved) {
+  const address = { uid: me.uid, id: project };
+  const [status, list] = [h("small"), h(".stack.spoken")];
+  const reload = async () => {
+    const disclosure = await get("/people/{uid}/projects/{id}/disclosure", address);
+    status.textContent = disclosure.has_chosen ? "" : `Until you choose, “${MODES[disclosure.mode][0]}” holds.`;
+    redraw(list, disclosure, () => renderAudiences(me, disclosure, reload));
+    return disclosure;
+  };
+  const { mode, has_chosen } = await reload();
+  const current = has_chosen ? mode : RECOMMENDED;
+  list.hidden = current === "only_vote";
   /** @param {[string, string[]]} mode */
   const option = ([value, [title, meaning]]) =>
     checkbox(h("span", h("b", title), " ", value === RECOMMENDED && tag("recommended", "good"), h("small", meaning)), {
@@ -34,18 +42,21 @@ export function renderChoice(settings, label, onSaved) {
       name: "mode",
       value,
       checked: value === current,
-      onchange: () => (list.hidden = value !== RECOMMENDED),
+      onchange: () => (list.hidden = value === "only_vote"),
     });
   /** @param {Fields} data */
-  const save = (data) => settings.change({ mode: data.get("mode") }).then(onSaved);
+  const save = async (data) => {
+    await patch("/people/{uid}/projects/{id}/disclosure", { ...address, body: { mode: data.get("mode") } });
+    status.textContent = "";
+    toast("Saved.");
+    await onSaved?.();
+  };
   const modes = h("fieldset.modes", h("legend", QUESTION), Object.entries(MODES).map(option));
-  const status = h("div");
-  settings.watch(() => fill(status, !settings.overview.settings.mode && h("small", "You have not chosen yet.")));
   return form(save, status, modes, list, submitButton(label));
 }
 
 /**
- * A card that appears if the person has not chosen yet. The choice returns to the `room`, if one is given.
+ * A card that appears while a twin is silent only by default. The choice returns to the `room`, if one is given.
  * @param {Session} me @param {string} project @param {string} [room]
  */
 export function renderChoiceOffer(me, project, room) {
@@ -58,8 +69,8 @@ export function renderChoiceOffer(me, project, room) {
       h("a.button", { href: room ? path`#/room-sharing/${room}` : path`#/sharing/${project}` }, "See the choices"),
     ),
   );
-  get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id: project, review: false }).then(({ settings }) => {
-    card.hidden = Boolean(settings.mode);
+  get("/people/{uid}/projects/{id}/disclosure", { uid: me.uid, id: project }).then(({ mode, has_chosen }) => {
+    card.hidden = has_chosen || mode === RECOMMENDED;
   });
   return card;
 }

@@ -1,4 +1,4 @@
-// Warnings for one person alone: a decision that conflicts with one of their limits, or their twin's change of mind.
+// Warnings for one person alone: a decision that conflicts with one of their limits.
 
 import { get, path } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
@@ -7,7 +7,6 @@ import { actions } from "../lib/widgets.js";
 const TITLES = {
   conflict: "A decision may not work for you",
   overruled: "It goes ahead without you",
-  moved: "Your twin changed its mind",
 };
 
 /**

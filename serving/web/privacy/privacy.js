@@ -1,13 +1,12 @@
-// Privacy in one project: how the twin speaks, and what it has disclosed.
+// Privacy in one project: how the twin speaks, and what it has used.
 
 import { Problem, get, path } from "../lib/api.js";
 import { h } from "../lib/dom.js";
-import { section, tag } from "../lib/widgets.js";
+import { section } from "../lib/widgets.js";
 import { formatNames } from "../lib/people.js";
 import { formatDate, joinParts } from "../lib/format.js";
 import { listGuestProjects } from "../projects/guest-rooms.js";
 import { renderChoice } from "./choice.js";
-import { loadSettings } from "./settings.js";
 
 const MAX_LOGGED_ROOMS = 50;
 
@@ -33,7 +32,6 @@ export async function privacyView({ me, id }) {
       former,
     ];
   }
-  const settings = await loadSettings(me, project.id);
   /** @param {{id: string, title: string}} project */
   const projectLink = ({ id, title }) =>
     h("a", { href: path`#/privacy/${id}`, "aria-current": id === project.id && "page" }, title);
@@ -42,7 +40,7 @@ export async function privacyView({ me, id }) {
     h("h1", `Privacy in ${project.title}`),
     h(
       "p.lead",
-      "Only you see this page. Withdrawing a permission also applies to earlier rooms. ",
+      "Only you see this page. Restricting an entry also hides what was written from it in earlier rooms. ",
       memberships.some(({ id }) => id === project.id) && [
         h("a", { href: path`#/projects/${project.id}` }, "Go to the project"),
         ".",
@@ -51,10 +49,10 @@ export async function privacyView({ me, id }) {
     projects.length > 1 && h("nav.tabs.projects", { "aria-label": "Projects" }, projects.map(projectLink)),
     h(
       ".columns.privacy",
-      h("div", h(".card", renderChoice(settings, "Save"))),
+      h("div", h(".card", await renderChoice(me, project.id, "Save"))),
       h(
         "aside",
-        h("h2", "What your twin has disclosed"),
+        h("h2", "What your twin has used"),
         logged.length ? renderLog(logged, project.names) : h("p.hint", "Nothing in this project lately."),
         log.length === MAX_LOGGED_ROOMS && h("p.hint", `From your latest ${MAX_LOGGED_ROOMS} rooms in all projects.`),
         former,
@@ -77,7 +75,7 @@ function renderLog(log, names = {}) {
       ),
     );
   /** @param {Api.LoggedDisclosure} disclosure */
-  const row = ({ room_id, at, question, brief, audience, open_ballot, named, checked }) =>
+  const row = ({ room_id, at, question, brief, audience, named, checked }) =>
     h(
       "li.stack.entry",
       h(
@@ -92,15 +90,8 @@ function renderLog(log, names = {}) {
           audience.length && `to ${formatNames(audience.map((uid) => (Object.hasOwn(names, uid) ? names[uid] : uid)))}`,
         ),
       ),
-      !brief &&
-        h(
-          "p",
-          open_ballot ? tag("open ballot", "fair") : tag("secret ballot", "good"),
-          " ",
-          !named.length && tag("nothing named", "good"),
-        ),
-      items("Named", named),
-      items("Checked against the options, not named", checked),
+      items("Read to write for you", named),
+      items("Checked against the options, in your sealed ballot", checked),
     );
   return h("ul.rows.log", log.map(row));
 }

@@ -3,7 +3,6 @@
 import { get, path } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { renderChoice } from "./choice.js";
-import { loadSettings } from "./settings.js";
 
 /** @param {ViewContext} context */
 export async function sharingView(context) {
@@ -24,6 +23,6 @@ async function renderStep({ me, signal }, project, title, next) {
     ".first-run",
     h("h1", title),
     h("p.lead", "You can change this at any time under Privacy, or ", h("a", { href: next }, "decide later"), "."),
-    h(".card", renderChoice(await loadSettings(me, project), "Continue", leave)),
+    h(".card", await renderChoice(me, project, "Continue", leave)),
   );
 }

@@ -5,6 +5,7 @@ import { fill, h } from "../lib/dom.js";
 import { buildForm, dateTime, nameReference, record } from "../lib/schema-form.js";
 import { field, input, openFormDialog, select, submitButton, toast } from "../lib/widgets.js";
 import { showConflicts } from "../notifications/questions.js";
+import { AUDIENCES } from "../privacy/audiences.js";
 
 /** @import { Control, JsonSchema } from "../lib/schema-form.js" */
 
@@ -45,6 +46,10 @@ export async function editEntry(me, entry, onSaved, sentence) {
   const fields = h(".stack");
   const scope = await selectScope(me, entry?.only_for ?? null);
   const reason = input("", { value: entry?.reason, maxlength: 2000 });
+  const audience = select("", [["", "As usual for this type"], ...AUDIENCES], {
+    chosen: entry?.audience ?? (sentence?.confidential ? "self" : ""),
+  });
+  const wording = input("", { maxlength: 1000, oninput: () => (audience.required = Boolean(wording.value.trim())) });
   const hasReason = () => ["preference", "opinion"].includes(types.value);
   const validity = record({ valid_from: dateTime("Applies from"), valid_until: dateTime("Applies until") })({
     valid_from: entry?.valid_from,
@@ -55,18 +60,15 @@ export async function editEntry(me, entry, onSaved, sentence) {
   const showType = () => {
     const type = types.value;
     editor = buildForm(schemas[type], entry?.value.type === type ? entry.value : {});
-    fill(
-      fields,
-      editor.element,
-      hasReason() && field("Why", reason, "Your twin may repeat it where it speaks for you."),
-    );
+    fill(fields, editor.element, hasReason() && field("Why", reason, "Only your twin reads this."));
   };
   const save = async () => {
     const body = {
       value: editor.read(),
       reason: (hasReason() && reason.value.trim()) || null,
       only_for: JSON.parse(scope.value),
-      private: sentence?.confidential || undefined,
+      audience: /** @type {Api.EntryIn["audience"]} */ (audience.value || null),
+      wording: wording.value.trim(),
       ...validity.read(),
     };
     const { conflicts } = await post("/twin/{uid}/profile/entries", {
@@ -89,6 +91,8 @@ export async function editEntry(me, entry, onSaved, sentence) {
     sentence && h("q", sentence.quote),
     field("Type", types),
     fields,
+    field("Who may hear it", audience, "Usually the group hears a plain taste or view, and the mediator a hard limit."),
+    field("In these words", wording, "If this is empty, they get the bare entry, without your reason."),
     field("Counts", scope),
     h("details", h("summary", "Limit to a period"), validity.element),
     submitButton("Save"),

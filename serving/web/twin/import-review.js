@@ -1,9 +1,10 @@
 // The review of an import: its questions, whose words were read, and what was learned, removed or skipped.
 
-import { put } from "../lib/api.js";
+import { post, put } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
 import { formatDate } from "../lib/format.js";
 import { actions, button, checkbox, field, form, openDialog, quietButton, select } from "../lib/widgets.js";
+import { renderWording } from "../privacy/audiences.js";
 import { renderQuote } from "./evidence.js";
 import { renderUnread } from "./unread.js";
 
@@ -13,7 +14,7 @@ export function renderReview(me, review, reload) {
   /** @param {Api.ProfileEntryOut} entry */
   const renderEntry = (entry) => {
     const until = entry.valid_until && ` (until ${formatDate(entry.valid_until)})`;
-    return h("div", h("p", entry.description, until, entry.private && " (private)"), renderQuote(me, entry.evidence));
+    return h("div", h("p", entry.description, until), renderQuote(me, entry.evidence));
   };
   const questions = [
     ...authorship
@@ -25,6 +26,9 @@ export function renderReview(me, review, reload) {
   const versions = replacements
     .filter(({ state }) => state !== "asked")
     .map((each) => renderReplacement(me, each, reload));
+  /** @param {Api.Source[]} wordings @param {string} audience */
+  const renderWordings = (wordings, audience) => wordings.map((each) => renderWording(me, each, audience, reload));
+  const release = () => post("/uploads/{id}/release", { id: review.upload_id }).then(reload);
   return [
     renderPart("Please answer", questions, 2),
     renderUnread(me, review.unread, reload),
@@ -32,6 +36,11 @@ export function renderReview(me, review, reload) {
     renderPart("Whose words were read", speakers),
     renderPart("Hard constraints", learned.filter(({ hard }) => hard).map(renderEntry), 10),
     renderPart("Learned", [...learned.filter(({ hard }) => !hard).map(renderEntry), ...renderLines(totals)], Infinity),
+    renderPart("The group may hear", renderWordings(review.group, "group"), 20),
+    renderPart("The mediator may hear, in confidence", renderWordings(review.mediator, "mediator"), 20),
+    renderPart("May the group hear these?", renderWordings(review.releasable, "self"), 20),
+    review.releasable.length > 0 &&
+      actions(button("Release these", release), h("small", "No LLM has checked them, so read them first.")),
     renderPart("No longer holds", ended.map(renderEntry)),
     renderPart("Earlier versions", versions),
     renderPart("Skipped", renderLines(skipped)),

@@ -5,6 +5,7 @@ import { h, navigate, redraw } from "../lib/dom.js";
 import { actions, bar, button, confirmErasure, input, quietButton, section, tag, toast } from "../lib/widgets.js";
 import { formatDate, formatNumber, formatPercent, joinParts, pluralise } from "../lib/format.js";
 import { showConflicts } from "../notifications/questions.js";
+import { renderWording } from "../privacy/audiences.js";
 import { editEntry } from "./entry-editor.js";
 import { renderQuote } from "./evidence.js";
 import { editHours } from "./hours.js";
@@ -31,10 +32,8 @@ const CHANGES = {
   not_any_more: ["Not any more", "no longer applies"],
   stronger: ["Stronger", "counts more now"],
   weaker: ["Weaker", "counts less now"],
-  private: ["Keep private", "is now private"],
   do_not_use: ["Do not use", "no longer counts in group decisions"],
   use: ["Use again", "counts in group decisions again"],
-  not_private: ["Not private", "is no longer private"],
 };
 
 const NO_OPINION = 2.5;
@@ -161,7 +160,7 @@ function findKind(entry) {
 
 /** @param {Session} me @param {Api.ProfileEntryOut} entry @param {Action} reload */
 function renderEntry(me, entry, reload) {
-  /** @param {Api.CorrectionIn["change"]} change */
+  /** @param {(keyof typeof CHANGES)} change */
   const correct = (change) =>
     quietButton(CHANGES[change][0], async () => {
       const { conflicts } = await patch("/twin/{uid}/profile/{entry}", {
@@ -182,17 +181,16 @@ function renderEntry(me, entry, reload) {
     );
   const grade = findGrade(entry);
   const isGraded = grade !== undefined;
-  /** @type {Api.CorrectionIn["change"][]} */
+  /** @type {(keyof typeof CHANGES)[]} */
   const weights = isGraded ? ["stronger", "weaker"] : [];
   const edit = entry.value && quietButton("Edit", () => editEntry(me, entry, reload));
-  /** @type {Api.CorrectionIn["change"][]} */
+  /** @type {(keyof typeof CHANGES)[]} */
   const changes = [
     entry.confirmed ? null : "confirm",
     "not_me",
     "not_any_more",
     ...weights,
-    entry.private ? "not_private" : "private",
-    entry.unused ? "use" : entry.hard ? "do_not_use" : null,
+    entry.unused ? "use" : entry.value ? "do_not_use" : null,
   ];
   const details = entry.superseded
     ? h("small", `until ${formatDate(entry.superseded_at)}`)
@@ -212,8 +210,6 @@ function renderEntry(me, entry, reload) {
       h("h3", entry.description),
       entry.only_for && tag("only this time", "fair"),
       entry.unused && tag("not used", "fair"),
-      entry.private && tag("private", "fair"),
-      entry.value?.type === "offer" && entry.value.delegated && tag("promised without asking", "fair"),
       entry.confirmed ? tag("confirmed", "good") : tag("suggested"),
       details,
     ),
@@ -221,9 +217,9 @@ function renderEntry(me, entry, reload) {
       ? h("small", joinParts("Entered by you", entry.reason && `Why: ${entry.reason}`))
       : renderQuote(me, entry.evidence),
     entry.reason && !entry.evidence.quote.includes(entry.reason) && h("small", `Why: ${entry.reason}`),
-    entry.private &&
-      ["preference", "opinion"].includes(entry.value?.type) &&
-      h("small", "It counts in a project only if you allow that on its privacy page."),
+    entry.value &&
+      !entry.superseded &&
+      renderWording(me, { id: entry.id, text: entry.wording }, entry.audience, reload),
     entry.evidence.source === "calendar"
       ? h("small", "To change it, change your calendar.")
       : h(

@@ -17,7 +17,6 @@ import {
   toast,
 } from "../lib/widgets.js";
 import { capitalise, formatDate, formatList, formatNumber, formatTime, joinParts, pluralise } from "../lib/format.js";
-import { renderAddition } from "../privacy/list.js";
 import { describeCost, renderRereading, renderUsage } from "../settings/rereading.js";
 import { CONNECTORS, renderConnectors } from "./connectors.js";
 import { fold, renderReview } from "./import-review.js";
@@ -83,7 +82,7 @@ export async function sourcesView({ me, id, signal }) {
     h("h1", "What your twin reads"),
     h(
       "p.lead",
-      "Preferences are learned only from what you wrote yourself. Nobody else sees a file unless you share it with a project. Where your twin speaks for you, each file shows what it may repeat.",
+      "Preferences are learned only from what you wrote yourself. Nobody else sees a file unless you share it with a project. Each import shows what the group may hear of it.",
     ),
     h(
       ".columns",
@@ -172,7 +171,7 @@ const nameFiles = (files) =>
  * @param {Session} me @param {Api.UploadStatus} status @param {Action} reload
  */
 function createUploadRow(me, { upload_id: id, files }, reload) {
-  const [header, body, additions, usage] = [h(".part"), h(".stack"), h(".part"), h(".part")];
+  const [header, body, usage] = [h(".part"), h(".stack"), h(".part")];
   const undo = () =>
     openFormDialog(
       `Undo the import of ${nameFiles(files)}?`,
@@ -182,12 +181,11 @@ function createUploadRow(me, { upload_id: id, files }, reload) {
     );
   const footer = actions(button("Undo import", undo));
   return {
-    element: h("li.import.stack", { "aria-label": nameFiles(files) }, header, body, additions, usage, footer),
+    element: h("li.import.stack", { "aria-label": nameFiles(files) }, header, body, usage, footer),
     /** @param {Api.UploadStatus} status */
-    showStatus({ files, added, done, cost }) {
+    showStatus({ files, done, cost }) {
       const unfinishedFirst = files.toSorted((a, b) => Number(a.state === "ingested") - Number(b.state === "ingested"));
       redraw(header, files, () => fold(unfinishedFirst.map(renderFile), 3));
-      redraw(additions, added, () => added?.map(renderAddition));
       redraw(usage, cost, () => renderUsage(cost));
       if (!done) redraw(body, null, () => []);
     },
