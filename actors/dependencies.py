@@ -6,7 +6,6 @@ from typing import Protocol
 
 from actors.chat.interface import AnswerGenerator
 from actors.chat.workspace import Workspace
-from actors.moves.interface import MovePolicy
 from graph.project_log import ProjectLog
 from memory.journal.registry import Project
 from parley.errors import RetrievalError
@@ -125,7 +124,6 @@ class TwinDependencies:
     answerer: AnswerGenerator
     model: ChatModel | None = None
     default_mode: SpeakingMode = "show_me_first"  # of a member who has not chosen
-    move_policy: MovePolicy | None = None
     load_decision_log: Callable[[str], Awaitable[ProjectLog]] | None = None  # of a project
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing
     queue_messages: Callable[[str, Sequence[str]], Awaitable[None]] = _queue_nothing  # for `Twin.read_messages`

@@ -23,32 +23,11 @@ PlaceTwin = Callable[[str, Sequence[str]], Awaitable[str]]
 """Takes (person, host names). Returns the host that has the person's twin, or else the least loaded one."""
 
 _BACKOFF = Backoff(retries=6, initial_s=0.125)
-_BATCHED_METHODS = (
-    Twin.ready,
-    Twin.propose_candidates,
-    Twin.take_position,
-    Twin.vote,
-    Twin.resolve_permissions,
-    Twin.observe,
-    Twin.find_conflicts,
-    Twin.brief,
-    Twin.has_draft,
-)
+_ROOM_METHODS = (Twin.ready, Twin.write_position, Twin.write_reply, Twin.propose_days, Twin.cast_ballot)
+_BATCHED_METHODS = (*_ROOM_METHODS, Twin.observe, Twin.find_conflicts, Twin.brief)
 """What a room or a project asks of all its twins at once."""
 _BATCHED_NAMES = {method.__name__ for method in _BATCHED_METHODS}
-_VOTING_METHODS = (
-    Twin.ready,
-    Twin.propose_candidates,
-    Twin.take_position,
-    Twin.preview_candidates,
-    Twin.preview_position,
-    Twin.read_draft,
-    Twin.recall_draft,
-    Twin.find_conflicts,
-    Twin.check_unused,
-    Twin.vote,
-    Twin.speak,
-)
+_VOTING_METHODS = (*_ROOM_METHODS, Twin.preview_ballot, Twin.find_conflicts, Twin.check_unused)
 _WRITING_METHODS = (Twin.observe, Twin.repair_projections, Twin.change_disclosure, Twin.save_form, Twin.correct)
 
 
@@ -158,10 +137,9 @@ class TwinHandle:
         """Evict the twin from memory. The next call restores it from the journal."""
         await self._directory.sleep(self.person)
 
-    # Rooms, their views and the projector take a twin and its handle alike.
-    propose_candidates = Forwarded(Twin.propose_candidates)
-    take_position = Forwarded(Twin.take_position)
-    vote = Forwarded(Twin.vote)
-    speak = Forwarded(Twin.speak)
-    resolve_permissions = Forwarded(Twin.resolve_permissions)
+    # Rooms and the projector take a twin and its handle alike.
+    write_position = Forwarded(Twin.write_position)
+    write_reply = Forwarded(Twin.write_reply)
+    propose_days = Forwarded(Twin.propose_days)
+    cast_ballot = Forwarded(Twin.cast_ballot)
     observe = Forwarded(Twin.observe)

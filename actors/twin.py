@@ -11,16 +11,11 @@ from dataclasses import replace
 from functools import partial
 from typing import Self
 
-from parley.debate import Speech, Turn
-from parley.drafts import DraftTopic, PositionDraft
-
 from actors.brief import MemberBrief, TwinAnswer, answer_inquiry, write_brief
 from actors.chat.conversation import TwinChat, build_answer_draft
 from actors.chat.retraction import load_restored
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import Principal, TwinDependencies
-from actors.drafting.store import DraftStore
-from actors.drafting.writer import DraftWriter
 from actors.mailbox import Mailbox
 from actors.matching.similarity import SimilarityService
 from actors.profile.corrections import find_entry, plan_correction, plan_dismissal, plan_release
@@ -35,17 +30,17 @@ from actors.profile.memories import (
     make_style_memory_id,
 )
 from actors.profile.recording import Recorder
-from actors.rating.ballot import Voter
+from actors.rating.ballot import cast_ballot, propose_days, remove_mediated
 from actors.rating.conflicts import ConflictChecker
 from actors.rating.evaluation import Evaluator
-from actors.rating.recommendation import Adviser, PrivateAdviser
-from actors.rating.views import Views
+from actors.rating.recommendation import Adviser
 from actors.reconciliation import repair_projections, write_projections
+from actors.speaking import Speaker
 from actors.values.corrections import plan_value_edit
 from actors.values.llm import WRITE_VALUES
 from actors.values.writer import AccountWriter
 from parley.answers import Answer
-from parley.ballots import Ballot, CountedBallot, SealedCandidates
+from parley.ballots import Ballot
 from parley.conflicts import ConflictCause, ConflictQuery
 from parley.cost import Cost, collect_costs
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord
@@ -58,21 +53,22 @@ from parley.errors import (
     is_outage,
 )
 from parley.events.chat import MessageSent
-from parley.events.twin import ConsentChanged, Disclosed, DraftDiscarded, Explained, Recommended
+from parley.events.twin import ConsentChanged, Disclosed, Explained, Recommended
 from parley.extraction import ProfileUpdate
 from parley.identity import derive_id, make_chat_key, new_transaction, person_group, twin_address
 from parley.journal import Draft, Episode, select_events
 from parley.llm.cause import Cause, Priority, bind_cause
 from parley.llm.deadline import wait_for_llm
 from parley.log import bind_scope
-from parley.messages import Source
-from parley.options import Option
+from parley.messages import Message, Source
+from parley.options import Candidate, Option
 from parley.profile.account import describe_account
 from parley.profile.entries import Change, Profile, ProfileEntry
 from parley.profile.withheld import remove_withheld
 from parley.proposals import Proposal
 from parley.recommendations import RecommendationRecord, RecommendationRequest
 from parley.records import Evidence, Fence, Memory, Value
+from parley.rooms.debate import Opening
 from parley.schedule import Period
 from parley.style import StyleTally, describe_style
 from parley.text.quotation import sanitise_name
@@ -109,16 +105,7 @@ class Twin:
         self._retrieval = Retrieval(principal, dependencies)
         self._conversation = TwinChat(principal, dependencies, self._retrieval)
         evaluator = Evaluator(dependencies.matcher, self._fold, self._retrieval.load_namespace, uses_choices=True)
-        self._adviser = Adviser(evaluator)
-        self._voter, self._private_adviser = (
-            Voter(
-                evaluator, dependencies.move_policy, self._similarity if dependencies.model else None, self._read_views
-            ),
-            PrivateAdviser(evaluator),
-        )
-        writer = DraftWriter(evaluator, dependencies.model)
-        self._drafts = DraftStore(self._fold, dependencies, writer)
-        self._conflicts = ConflictChecker(evaluator)
+        self._evaluator, self._adviser, self._conflicts = evaluator, Adviser(evaluator), ConflictChecker(evaluator)
         self._read_lock, self._projection_lock, self._edit_lock = asyncio.Lock(), asyncio.Lock(), asyncio.Lock()
         self._session_locks: dict[tuple[str, str], asyncio.Lock] = {}  # by session and sender
         self._unprojected: list[Episode] = []  # read, but not yet projected
@@ -601,7 +588,7 @@ class Twin:
     async def check_unused(self, proposal: Proposal, winner: Option) -> list[ProfileEntry]:
         """Return the hard constraints that were withheld from a room and that its winner may violate."""
         async with self._enter_room(proposal) as policy:
-            return await self._private_adviser.check_unused(policy, proposal, winner)
+            return await self._adviser.check_unused(policy, proposal, winner)
 
     async def _load_policy(self, project: str, proposal: Proposal | None = None, topic: str = "") -> DisclosurePolicy:
         return DisclosurePolicy(
@@ -610,33 +597,9 @@ class Twin:
             is_guest=project not in await self._dependencies.people.get_memberships(self.principal.uid),
             default_mode=self._dependencies.default_mode,
             proposal=proposal,
-            conversation=await self._retrieval.shared.search_messages(proposal) if proposal else (),
+            conversation=await self._retrieval.shared.search_messages(remove_mediated(proposal)) if proposal else (),
             posts=await self._retrieval.shared.list_own_posts(project, proposal.question if proposal else topic),
         )
-
-    # --- drafts
-
-    async def read_draft(self, topic: DraftTopic, *, redraft: bool = False) -> PositionDraft:
-        """Return the person's draft for a room, written if necessary or with `redraft`. Raises VoteError, LlmError."""
-        await self._read_ahead_of_queue()
-        async with self._drafts.lock, self._enter_room(topic.proposal) as policy:
-            return await self._drafts.read(policy, topic, self.fence, redraft=redraft)
-
-    async def recall_draft(self, proposal: Proposal) -> PositionDraft:
-        """Return the draft that the person last read, as far as it may still be sent. Raises VoteError."""
-        async with self._enter_room(proposal) as policy:
-            return await self._drafts.recall(policy, proposal.room)
-
-    async def discard_draft(self, project: str, room: str) -> None:
-        """Offer no draft for a room until the person asks for one."""
-        async with self._drafts.lock:
-            await self._catch_up()
-            await self._drafts.save(DraftDiscarded(project=project, room=room), self.fence)
-
-    async def has_draft(self, proposal: Proposal) -> bool:
-        """Return whether a draft awaits the person, without writing it."""
-        await self._catch_up()
-        return self._drafts.is_waiting(await self._load_policy(proposal.project, proposal), proposal.room)
 
     # --- rooms; see `parley.ports.Participant`
 
@@ -645,61 +608,79 @@ class Twin:
         """The ID of the person whom the twin represents."""
         return self.principal.uid
 
-    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
-        """Return candidates for the open issues, after journaling what they disclose."""
+    async def write_position(self, proposal: Proposal) -> Opening:
+        """Return the person's position and confidential note, after journaling their sources. Raises VoteError."""
+        importing = await self.has_waiting_text()  # Ask first, or an import that ends meanwhile is missed.
+        async with self._enter_room(proposal) as policy:
+            opening = await self._build_speaker(policy, proposal).write_position()
+        return opening.replace(importing=importing)
+
+    async def write_reply(self, proposal: Proposal) -> Message | None:
+        """Return the reply to the proposal's messages, if any, after journaling its sources. Raises VoteError."""
+        async with self._enter_room(proposal) as policy:
+            return await self._build_speaker(policy, proposal).write_reply()
+
+    async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+        """Return the days on which the person may be free, by the name of each open time issue. Raises VoteError."""
+        async with self._enter_room(proposal) as policy:
+            return await asyncio.to_thread(propose_days, policy.profile, proposal)
+
+    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+        """Rate every candidate and the mediator's proposal, and check the `lines` of its text. Raises VoteError."""
         importing = await self.has_waiting_text()
         async with self._enter_room(proposal) as policy:
-            proposed, record = await self._voter.propose_candidates(policy, proposal)
-            await self._log_disclosure(record)
-        return proposed.replace(importing=importing)
+            ballot, explanations, checked = await cast_ballot(self._evaluator, policy, proposal, lines)
+            is_new = explanations != await self.load_explanations(proposal.room)
+            if is_new and self._fold.state.forgotten_version <= policy.profile.position:  # or they may quote it
+                await self._save_explanations(proposal, explanations)
+            await self._log_disclosure(self._build_record(proposal).replace(checked=checked))
+            cited = {each.evidence_id for each in ballot.objections}
+            quotes = await self._build_speaker(policy, proposal).quote_for_plan(cited)
+        return ballot.replace(importing=importing, quotes=quotes)
 
-    async def preview_candidates(self, proposal: Proposal) -> SealedCandidates:
-        """Return the candidates that the twin would propose now, for the server's own use. Nothing is logged."""
+    async def preview_ballot(self, proposal: Proposal) -> Ballot:
+        """Return the ballot that the twin would cast now, without quotes, for the server's use. Nothing is logged."""
         async with self._enter_room(proposal) as policy:
-            return (await self._voter.propose_candidates(policy, proposal))[0]
-
-    async def take_position(self, proposal: Proposal) -> Ballot:
-        """Return the person's position on a proposal, after journaling what it discloses."""
-        # Ask first, or an import that ends meanwhile is missed.
-        importing = await self.has_waiting_text()
-        async with self._enter_room(proposal) as policy:
-            position, record = await self._voter.take_position(policy, proposal)
-            if self._fold.state.forgotten_version <= policy.profile.position:  # or they may quote what is forgotten
-                await self._save_explanations(proposal)
-            await self._log_disclosure(record)
-        return position.replace(importing=importing, booking_version=policy.booking_version)
-
-    async def preview_position(self, proposal: Proposal) -> Ballot:
-        """Return the position that the twin would take now, for the server's own use. Nothing is logged."""
-        async with self._enter_room(proposal) as policy:
-            return (await self._voter.take_position(policy, proposal))[0]
+            return (await cast_ballot(self._evaluator, policy, proposal)).ballot
 
     async def load_explanations(self, room: str) -> dict[str, dict[str, str]]:
-        """Return why the twin scored a room's candidates as it did, by issue and candidate, for the person alone."""
+        """Return why the twin rated a room's candidates as it did, by issue and candidate, for the person alone."""
         await self._catch_up()
-        return (await self._read_explained(room)).explanations
-
-    async def _read_views(self, room: str) -> Views:
-        return (await self._read_explained(room)).views
-
-    async def _read_explained(self, room: str) -> Explained:
         event_id = self._fold.state.explained.get(room)
         stored = await self._dependencies.journal.find_by_id(event_id) if event_id else None
-        if stored and isinstance(stored.event, Explained):
-            return stored.event
-        return Explained(project="", room=room, explanations={})
+        return stored.event.explanations if stored and isinstance(stored.event, Explained) else {}
 
-    async def _save_explanations(self, proposal: Proposal) -> None:
-        explanations, views = self._voter.get_explanations(proposal), dict(self._voter.get_views(proposal))
-        stored = await self._read_explained(proposal.room)
-        if (explanations, views) != (stored.explanations, stored.views):
-            draft = Draft(
-                stream=self._stream,
-                key=f"explained:{proposal.room}:{self._fold.position}",
-                occurred_at=self._dependencies.clock.now(),
-                event=Explained(project=proposal.project, room=proposal.room, explanations=explanations, views=views),
-            )
-            await self._dependencies.journal.append_batched(draft, self.fence)
+    async def _save_explanations(self, proposal: Proposal, explanations: dict[str, dict[str, str]]) -> None:
+        draft = Draft(
+            stream=self._stream,
+            key=f"explained:{proposal.room}:{self._fold.position}",
+            occurred_at=self._dependencies.clock.now(),
+            event=Explained(project=proposal.project, room=proposal.room, explanations=explanations),
+        )
+        await self._dependencies.journal.append_batched(draft, self.fence)
+
+    def _build_speaker(self, policy: DisclosurePolicy, proposal: Proposal) -> Speaker:
+        async def log_sources(ids: Collection[str]) -> None:
+            """A later restriction finds the room through this record. One that came just before stops the twin."""
+            if not ids:
+                return
+            await self._log_disclosure(self._build_record(proposal).replace(named=sorted(set(ids))))
+            await self._catch_up()
+            if self._fold.position > policy.profile.position:
+                before, now = (
+                    policy.build_overview(),
+                    (await self._load_policy(proposal.project, proposal)).build_overview(),
+                )
+                lost = (set(before.group) - set(now.group)) | (set(before.mediator) - {*now.group, *now.mediator})
+                if before.mode != now.mode or any(each.id in ids for each in lost):
+                    raise VoteError("what it may say has just changed", retryable=True)
+
+        model = self._dependencies.model
+        return Speaker(policy, proposal, model, self._similarity if model else None, log_sources)
+
+    def _build_record(self, proposal: Proposal) -> DisclosureRecord:
+        audience = {*proposal.participants, proposal.opened_by or self.person} - {self.person}
+        return DisclosureRecord(project=proposal.project, room=proposal.room, audience=tuple(sorted(audience)))
 
     async def _log_disclosure(self, record: DisclosureRecord) -> None:
         draft = Draft(
@@ -709,24 +690,6 @@ class Twin:
             event=Disclosed(record=record),
         )
         await self._dependencies.journal.append_batched(draft, self.fence)
-
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
-        """Cast a sealed ballot with one rating per option. Raises VoteError.
-
-        Args:
-            proposal: The room's question and its issues.
-            options: The complete answers to vote on. Each has one choice for every issue.
-        """
-        async with self._enter_room(proposal) as policy:
-            return await self._voter.vote(policy, proposal, options)
-
-    async def speak(self, turn: Turn) -> Speech:
-        """Return the moves of one turn in a debate, after journaling what they disclose."""
-        async with self._enter_room(turn.proposal) as policy:
-            speech, record = await self._voter.speak(policy, turn)
-            if record.named:
-                await self._log_disclosure(record)
-        return speech
 
     @asynccontextmanager
     async def _enter_room(self, proposal: Proposal) -> AsyncGenerator[DisclosurePolicy]:

@@ -8,7 +8,7 @@ from pydantic import AwareDatetime, Field
 
 from parley.attributes import ConstraintStatus
 from parley.errors import ErrorCode, LlmFailure
-from parley.estimates import MIN_CLEAR_CONFIDENCE, Basis, Ground
+from parley.estimates import MIN_CLEAR_CONFIDENCE, Basis
 from parley.identity import PersonId
 from parley.messages import Source
 from parley.options import EVEN_ODDS, NO_OPINION
@@ -191,14 +191,13 @@ def _merge_confidences(parts: Sequence[BaseRating], score: float) -> float:
 
 
 class PrivateRating(BaseRating):
-    """A rating as its twin knows it, with every reason. No room accepts one: see `parley.disclosure.seal_rating`.
+    """A rating as its twin knows it, with every reason. No room accepts one: see `actors.rating.ballot`.
 
     Attributes:
         explanation: One sentence on why, for the person alone. An LLM wrote it, or it quotes the person.
     """
 
     reasons: tuple[str, ...] = ()
-    grounds: tuple[Ground, ...] = ()
     explanation: str = ""
 
 

@@ -1,10 +1,10 @@
-"""Build the candidates that twins and the mediator propose."""
+"""Build candidates from labels, and compare their names."""
 
 from parley.attributes import OptionAttributes
 from parley.identity import derive_id
 from parley.options import MAX_PROPOSAL_LENGTH, Candidate
 from parley.text.foods import translate_food
-from parley.text.words import list_content_words, stem
+from parley.text.words import list_content_words, split_words, stem
 
 _MAX_TITLE_LENGTH = 160
 
@@ -28,3 +28,11 @@ def _fit(text: str, length: int) -> str:
 def derive_candidate_id(label: str) -> str:
     """Return the stems of a label's content words, joined by hyphens."""
     return ("-".join(map(stem, list_content_words(translate_food(label)))) or label.casefold())[:128]
+
+
+def names_candidate(subject: str, candidate: Candidate) -> bool:
+    """Return whether the candidate's label has every word of `subject`."""
+    wanted, label = (
+        set(map(stem, split_words(each.removeprefix("the ")))) for each in (subject.lower(), candidate.label)
+    )
+    return bool(wanted) and wanted <= label

@@ -6,7 +6,6 @@ from math import exp, prod
 from typing import Literal, NamedTuple
 
 from parley.options import EVEN_ODDS, NO_OPINION
-from parley.records import Value
 
 MAX_REASONS = 4
 
@@ -24,13 +23,6 @@ _OPPOSING_WEIGHT = -0.3
 _MAX_QUOTED_CHARS = 300
 
 
-class Ground(Value):
-    """A link from the text of a reason to the evidence behind it."""
-
-    text: str
-    evidence_id: str
-
-
 class Estimate(NamedTuple):
     """The fields of a rating that can neither cast nor lift a veto. `BaseRating` and `PrivateRating` describe most.
 
@@ -42,7 +34,6 @@ class Estimate(NamedTuple):
     score: float
     confidence: float
     reasons: tuple[str, ...] = ()
-    grounds: tuple[Ground, ...] = ()
     evidence: tuple[str, ...] = ()
     predicted: bool = False
     basis: Basis = "stated"
@@ -87,24 +78,21 @@ def cite(evidence_id: str, weight: float, reason: str, explanation: str = "", *,
 
     Args:
         weight: From -1 (against the option) to 1 (for it).
-        reason: Follows the person's name, and may reach a room. Empty if there is none.
+        reason: Follows the person's name in their own recommendations. Empty if there is none.
         explanation: For the person alone.
     """
     estimate = Estimate(NO_OPINION * (1 + weight), confidence, evidence=(evidence_id,), explanation=explanation)
     if reason and abs(weight) >= _MIN_REASON_WEIGHT:
-        estimate = estimate._replace(reasons=(reason,), grounds=(Ground(text=reason, evidence_id=evidence_id),))
+        estimate = estimate._replace(reasons=(reason,))
     if weight <= _OPPOSING_WEIGHT and confidence >= MIN_CLEAR_CONFIDENCE:
         estimate = estimate._replace(opposing=(evidence_id,))
     return estimate
 
 
-def add_up(estimates: Iterable[Estimate | None], *, for_owner: bool = False) -> Estimate | None:
+def add_up(estimates: Iterable[Estimate | None]) -> Estimate | None:
     """Combine estimates of one option from different evidence. Return None if there are none.
 
     The confidence is the highest on the side that prevails, less the share of that side which the other one cancels.
-
-    Args:
-        for_owner: Nobody else sees the result, so its reasons may name both sides.
     """
     parts = [each for each in dict.fromkeys(estimates) if each is not None]
     if not parts:
@@ -114,7 +102,7 @@ def add_up(estimates: Iterable[Estimate | None], *, for_owner: bool = False) -> 
     if prevailing:
         remaining = (score - NO_OPINION) / (add_scores(prevailing) - NO_OPINION)
         confidence += remaining * (max(each.confidence for each in prevailing) - EVEN_ODDS)
-    return summarise(parts, score, confidence, for_owner=for_owner)
+    return summarise(parts, score, confidence)
 
 
 def add_scores(parts: Sequence[Estimate]) -> float:
@@ -125,22 +113,19 @@ def add_scores(parts: Sequence[Estimate]) -> float:
     return round(NO_OPINION * (1 + in_favour - against), 3)
 
 
-def summarise(parts: Sequence[Estimate], score: float, confidence: float, *, for_owner: bool) -> Estimate:
-    """Build an estimate that cites all parts. Its basis and its words come from those on the side of `score`.
+def summarise(parts: Sequence[Estimate], score: float, confidence: float) -> Estimate:
+    """Build an estimate that cites all parts. Its basis and its explanation come from those on the side of `score`.
 
     Args:
         parts: At least one. Each rests on evidence about the person.
-        for_owner: Give the reasons of the other side too.
     """
     ranked = sorted(parts, key=lambda each: (-abs(each.lean), each.evidence))
     prevailing = _list_prevailing(ranked, score)
-    grounds = _join(each.grounds for each in (ranked if for_owner else prevailing))
     explanations = [each.explanation for each in prevailing or ranked if each.explanation]
     return Estimate(
         score=round(score, 3),
         confidence=round(confidence, 3),
-        reasons=tuple(dict.fromkeys(each.text for each in grounds))[:MAX_REASONS],
-        grounds=grounds,
+        reasons=_join(each.reasons for each in ranked)[:MAX_REASONS],
         evidence=_join(each.evidence for each in ranked),
         basis="stated" if any(each.basis == "stated" for each in prevailing) else "inferred",
         explanation=next(iter(explanations), ""),

@@ -1,19 +1,17 @@
 """The matching interface, and the part of matching that is arithmetic and so the same with or without an LLM."""
 
 from collections.abc import Callable, Sequence
-from typing import Literal, Protocol
+from typing import Protocol
 
 from pydantic import AwareDatetime, Field
 
 from parley.attributes import ConstraintCheck, Topic
 from parley.errors import LlmFailure
-from parley.messages import Source
-from parley.options import Candidate, Goal, SubjectKind
+from parley.options import Candidate, Goal, Option, SubjectKind
 from parley.profile.agenda import assess_time
-from parley.profile.assessment import Assessment, Shift, build_check, is_in_force
+from parley.profile.assessment import Assessment, build_check, is_in_force
 from parley.profile.base import CheckContext
 from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.facts import Knowledge
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
 from parley.records import Evidence, Value
@@ -33,6 +31,11 @@ class MatchOption(Value):
     candidate: Candidate
     goal: Goal = "take"
 
+    @property
+    def is_wording(self) -> bool:
+        """Whether it is the wording of a mediator's proposal, which belongs to no issue."""
+        return not self.issue
+
 
 class Passage(Value):
     """A retrieved memory in the person's own words, and the message that it replies to, if any."""
@@ -41,97 +44,60 @@ class Passage(Value):
     question: str = ""
 
 
-class News(Value):
-    """A fact or an offer from a debate, without who made it or how many did.
+class TextCheck(Value):
+    """A mediator's text that a twin checks for its person.
 
     Attributes:
-        key: That of the first claim or commitment which said it.
-        target: The issue's name and the subject's ID, if it is about only one.
-        fact: Its typed form, if it has one.
-        promised_for: The IDs of the person's own conditions for which it was offered.
-        drafts: The IDs of the later proposals that may count on an offer too.
+        proposal: What it puts forward, if anything.
+        is_silent: The group has heard nothing from the person or their twin.
     """
 
-    key: str
-    kind: Literal["fact", "offer"]
-    text: str
-    target: tuple[str, str] | None = None
-    fact: Knowledge | None = None
-    promised_for: tuple[str, ...] = ()
-    drafts: tuple[str, ...] = ()
-
-    def is_about(self, option: MatchOption) -> bool:
-        """Return whether it was said about this very option."""
-        return self.target == (option.issue, option.candidate.id)
-
-    def may_affect(self, option: MatchOption) -> bool:
-        """Return whether it may move the rating of an option. Any fact may, but an offer only where it holds."""
-        return self.kind == "fact" or self.is_about(option) or option.candidate.id in self.drafts
-
-
-class ScoredOption(Value):
-    """An option with its assessment from the person's own evidence."""
-
-    option: MatchOption
-    assessment: Assessment
+    lines: tuple[str, ...] = ()
+    proposal: Option | None = None
+    is_silent: bool = False
 
 
 class MatchRequest(Value):
-    """Options to judge for one person.
+    """Options to judge for one person. It holds private evidence, so no words of the answer may reach anybody else.
 
     Attributes:
         topics: What each issue counts as being about, by its name. One that is missing may be about anything.
-        scored: Further options, of which only the effect of `news` is asked.
         comments: What the person has said in this room, oldest first.
+        debate: What others have said there, as `Proposal.list_heard` gives it.
+        check: Set if the options are those of a mediator's text.
         timezone: The time zone of the options.
         group_size: How many people share a group price.
-        for_owner: The person asks for themselves, and nobody else sees the result. False in rooms.
-        in_full: Suggestions for the owner are worked-out proposals, not only labels.
         plan_title: Set instead of `question` if the options are the items of one plan.
-        nameable: The IDs of the entries that a suggestion for a room may draw on.
-        sources: The person's words that it may repeat.
-        picks_several: Suggestions are items of a set, not rivals.
-        background: The project's description and rules, which suggestions should keep.
-        conversation: Relevant messages of others to the project, oldest first. Only for private judgements.
+        conversation: Relevant messages of others to the project, oldest first.
         project_notes: The project's rules, facts, title and notes, the most important first.
-        proposed: The labels that other twins have suggested.
     """
 
     profile: Profile
     question: str
     topics: dict[str, tuple[Topic, ...]] = Field(default_factory=dict)
     options: tuple[MatchOption, ...] = ()
-    scored: tuple[ScoredOption, ...] = ()
-    news: tuple[News, ...] = ()
     passages: tuple[Passage, ...] = ()
     comments: tuple[Passage, ...] = ()
+    debate: tuple[dict[str, str], ...] = ()
+    check: TextCheck | None = None
     asked_at: AwareDatetime
     timezone: str = "UTC"
     group_size: int = 1
-    for_owner: bool = False
-    in_full: bool = False
     plan_title: str = ""
-    nameable: frozenset[str] = frozenset()
-    sources: tuple[Source, ...] = ()
-    picks_several: bool = False
-    background: tuple[str, ...] = ()
     conversation: tuple[Evidence, ...] = ()
     project_notes: tuple[str, ...] = ()
-    proposed: tuple[str, ...] = ()
 
 
 class MatchResult(Value):
-    """One assessment per option, in order, from the person's own evidence.
+    """One assessment per option, in order.
 
     Attributes:
-        shifts: What the request's `news` change.
-        read: The IDs of the evidence that an LLM was shown. Empty if none was asked.
-        llm_failure: Why only typed limits were checked.
+        struck: The lines of a checked text that misstate or expose the person, numbered from 1.
+        llm_failure: Why only arithmetic and the tables were used.
     """
 
     assessments: tuple[Assessment, ...]
-    shifts: dict[MatchOption, Shift] = Field(default_factory=dict)
-    read: frozenset[str] = frozenset()
+    struck: tuple[int, ...] = ()
     llm_failure: LlmFailure | None = None
 
 
@@ -141,11 +107,9 @@ class Suggestions(Value):
     Attributes:
         candidates: The text of a proposal in full is its only fact, so it is judged and checked with the label.
         notes: The project notes that each such proposal builds on, by candidate ID.
-        read: The IDs of the evidence that an LLM was given.
     """
 
     candidates: tuple[Candidate, ...]
-    read: tuple[str, ...] = ()
     notes: dict[str, tuple[str, ...]] = Field(default_factory=dict)
 
 
@@ -172,7 +136,7 @@ class OptionMatcher(Protocol):
         ...
 
     async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
-        """Propose at most `limit` options for an open issue, other than those in the request.
+        """Propose at most `limit` options to the person, other than those in the request.
 
         Args:
             issue: The name of the issue to propose candidates for.

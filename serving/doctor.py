@@ -207,15 +207,14 @@ def _check_server(settings: Settings) -> Iterator[_Check]:
 
 def _list_tests(settings: Settings) -> dict[str, AbilityTest]:
     # These imports are slow, and only a configured LLM needs them.
-    from actors.moves.job import DEBATE
-
     from actors.chat.job import ANSWER
     from actors.matching.job import MATCH
     from ingestion.extraction.job import EXTRACT
+    from negotiation.mediator_llm import MEDIATE
     from negotiation.parsing.job import PARSE
 
     context = partial(check_context, tokens=settings.model.evidence_tokens + _CHAT_PROMPT_TOKENS)
-    jobs = (EXTRACT, MATCH, PARSE, ANSWER, DEBATE)
+    jobs = (EXTRACT, MATCH, PARSE, ANSWER, MEDIATE)
     return {"context length": context, **{job.name: job.test for job in jobs if job.test}}
 
 

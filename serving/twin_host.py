@@ -9,8 +9,6 @@ from dataclasses import replace
 from functools import partial
 from importlib import import_module
 
-from actors.moves.job import build_policy
-
 from actors.chat.job import build_answerer
 from actors.chat.workspace import Workspace
 from actors.dependencies import Principal, TwinDependencies
@@ -95,7 +93,6 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         list_open_rooms=partial(list_open_rooms, adapters.journal),
         schedule_values=partial(schedule_values, adapters),
         model=adapters.model,
-        move_policy=build_policy(adapters.model),
         answerer=build_answerer(adapters.model, stores.embedder, settings.model.evidence_tokens),
         open_workspace=AsyncLazy(partial(_open_workspace, adapters)),
     )

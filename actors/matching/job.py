@@ -4,11 +4,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
-from actors.matching.llm.judgement import OptionJudge
-from actors.matching.llm.suggestions import suggest_options, write_proposals
-from actors.matching.offline.checks import screen_option
-from actors.matching.offline.matcher import OfflineMatcher
+from actors.matching.context import build_messages, number_items, select_evidence, select_project_notes
+from actors.matching.judgement import judge_options
+from actors.matching.offline import OfflineMatcher, select_candidates
+from actors.matching.prompts import PROPOSE_PROMPT, Idea, Ideas
+from parley.attributes import OptionAttributes
+from parley.candidates import build_candidate
 from parley.estimates import NOTHING_KNOWN
+from parley.llm.answers import ask_and_read, require_numbers
 from parley.llm.job import Job
 from parley.matching import MatchOption, MatchRequest, MatchResult, OptionMatcher, Passage, Screening, Suggestions
 from parley.options import NO_OPINION, Candidate
@@ -20,6 +23,8 @@ from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
 from parley.records import Evidence
+
+_MAX_PROPOSAL_CHARS, _MAX_CONTENTS, _MAX_CONTENT_CHARS = 800, 10, 80
 
 
 def build_matcher(model: ChatModel | None) -> OptionMatcher:
@@ -38,14 +43,33 @@ class _LlmMatcher:
         return await SUGGEST.run(self.model, request, issue, limit)
 
 
-async def _match_with_llm(model: ChatModel, request: MatchRequest) -> MatchResult:
-    return await OptionJudge(request, screen_option).judge(model)
+async def _write_proposals(model: ChatModel, request: MatchRequest, issue: str, limit: int) -> Suggestions:
+    """They rest on private evidence, and are for the person alone."""
+    notes = number_items(select_project_notes(request))
+    data = {
+        "evidence": number_items([source.fields for source in select_evidence(request, request.options)]),
+        "project_notes": notes,
+        "question": request.question,
+        "limit": limit,
+    }
+
+    def read(answer: Ideas) -> Suggestions:
+        candidates, cited = [], {}
+        for idea in answer.ideas:
+            require_numbers(idea.notes, notes, "project note")
+            candidates.append(_read_idea(idea))
+            cited.setdefault(candidates[-1].id, tuple(notes[number] for number in idea.notes))
+        return Suggestions(candidates=select_candidates(request, issue, candidates, limit), notes=cited)
+
+    return await ask_and_read(model, build_messages(PROPOSE_PROMPT, request, data), Ideas, read)
 
 
-async def _suggest_with_llm(model: ChatModel, request: MatchRequest, issue: str, limit: int) -> Suggestions:
-    if request.for_owner and request.in_full:
-        return await write_proposals(model, screen_option, request, issue, limit)
-    return await suggest_options(model, screen_option, request, issue, limit)
+def _read_idea(idea: Idea) -> Candidate:
+    if not idea.label.strip():
+        raise ValueError("each idea needs a `label`")
+    contains = [each for each in idea.contains if 0 < len(each.strip()) <= _MAX_CONTENT_CHARS]
+    attributes = OptionAttributes(categories=idea.categories, contains=tuple(contains[:_MAX_CONTENTS]))
+    return build_candidate(idea.label, attributes).replace(facts=(idea.text.strip()[:_MAX_PROPOSAL_CHARS],))
 
 
 # --- the ability test
@@ -67,7 +91,7 @@ async def check_ability(model: ChatModel) -> list[str]:
     Raises:
         LlmError: The model did not answer.
     """
-    result = await OptionJudge(_build_request(), _skip_screening).judge(model)
+    result = await judge_options(model, _build_request(), _skip_screening)
     dish, outing = ({check.evidence_id: check.status for check in each.checks} for each in result.assessments)
     fishing = result.assessments[1].estimate or NOTHING_KNOWN
     cases = {
@@ -100,5 +124,5 @@ def _skip_screening(_: MatchRequest, option: MatchOption, entries: Sequence[Prof
     return Screening(checks=tuple(build_check(entry, option.candidate, "unknown") for entry in entries))
 
 
-MATCH = Job("match", llm=_match_with_llm, test=check_ability)
-SUGGEST = Job("match", llm=_suggest_with_llm)
+MATCH = Job("match", llm=judge_options, test=check_ability)
+SUGGEST = Job("match", llm=_write_proposals)

@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from parley.estimates import MAX_REASONS, Estimate, Ground, quote_person
+from parley.estimates import MAX_REASONS, Estimate, quote_person
 from parley.options import EVEN_ODDS, NO_OPINION
 from parley.profile.base import quote_briefly
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, USUAL_STRENGTH, Decision, score_to_polarity
@@ -97,12 +97,11 @@ def _apply_precedent(estimate: Estimate, precedent: _Precedent) -> Estimate:
     confidence = in_favour if score > NO_OPINION else 1 - in_favour
 
     prevailing = [each for each in (own, estimate) if each.lean * (score - NO_OPINION) > 0] or [own]
-    grounds = tuple(ground for each in prevailing for ground in each.grounds)
+    reasons = dict.fromkeys(reason for each in prevailing for reason in each.reasons)
     return estimate._replace(
         score=score,
         confidence=round(max(confidence, EVEN_ODDS), 3),
-        reasons=tuple(dict.fromkeys(each.text for each in grounds))[:MAX_REASONS],
-        grounds=grounds,
+        reasons=tuple(reasons)[:MAX_REASONS],
         evidence=tuple(dict.fromkeys([precedent.id, *estimate.evidence])),
         predicted=False,
         basis="stated" if any(each.basis == "stated" for each in prevailing) else "inferred",
@@ -122,7 +121,7 @@ def _cite_precedent(precedent: _Precedent) -> Estimate:
     return Estimate(
         score=precedent.score,
         confidence=confidence,
-        grounds=(Ground(text=reason, evidence_id=precedent.id),),
+        reasons=(reason,),
         basis="stated" if precedent.is_same_question and not precedent.is_passed_over else "inferred",
         explanation=f"For {quote_briefly(decision.question)} you {action}. {quote_person(decision.why)}".strip(),
     )

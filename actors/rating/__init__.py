@@ -1,1 +1,1 @@
-"""A twin's ratings, positions, ballots and debate moves, and its recommendations to its own person."""
+"""How a twin rates options for its person: ballots, checks of a text, conflicts and recommendations."""

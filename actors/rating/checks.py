@@ -1,4 +1,4 @@
-"""Step 2 of an evaluation: settle whether each subject keeps each hard constraint.
+"""Settle whether each subject keeps each hard constraint.
 
 The matcher sees one subject at a time. This adds what depends on the room and on the person's earlier answers.
 """
@@ -8,72 +8,95 @@ from datetime import time, timedelta
 from functools import partial
 from itertools import chain, product
 
-from parley.moves import names_candidate, rules_out
-
+from actors.matching.tables import check_limits
 from actors.rating import plans
-from actors.rating.evidence import GatheredEvidence, Subject, assess_by_arithmetic, find_knowledge
-from actors.rating.reasons import apply_shifts
-from actors.rating.workload import check_workload
-from parley.attributes import ConstraintCheck, OptionAttributes
-from parley.ballots import Veto
+from actors.rating.workload import check_workload, list_capacities
+from parley.attributes import ConstraintCheck, OptionAttributes, Price
+from parley.ballots import Clash, Veto
+from parley.candidates import names_candidate
 from parley.estimates import Estimate, add_up, cite
-from parley.matching import MatchOption
+from parley.matching import MatchOption, MatchRequest, assess_typed
 from parley.night import AWAKE, NIGHT_EVIDENCE, list_outside, list_sittings
 from parley.options import Candidate
 from parley.profile.agenda import has_stated_hours
 from parley.profile.answers import apply_answers
-from parley.profile.assessment import Assessment
-from parley.profile.base import NOT_FREE, CheckContext
+from parley.profile.assessment import Assessment, is_in_force
+from parley.profile.base import NOT_FREE
 from parley.profile.conditions import Conditional, TextConstraint
 from parley.profile.entries import Profile
-from parley.profile.work import Capacity
+from parley.profile.facts import Knowledge
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
 from parley.questions.plan import PlanIssue
-from parley.schedule import Interval, load_zone, span_hours
-from parley.scoring import JointCheck
+from parley.schedule import Interval, Recurrence, expand, load_zone, span_hours
+from parley.topics import find_topics_by_issue
 
 _CONVENIENT = (time(8), time(21, 30))
+_SAMPLE_PERIOD = timedelta(weeks=4)  # of a recurrence
 
 type Checks = Sequence[ConstraintCheck]
-type CheckedSubjects = Mapping[str, Mapping[Candidate, Assessment]]
-"""The final assessments, by issue name and subject."""
 
 
-def check_constraints(
+def list_match_options(issue: Issue) -> dict[Candidate, MatchOption]:
+    """Return each of an issue's subjects with the form in which the matcher gets it."""
+    name, options = _name_for_matcher(issue), {}
+    for each in issue.list_subjects():
+        goal = "give_up" if issue.gives_up(each) else "take"
+        options[each] = MatchOption(issue=name, kind=issue.subject_kind, candidate=each.original, goal=goal)
+    return options
+
+
+def _name_for_matcher(issue: Issue) -> str:
+    """A plan's title says nothing about any one item."""
+    return "plan" if isinstance(issue, PlanIssue) else issue.name
+
+
+def build_bare_request(profile: Profile, proposal: Proposal) -> MatchRequest:
+    """Return a request without options, with all that arithmetic and the tables need."""
+    topics = find_topics_by_issue(proposal)
+    return MatchRequest(
+        profile=profile,
+        question="" if proposal.plan else proposal.question,
+        plan_title=proposal.question if proposal.plan else "",
+        topics={_name_for_matcher(issue): topics[issue.name] for issue in proposal.issues},
+        asked_at=proposal.asked_at,
+        timezone=proposal.timezone,
+        group_size=len(proposal.participants),
+    )
+
+
+def check_issue(
     profile: Profile,
     proposal: Proposal,
-    evidence: GatheredEvidence,
+    issue: Issue,
+    matches: Mapping[MatchOption, Assessment],
     *,
     for_owner: bool,
-    disclosed: Collection[str] = (),
-) -> CheckedSubjects:
-    """Settle the checks of every subject.
+    disclosed: Collection[str],
+) -> dict[Candidate, Assessment]:
+    """Return the final assessment of each of an issue's subjects.
 
     Args:
+        matches: What the matcher found.
         for_owner: The person chose the options themselves, so no night is assumed.
         disclosed: The IDs of the entries that others may know.
     """
-    assessments = dict[str, dict[Candidate, Assessment]]()
-    for issue in proposal.issues:
-        subjects = {each.listed.candidate: each for each in evidence.subjects.get(issue.name, ())}
-        matched = {candidate: _apply_terms(each, evidence, profile, proposal) for candidate, each in subjects.items()}
-        checks = {candidate: list(each.checks) for candidate, each in matched.items()}
-        if isinstance(issue, PlanIssue):
-            checks = plans.drop_settled_doubts(checks, profile)
-        elif not for_owner:
-            for candidate, check in _check_nights(subjects, profile, proposal).items():
-                checks[candidate].append(check)
-        assessments[issue.name] = {
-            candidate: _settle(issue, candidate, checks[candidate], each, profile, proposal)
-            for candidate, each in matched.items()
-        }
-        if isinstance(issue, PlanIssue):  # An earlier answer about one item says nothing about their sum.
-            items = assessments[issue.name]
-            for item, check in dict.fromkeys(check_workload(issue.plan, profile, proposal, disclosed)):
-                items[item] = items[item].replace(checks=(*items[item].checks, check))
-    return assessments
+    options, checks = list_match_options(issue), dict[Candidate, list[ConstraintCheck]]()
+    for subject, option in options.items():
+        elsewhere = set(_find_conditions_of_other_issues(option, profile, proposal))
+        own = [x for x in matches[option].checks if x.status != "unknown" or x.evidence_id not in elsewhere]
+        checks[subject] = _apply_knowledge(own, option, profile, proposal)
+    if isinstance(issue, PlanIssue):
+        checks = plans.drop_settled_doubts(checks, profile)
+    elif not for_owner:
+        for subject, check in _check_nights(options, profile, proposal).items():
+            checks[subject].append(check)
+    settled = {x: _settle(issue, x, checks[x], matches[option], profile, proposal) for x, option in options.items()}
+    if isinstance(issue, PlanIssue):  # An earlier answer about one item says nothing about their sum.
+        for item, check in dict.fromkeys(check_workload(issue.plan, profile, proposal, disclosed)):
+            settled[item] = settled[item].replace(checks=(*settled[item].checks, check))
+    return settled
 
 
 def _settle(
@@ -81,7 +104,7 @@ def _settle(
 ) -> Assessment:
     missed = None
     if proposal.may_miss(profile.person, issue):
-        checks, missed = _excuse_absence(checks, profile)
+        checks, missed = excuse_absence(checks, profile)
     if isinstance(issue, AssignmentIssue):
         limits = _list_unplanned_limits(issue, profile)
         checks = [*checks, *(ConstraintCheck(evidence_id=id, status="unknown") for id in limits)]
@@ -101,8 +124,8 @@ def _list_unplanned_limits(task: AssignmentIssue, profile: Profile) -> Iterator[
         )
 
 
-def _excuse_absence(checks: Checks, profile: Profile) -> tuple[Checks, Estimate | None]:
-    """An optional person who is not free gives the lowest score. Their other constraints still hold."""
+def excuse_absence(checks: Checks, profile: Profile) -> tuple[Checks, Estimate | None]:
+    """Return an optional person's checks without those of time, and the lowest score if they are not free."""
     about_time = {each.evidence_id for each in profile.busy} | {NIGHT_EVIDENCE}
     about_time |= {entry.id for entry in profile.constraints if entry.value.disclosure == "time"}
     kept, missed = list[ConstraintCheck](), list[Estimate]()
@@ -114,45 +137,66 @@ def _excuse_absence(checks: Checks, profile: Profile) -> tuple[Checks, Estimate 
     return kept, add_up(missed)
 
 
-def list_capacities(profile: Profile) -> Iterator[tuple[str, Capacity]]:
-    """Yield the person's limits on work, each with its evidence ID."""
-    return ((entry.id, entry.value) for entry in profile.constraints if isinstance(entry.value, Capacity))
-
-
-# Facts and offers
-
-
-def _apply_terms(subject: Subject, evidence: GatheredEvidence, profile: Profile, proposal: Proposal) -> Assessment:
-    """Even what the person knows about an option can violate a constraint, but never clear one."""
-    option, assessment = subject.listed, evidence.matches[subject.informed]
-    if subject.informed != option:
-        ranked = sorted([*assessment.checks, *evidence.matches[option].checks], key=lambda each: each.severity)
-        assessment = assessment.replace(checks=list({each.evidence_id: each for each in ranked}.values()))
-    assessment = apply_shifts(option, assessment, evidence.shifts.get(subject.informed, ()), evidence.news, profile)
-    elsewhere = set(_find_needs_of_other_issues(option, profile, proposal))
-    checks = [check for check in assessment.checks if check.evidence_id not in elsewhere]
-    return assessment.replace(checks=[*checks, *_check_own_knowledge(option.candidate, profile, proposal)])
-
-
-def _find_needs_of_other_issues(option: MatchOption, profile: Profile, proposal: Proposal) -> Iterator[str]:
-    """Help that is needed for a listed place is settled with that place, so it leaves no doubt about the day."""
+def _find_conditions_of_other_issues(option: MatchOption, profile: Profile, proposal: Proposal) -> Iterator[str]:
+    """A condition for a listed place is settled with that place, so it leaves no doubt about the day."""
     if option.kind != "time":
         return
     others = list(chain(*(issue.candidates for issue in proposal.issues if issue.subject_kind != "time")))
     for entry in profile.constraints:
-        if isinstance(entry.value, Conditional) and entry.value.needs:
+        if isinstance(entry.value, Conditional):
             is_named = partial(names_candidate, entry.value.subject)
             if not is_named(option.candidate) and any(map(is_named, others)):
                 yield entry.id
 
 
-def _check_own_knowledge(candidate: Candidate, profile: Profile, proposal: Proposal) -> Iterator[ConstraintCheck]:
-    parts = [candidate]
-    if proposal.plan and proposal.plan.dates and not candidate.start:
-        parts.append(proposal.plan.dates)
-    for id, fact in find_knowledge(candidate, profile, proposal).items():
-        if rules_out(fact, parts, proposal):
-            yield ConstraintCheck(evidence_id=id, status="violated", reason="knows that it is not available")
+# What the person knows about an option
+
+
+def _apply_knowledge(
+    checks: Checks, option: MatchOption, profile: Profile, proposal: Proposal
+) -> list[ConstraintCheck]:
+    """It can show that the option is closed or violates a constraint, but never clears one."""
+    candidate, found = option.candidate, list(checks)
+    for entry in profile.current:
+        fact = entry.value
+        if not (isinstance(fact, Knowledge) and names_candidate(fact.subject, candidate)):
+            continue
+        if not is_in_force(entry, candidate, proposal.asked_at):
+            continue
+        if fact.is_obstacle and _is_closed(fact, candidate, proposal):
+            found.append(
+                ConstraintCheck(evidence_id=entry.id, status="violated", reason="knows that it is not available")
+            )
+        informed = option.replace(candidate=_add_fact(candidate, fact))
+        request = build_bare_request(profile, proposal)
+        before = {each.evidence_id: each.severity for each in check_limits(request, option).checks}
+        for check in check_limits(request, informed).checks:
+            if check.status == "violated" and check.severity > before.get(check.evidence_id, 0):
+                found = [each for each in found if each.evidence_id != check.evidence_id] + [check]
+    return found
+
+
+def _add_fact(candidate: Candidate, fact: Knowledge) -> Candidate:
+    if fact.price is not None:
+        candidate = candidate.with_attributes(prices=[Price(amount=fact.price, currency=fact.currency, per="person")])
+    return candidate.replace(facts=(*candidate.facts, fact.text)) if fact.text and not fact.is_obstacle else candidate
+
+
+def _is_closed(fact: Knowledge, candidate: Candidate, proposal: Proposal) -> bool:
+    """Whether an obstacle holds always, or for the candidate's whole time."""
+    if not (fact.intervals or fact.recurrences):
+        return True
+    zone, rule = load_zone(proposal.timezone), candidate.attributes.recurrence
+    times = candidate.list_times(zone, proposal.asked_at)
+    if not times and rule:
+        times = expand(rule, Interval(start=proposal.asked_at, end=proposal.asked_at + _SAMPLE_PERIOD), zone) or []
+    if not times and proposal.plan and proposal.plan.dates:
+        times = proposal.plan.dates.list_times(zone)
+    for span in times:
+        closed = [*fact.intervals, *(one for each in fact.recurrences for one in expand(each, span, zone) or ())]
+        if not any(each.start <= span.start and span.end <= each.end for each in closed):
+            return False
+    return bool(times)
 
 
 # The hours of a person who has not said when they sleep
@@ -191,33 +235,35 @@ def _list_unstated(
     return [] if times and has_stated_hours(profile, times[0]) else times
 
 
-# Whole options
+# A day with an hour
 
 
-def check_together(profile: Profile, proposal: Proposal, parts: Sequence[tuple[Issue, Candidate]]) -> JointCheck:
-    """Check what the parts of one option add up to.
-
-    Args:
-        parts: The chosen candidates that commit the person, each with its issue.
-    """
-    subjects = [issue.find_subject(candidate) for issue, candidate in parts]
-    clashes = list[ConstraintCheck]()
-    for moment in _join_days_and_hours(subjects, proposal):
-        assessment = assess_by_arithmetic(profile, proposal, MatchOption(issue="time", candidate=moment))
-        clashes += [check for check in assessment.checks if check.status != "met"]
-    unknown, veto = set[str](), None
-    if clashes and profile.person not in proposal.optional:
-        veto = _veto_clash(profile, clashes)
-        unknown.update(check.evidence_id for check in clashes)
-
-    task_hours = [issue.hours or 0 for issue, _ in parts if isinstance(issue, AssignmentIssue)]
-    if proposal.period:  # The plan's dates keep a daily limit on hours.
-        task_hours = [0.0 for _ in task_hours]
-    context = CheckContext(len(proposal.participants), task_hours)
-    for entry in profile.constraints:
-        if entry.constraint.check_together(subjects, context) != "met":
-            unknown.add(entry.id)
-    return JointCheck(tuple(sorted(unknown)), any(check.status == "violated" for check in clashes), veto)
+def find_clashes(profile: Profile, proposal: Proposal) -> Iterator[Clash]:
+    """Yield each pair of a day and an hour that could be chosen together, and at which the person may not be free."""
+    parts, hours = list[tuple[Issue, Candidate]](), list[tuple[Issue, Candidate, Recurrence]]()
+    for issue in proposal.issues:
+        parts += [
+            (issue, x) for x in issue.candidates if issue.concerns(profile.person) and issue.commits(profile.person, x)
+        ]
+    for issue, candidate in parts:
+        rule = issue.find_subject(candidate).attributes.recurrence
+        if rule and rule.rrule == "FREQ=DAILY" and (rule.start_time or rule.end_time):
+            hours.append((issue, candidate, rule))
+    if not hours:
+        return
+    request, must_attend = build_bare_request(profile, proposal), profile.person not in proposal.optional
+    for (issue, day), (other, hour, rule) in product(parts, hours):
+        moment = _join_day_and_hours(issue.find_subject(day), rule, proposal)
+        if moment is None or (issue is other and day is not hour and not issue.picks_several):
+            continue
+        checks = assess_typed(request, MatchOption(issue="time", candidate=moment)).checks
+        if failed := [check for check in checks if check.status != "met"]:
+            yield Clash(
+                parts=((issue.name, day.id), (other.name, hour.id)),
+                constraints=tuple(sorted({check.evidence_id for check in failed if must_attend})),
+                is_certain=any(check.status == "violated" for check in failed),
+                veto=_veto_clash(profile, failed) if must_attend else None,
+            )
 
 
 def _veto_clash(profile: Profile, clashes: Sequence[ConstraintCheck]) -> Veto | None:
@@ -227,19 +273,15 @@ def _veto_clash(profile: Profile, clashes: Sequence[ConstraintCheck]) -> Veto | 
         return None
     booked = certain.intersection(known.evidence_id for known in profile.busy if known.is_booking)
     cited = min(booked or certain)
-    return Veto(kind="calendar", evidence_id=cited, reason="not free at that time", booked=bool(booked), skippable=True)
+    return Veto(kind="calendar", evidence_id=cited, booked=bool(booked), skippable=True)
 
 
-def _join_days_and_hours(parts: Sequence[Candidate], proposal: Proposal) -> Iterator[Candidate]:
-    """Yield the times that result if one issue chooses a day and another the hour on it."""
-    zone = load_zone(proposal.timezone)
-    rules = dict.fromkeys(part.attributes.recurrence for part in parts)
-    timed = [rule for rule in rules if rule and rule.rrule == "FREQ=DAILY" and (rule.start_time or rule.end_time)]
-    for day, hours in product(parts, timed):
-        rule = day.attributes.recurrence
-        if day.start and day.end and timedelta(hours=23) <= day.end - day.start <= timedelta(hours=25):
-            span = span_hours(day.start.astimezone(zone).date(), hours.start_time, hours.end_time, hours.get_zone(zone))
-            yield Candidate(id=day.id, label=day.label, start=span.start, end=span.end)
-        elif rule and not (rule.start_time or rule.end_time):
-            rule = rule.replace(start_time=hours.start_time, end_time=hours.end_time)
-            yield Candidate(id=day.id, label=day.label, attributes=OptionAttributes(recurrence=rule))
+def _join_day_and_hours(day: Candidate, hours: Recurrence, proposal: Proposal) -> Candidate | None:
+    zone, rule = load_zone(proposal.timezone), day.attributes.recurrence
+    if day.start and day.end and timedelta(hours=23) <= day.end - day.start <= timedelta(hours=25):
+        span = span_hours(day.start.astimezone(zone).date(), hours.start_time, hours.end_time, hours.get_zone(zone))
+        return Candidate(id=day.id, label=day.label, start=span.start, end=span.end)
+    if rule and not (rule.start_time or rule.end_time):
+        rule = rule.replace(start_time=hours.start_time, end_time=hours.end_time)
+        return Candidate(id=day.id, label=day.label, attributes=OptionAttributes(recurrence=rule))
+    return None

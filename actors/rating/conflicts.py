@@ -7,11 +7,13 @@ from typing import Literal
 from weakref import WeakValueDictionary
 
 from actors.profile.citations import cite_appointment, cite_entries, format_period
+from actors.rating.checks import find_clashes
 from actors.rating.evaluation import Evaluation, Evaluator
-from actors.rating.task_limits import list_exceeded
+from actors.rating.workload import list_exceeded
 from parley.conflicts import ConflictCause, ConflictQuery
 from parley.identity import derive_id, sanitize_title
-from parley.options import Candidate, make_option
+from parley.options import Candidate
+from parley.profile.base import CheckContext
 from parley.profile.entries import Profile
 from parley.profile.facts import Knowledge
 from parley.profile.tastes import Opinion, Preference
@@ -76,7 +78,7 @@ class ConflictChecker:
             return known
         limits = profile.replace(entries=[each for each in profile.entries if may_cause_conflict(each.value)])
         evaluation = await self._evaluator.evaluate(limits, proposal)
-        if not evaluation.evidence.llm_failure:
+        if not evaluation.llm_failure:
             self._evaluations = dict([*self._evaluations.items(), (proposal.room, evaluation)][-_CACHED_ROOMS:])
         return evaluation
 
@@ -108,12 +110,21 @@ def _check_candidate(evaluation: Evaluation, query: ConflictQuery, issue: Issue,
 
 def _check_together(evaluation: Evaluation, query: ConflictQuery) -> _Findings:
     """Check what only the whole breaks: a day with its hour, a total price, a menu, or the person's workload."""
-    [whole] = evaluation.judge_options([make_option(query.choices)])
-    findings: _Findings = dict.fromkeys(whole.joint_constraints, "unknown")
-    parts = (rating for issue in evaluation.issues.values() for rating in evaluation.list_ratings(issue))
-    if whole.veto and not any(rating.veto for rating in parts):
-        findings.setdefault(whole.veto.evidence_id, "violated")
-    for id in list_exceeded(evaluation.profile, query.proposal, query.choices):
+    profile, proposal, issues = evaluation.profile, query.proposal, evaluation.issues.values()
+    findings: _Findings = {}
+    for clash in find_clashes(profile, evaluation.proposal):
+        for id in clash.constraints:
+            findings[id] = "unknown"
+    subjects = [issue.find_subject(each) for issue in issues for each in issue.candidates]
+    hours = [0 if proposal.period else task.hours or 0 for task in evaluation.proposal.tasks]  # dates spread them
+    for entry in profile.constraints:
+        if entry.constraint.check_together(subjects, CheckContext(len(proposal.participants), hours)) != "met":
+            findings[entry.id] = "unknown"
+    for issue in issues:
+        vetoes = [evaluation.find_avoidable_veto(issue, each) for each in issue.candidates]
+        if vetoes[0] and all(vetoes):
+            findings.setdefault(vetoes[0].evidence_id, "violated")
+    for id in list_exceeded(profile, proposal, query.choices):
         findings.setdefault(id, "violated")
     return findings
 

@@ -1,58 +1,42 @@
-"""Evaluate a proposal for one person: `evidence`, then `checks`, then `scores`.
+"""Evaluate a proposal for one person: the matcher's findings, then `checks`, then `scores`.
 
-Ballots, plan reviews, recounts and recommendations all start from this evaluation. It never leaves the twin.
+Ballots, plan reviews, conflicts and recommendations all start from this evaluation. It never leaves the twin.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
-from functools import cached_property, partial
-from itertools import chain
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from statistics import fmean
+from typing import NamedTuple
 
-from parley.terms import ChangeOfMind
-
-from actors.matching.offline.checks import check_limits
+from actors.matching.tables import check_limits
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from actors.rating.checks import CheckedSubjects, check_constraints, check_together
-from actors.rating.evidence import (
-    GatheredEvidence,
-    LoadNamespace,
-    add_own_knowledge,
-    gather_evidence,
-    hide_withheld_words,
-    list_match_options,
-    list_writings,
-    name_for_matcher,
-    retrieve_passages,
-)
-from actors.rating.reasons import list_news
+from actors.rating.checks import build_bare_request, check_issue, excuse_absence, list_match_options
+from actors.rating.passages import LoadNamespace, hide_unused_words, retrieve_passages
+from actors.rating.plans import assess_total
 from actors.rating.scores import IssueScores, RatingBuilder, Scorer
-from actors.rating.views import ViewKeeper, Views
-from parley.attributes import Topic
-from parley.ballots import BASE_IMPORTANCE, PrivateRating
-from parley.disclosure import collect_evidence
-from parley.errors import LlmError
+from parley.ballots import BASE_IMPORTANCE, PrivateRating, Veto
+from parley.errors import LlmError, LlmFailure
+from parley.estimates import Estimate
 from parley.matching import (
     PLAN_EVIDENCE_SCALE,
     MatchOption,
     MatchRequest,
     MatchResult,
-    News,
     OptionMatcher,
     Passage,
-    ScoredOption,
-    Suggestions,
+    TextCheck,
 )
-from parley.messages import Source
-from parley.options import Candidate, Choice, Option
+from parley.options import Candidate, Option
 from parley.profile.assessment import Assessment
-from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.entries import Profile
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.records import Evidence
-from parley.scoring import OptionScorer
 from parley.threads import run_scoring
-from parley.topics import find_topics_by_issue
+from parley.topics import find_topics
 
 
 @dataclass(frozen=True)
@@ -60,18 +44,18 @@ class Evaluation:
     """The result of each step.
 
     Attributes:
-        scores: The issues that concern the person, by name.
-        views: What the next evaluation in this room must hold to.
-        changes: The ratings that facts and offers have moved.
+        matches: What the matcher found.
+        checks: The final assessments, by issue name and subject.
+        scores: By the name of each issue that concerns the person.
+        llm_failure: Why only arithmetic and the tables were used.
     """
 
     profile: Profile
     proposal: Proposal
-    evidence: GatheredEvidence
-    checks: CheckedSubjects
+    matches: Mapping[MatchOption, Assessment]
+    checks: Mapping[str, Mapping[Candidate, Assessment]]
     scores: Mapping[str, IssueScores]
-    views: Views
-    changes: tuple[ChangeOfMind, ...] = ()
+    llm_failure: LlmFailure | None
 
     @cached_property
     def issues(self) -> dict[str, Issue]:
@@ -87,11 +71,6 @@ class Evaluation:
             weights[name] = max((each.importance for each in ratings), default=BASE_IMPORTANCE)
         return {name: weight / sum(weights.values()) for name, weight in weights.items()}
 
-    @property
-    def cited(self) -> frozenset[str]:
-        """Every evidence ID that a rating rests on."""
-        return collect_evidence(chain(*map(self.list_ratings, self.issues.values())))
-
     def get_assessment(self, issue: Issue, candidate: Candidate) -> Assessment:
         """Return the assessment behind the rating on a candidate. A plan has one for each item instead."""
         return self.checks[issue.name][issue.find_subject(candidate)]
@@ -104,24 +83,21 @@ class Evaluation:
         """Return the ratings on an issue's candidates, in their order."""
         return tuple(self.get_rating(issue, candidate) for candidate in issue.candidates)
 
-    def judge_options(self, options: Iterable[Option]) -> Iterator[PrivateRating]:
-        """Yield the rating on each whole option."""
-        scorer = OptionScorer(self.profile.person, self.proposal, self.weights)
-        for option in options:
-            parts = list(scorer.list_commitments(option))
-            joint = check_together(self.profile, self.proposal, parts)
-            yield scorer.combine(PrivateRating, option, self._list_members, joint)
+    def find_avoidable_veto(self, issue: Issue, candidate: Candidate) -> Veto | None:
+        """Return the veto that an item of a set is spared because the person can leave it to the others."""
+        is_avoidable = issue.has_avoidable_items and issue.commits(self.profile.person, candidate)
+        rating = self.get_rating(issue, candidate)
+        if not is_avoidable or rating.veto or rating.score:
+            return None
+        return RatingBuilder(self.profile).find_obstacles(self.get_assessment(issue, candidate)).veto
 
-    def _list_members(self, choice: Choice) -> list[PrivateRating]:
-        """A diet that leaves nothing of a set to eat vetoes it, although each dish alone could be avoided."""
-        issue = self.issues[choice.issue]
-        members = [self.get_rating(issue, each) for each in choice.candidates]
-        if not issue.picks_several or any(each.score for each in members):
-            return members
-        builder = RatingBuilder(self.profile)
-        assessments = {subject.id: each for subject, each in self.checks[issue.name].items()}
-        strict = [builder.build(each.id, assessments[each.id]) for each in choice.candidates]
-        return strict if all(each.veto for each in strict) else members
+
+class Checked(NamedTuple):
+    """An evaluation that includes the mediator's candidates, the rating of its `wording`, and the `struck` lines."""
+
+    evaluation: Evaluation
+    wording: PrivateRating | None = None
+    struck: tuple[int, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -129,16 +105,11 @@ class Evaluator:
     """Asks the matcher on behalf of one person.
 
     Attributes:
-        fold: Says which of the person's words are private or withdrawn.
+        fold: Says which of the person's words are withdrawn.
         load_namespace: Gives the person's memories. None means that the profile alone is used.
         uses_choices: The person's earlier choices and votes on the same options count.
-        for_owner: Nobody else sees the result, so it may use and name what is private.
-        needs_ratings: An evaluation raises LlmError. Otherwise it then only checks typed limits.
-        nameable: The IDs of the entries that a room may learn of.
-        sources: The person's words that it may repeat.
-        unused: Entries whose sentences must not count through passages either.
-        is_guest: The person may not read the project's context, which an explanation could repeat.
-        conversation: What others have written to the project about the question.
+        for_owner: The result is advice to the person. An LlmError is then raised; otherwise only limits are checked.
+        policy: The person's rules for a room, if their own words and the project's are read.
     """
 
     matcher: OptionMatcher
@@ -146,171 +117,97 @@ class Evaluator:
     load_namespace: LoadNamespace | None = None
     uses_choices: bool = False
     for_owner: bool = False
-    needs_ratings: bool = False
-    nameable: frozenset[str] = frozenset()
-    sources: Sequence[Source] = ()
-    unused: Sequence[ProfileEntry] = ()
-    is_guest: bool = False
-    conversation: Sequence[Evidence] = ()
+    policy: DisclosurePolicy | None = None
 
-    def restrict(self, policy: DisclosurePolicy) -> "Evaluator":
-        """Return an evaluator that reads only the passages and notes which count under a project's policy."""
-        return replace(
-            self,
-            unused=policy.unused,
-            is_guest=policy.is_guest,
-            conversation=policy.conversation,
+    async def evaluate(self, profile: Profile, proposal: Proposal) -> Evaluation:
+        """Rate every candidate of the issues that concern the person."""
+        options, matches, plan = list[MatchOption](), dict[MatchOption, Assessment](), proposal.plan
+        for option in _list_options(profile, proposal):
+            if plan and option.candidate == plan.total:
+                matches[option] = assess_total(plan, option.candidate, profile, len(proposal.participants))
+            else:
+                options.append(option)
+        result = MatchResult(assessments=())
+        if options:
+            result = await self._match(await self.build_request(profile, proposal, options))
+        matches.update(zip(options, result.assessments, strict=True))
+        return await self._score(profile, proposal, matches, result.llm_failure)
+
+    async def check_text(self, listed: Evaluation, proposal: Proposal, lines: Sequence[str]) -> Checked:
+        """Judge the mediator's `lines`, wording and candidates in one call. The `listed` ones are not judged again."""
+        profile, mediated = listed.profile, proposal.mediated
+        options = [each for each in _list_options(profile, proposal) if each not in listed.matches]
+        if mediated:
+            options.insert(0, _build_wording(proposal, mediated))
+        is_silent = all(each.person != profile.person for each in proposal.messages)
+        check = TextCheck(lines=tuple(lines), proposal=mediated, is_silent=is_silent)
+        result = await self._match(await self.build_request(profile, proposal, options, check), listed.llm_failure)
+        matches = {**listed.matches, **dict(zip(options, result.assessments, strict=True))}
+        evaluation = await self._score(profile, proposal, matches, result.llm_failure)
+        wording = _rate_wording(evaluation, mediated, result.assessments[0]) if mediated else None
+        return Checked(evaluation, wording, result.struck)
+
+    async def build_request(
+        self, profile: Profile, proposal: Proposal, options: Sequence[MatchOption], check: TextCheck | None = None
+    ) -> MatchRequest:
+        """Gather what a matcher needs for these options. The `check` of a text gets nobody else's messages."""
+        policy, passages = self.policy, ()
+        unused = policy.unused if policy else ()
+        if self.load_namespace is not None:
+            queries = [proposal.question, *(x.candidate.description for x in options), *(check.lines if check else ())]
+            use, scale = "advice" if self.for_owner else "ballot", PLAN_EVIDENCE_SCALE if proposal.plan else 1
+            passages = await retrieve_passages(
+                self.load_namespace, self.fold, queries, proposal.asked_at, use=use, unused=unused, scale=scale
+            )
+        request = build_bare_request(hide_unused_words(profile, unused), proposal)
+        request = request.replace(options=options, passages=passages, comments=_list_comments(profile, proposal))
+        if check:
+            return request.replace(check=check, topics=request.topics | {"": find_topics(proposal)})
+        heard = zip(proposal.messages, proposal.list_heard(), strict=True)
+        return request.replace(
+            debate=[fields for message, fields in heard if message.person != profile.person],
+            conversation=policy.conversation if policy else (),
+            project_notes=() if policy and policy.is_guest else _list_project_notes(proposal),
         )
 
-    async def evaluate(
+    async def _match(self, request: MatchRequest, failure: LlmFailure | None = None) -> MatchResult:
+        """After a failure of the LLM, now or just before, arithmetic and the tables still check the limits."""
+        if failure is None:
+            try:
+                return await self.matcher.match(request)
+            except LlmError as error:
+                    raise
+                failure = error.failure
+        checked = await run_scoring(lambda: tuple(check_limits(request, each) for each in request.options))
+        return MatchResult(assessments=checked, llm_failure=failure)
+
+    async def _score(
         self,
         profile: Profile,
         proposal: Proposal,
-        previous: Evaluation | None = None,
-        views: Views | None = None,
+        matches: Mapping[MatchOption, Assessment],
+        failure: LlmFailure | None,
     ) -> Evaluation:
-        """Take a rating on every candidate.
-
-        Args:
-            profile: The person's profile.
-            proposal: The question and its candidates.
-            previous: The evaluation of the version before. Only candidates that are new or changed are matched.
-            views: Those of the room's last evaluation.
-        """
-        has_same_topics = previous is not None and _find_topics(previous.proposal) == _find_topics(proposal)
-        known = previous.evidence.matches if previous and has_same_topics else {}
-        news = list_news(profile, proposal)
-        keeper = await self._build_keeper(profile, proposal, news, views or {})
-        if keeper.views:
-            known = {**await self._recall(profile, proposal, keeper), **known}
-        evidence = await gather_evidence(
-            profile, proposal, partial(self._match, profile, proposal, news), known, keeper
-        )
-        scorer = Scorer(profile, proposal, self.uses_choices, self.for_owner, evidence.llm_failure is not None)
-        evaluation = await self._score(scorer, evidence, keeper.views)
-        if not any(evidence.shifts.values()):
-            return evaluation
-        unmoved = await self._score(scorer, evidence._replace(shifts={}), keeper.views)
-        return replace(evaluation, changes=tuple(_list_changes(unmoved, evaluation)))
-
-    async def _build_keeper(
-        self, profile: Profile, proposal: Proposal, news: Sequence[News], views: Views
-    ) -> ViewKeeper:
-        """Views of a plan's items outlast its title and notes, which differ between its versions."""
-        switched_off = [self.load_namespace is None, *(entry.id for entry in self.unused)]
-        if proposal.plan is None:
-            context = (proposal.question, _list_project_notes(proposal), profile.timezone, switched_off)
-            return ViewKeeper(profile, proposal, news, views, context)
-        writings = await list_writings(self.load_namespace, self.fold, self.unused) if self.load_namespace else ()
-        return ViewKeeper(profile, proposal, news, views, (profile.timezone, switched_off), writings)
-
-    async def _recall(self, profile: Profile, proposal: Proposal, keeper: ViewKeeper) -> dict[MatchOption, Assessment]:
-        options = [option for issue in proposal.issues for option in list_match_options(issue)]
-        informed = [add_own_knowledge(option, profile, proposal) for option in options]
-        if proposal.plan:
-            return keeper.recall_items([*options, *informed])
-        request = await self.build_request(profile, proposal, options)
-        return keeper.recall([*options, *informed], [each.evidence.id for each in request.passages])
-
-    async def _score(self, scorer: Scorer, evidence: GatheredEvidence, views: Views) -> Evaluation:
-        profile, proposal = scorer.profile, scorer.proposal
-        checks = check_constraints(profile, proposal, evidence, for_owner=self.for_owner, disclosed=self.nameable)
-        scores = dict[str, IssueScores]()
+        policy, disclosed = self.policy, set[str]()
+        if proposal.plan and policy and policy.mode == "speak_for_me":
+            disclosed = {each.id for each in policy.list_entries("group")}
+        scorer, checks, scores = Scorer(profile, proposal, self.uses_choices, failure is not None), {}, {}
         for issue in proposal.issues:
             if issue.concerns(profile.person):
-                scores[issue.name] = await scorer.score_issue(issue, checks[issue.name])
-        return Evaluation(profile, proposal, evidence, checks, scores, views)
-
-    async def suggest(
-        self, profile: Profile, proposal: Proposal, issue: Issue, limit: int, *, in_full: bool = False
-    ) -> Suggestions:
-        """Propose at most `limit` candidates that the issue does not have yet. See `MatchRequest.in_full`."""
-        request = await self.build_request(profile, proposal, list_match_options(issue))
-        request = request.replace(in_full=in_full, sources=self.sources, picks_several=issue.picks_several)
-        return await self.matcher.suggest(request, issue.name, limit)
-
-    async def _match(
-        self,
-        profile: Profile,
-        proposal: Proposal,
-        news: Sequence[News],
-        options: Sequence[MatchOption],
-        scored: Sequence[ScoredOption],
-    ) -> MatchResult:
-        request = await self.build_request(profile, proposal, [*options, *(each.option for each in scored)])
-        comments = _list_comments(profile, proposal)
-        request = request.replace(options=options, scored=scored, news=news, comments=comments)
-        try:
-            return await self.matcher.match(request)
-        except LlmError as error:
-            if self.needs_ratings:
-                raise
-            checked = await run_scoring(lambda: tuple(check_limits(request, each) for each in options))
-            return MatchResult(assessments=checked, llm_failure=error.failure)
-
-    async def build_request(self, profile: Profile, proposal: Proposal, options: Sequence[MatchOption]) -> MatchRequest:
-        """Gather all that a matcher may see when it judges these options of a proposal."""
-        passages = ()
-        if self.load_namespace is not None:
-            queries = [proposal.question, *(option.candidate.description for option in options)]
-            passages = await retrieve_passages(
-                self.load_namespace,
-                self.fold,
-                queries,
-                proposal.asked_at,
-                for_owner=self.for_owner,
-                unused=self.unused,
-                scale=PLAN_EVIDENCE_SCALE if proposal.plan else 1,
-            )
-        return MatchRequest(
-            profile=profile if self.for_owner else hide_withheld_words(profile, self.unused),
-            question="" if proposal.plan else proposal.question,
-            topics=_find_topics(proposal),
-            options=tuple(options),
-            passages=passages,
-            asked_at=proposal.asked_at,
-            timezone=proposal.timezone,
-            group_size=len(proposal.participants),
-            for_owner=self.for_owner,
-            plan_title=proposal.question if proposal.plan else "",
-            nameable=self.nameable,
-            background=() if self.is_guest else proposal.background,
-            conversation=tuple(self.conversation),
-            project_notes=() if self.is_guest else _list_project_notes(proposal),
-            proposed=proposal.proposed,
-        )
+                found = check_issue(profile, proposal, issue, matches, for_owner=self.for_owner, disclosed=disclosed)
+                checks[issue.name], scores[issue.name] = found, await scorer.score_issue(issue, found)
+        return Evaluation(profile, proposal, matches, checks, scores, failure)
 
 
-def _find_topics(proposal: Proposal) -> dict[str, tuple[Topic, ...]]:
-    topics = find_topics_by_issue(proposal)
-    return {name_for_matcher(issue): topics[issue.name] for issue in proposal.issues}
+def _list_options(profile: Profile, proposal: Proposal) -> list[MatchOption]:
+    issues = [issue for issue in proposal.issues if issue.concerns(profile.person)]
+    return list(dict.fromkeys(option for issue in issues for option in list_match_options(issue).values()))
 
 
 def _list_comments(profile: Profile, proposal: Proposal) -> list[Passage]:
-    return [
-        Passage(evidence=Evidence(id=each.id, source="chat", quote=each.text, whose="own"))
-        for each in proposal.list_comments(profile.person)
-    ]
-
-
-def _list_changes(before: Evaluation, after: Evaluation) -> Iterator[ChangeOfMind]:
-    """Compare the ratings without and with the shifts. A "no" only mirrors its "yes", and is left out."""
-    for issue in after.issues.values():
-        subjects = after.evidence.subjects.get(issue.name, ())
-        by_subject = {each.listed.candidate: after.evidence.shifts[each.informed] for each in subjects}
-        for candidate in issue.candidates:
-            old, new = before.get_rating(issue, candidate), after.get_rating(issue, candidate)
-            if (old.score, old.status) == (new.score, new.status) or not issue.commits(after.profile.person, candidate):
-                continue
-            shifts = by_subject.get(issue.find_subject(candidate)) or list(chain(*by_subject.values()))  # a whole plan
-            yield ChangeOfMind(
-                issue=issue.name,
-                candidate=candidate.id,
-                before=old.score,
-                after=new.score,
-                terms=tuple(dict.fromkeys(key for each in shifts for key in each.terms)),
-                reasons=tuple(dict.fromkeys(id for each in shifts for id in each.reasons)),
-            )
+    """What their twin has written is no evidence about a person."""
+    own = [each for each in proposal.messages if each.person == profile.person and not each.by_twin]
+    return [Passage(evidence=Evidence(id=each.id, source="chat", quote=each.text, whose="own")) for each in own]
 
 
 def _list_project_notes(proposal: Proposal) -> tuple[str, ...]:
@@ -318,3 +215,30 @@ def _list_project_notes(proposal: Proposal) -> tuple[str, ...]:
     cited = (*context.rules, *context.unread)
     revisited = (f"Holds unless this vote replaces it: {x.quote}" for x in context.precedents if x.is_revisited)
     return (*proposal.background, *revisited, *(each.quote for each in cited), *reversed(proposal.context))
+
+
+def _build_wording(proposal: Proposal, mediated: Option) -> MatchOption:
+    """The tables read it without the names of its choices, which have their own checks and the person's answers."""
+    text = mediated.wording
+    labels = [issue.find_subject(each).original.label for issue, each in proposal.list_parts(mediated)]
+    for label in sorted(labels, key=len, reverse=True):
+        text = re.sub(rf"(?<!\w){re.escape(label)}(?!\w)", ",", text, flags=re.IGNORECASE)
+    candidate = Candidate(id=mediated.id, label="The proposal", text=text)
+    return MatchOption(issue="", kind="option" if proposal.shared_issues else "task", candidate=candidate)
+
+
+def _rate_wording(evaluation: Evaluation, mediated: Option, assessment: Assessment) -> PrivateRating:
+    """Unless an LLM has read it, a proposal is worth the mean of its choices."""
+    profile, proposal, builder = evaluation.profile, evaluation.proposal, RatingBuilder(evaluation.profile)
+    checks, estimate = assessment.checks, assessment.estimate
+    if any(issue.has_avoidable_items for issue in proposal.issues):  # Its items tell whether anything is left for them.
+        checks = [each for each in checks if not builder.is_avoidable(each)]
+    if profile.person in proposal.optional:
+        checks, _ = excuse_absence(checks, profile)
+    parts = []
+    for issue in evaluation.issues.values():
+        parts += [each for each in evaluation.list_ratings(issue) if (issue.name, each.option) in mediated.parts]
+    if parts and not (estimate and estimate.by_llm):
+        whole = PrivateRating.merge(mediated.id, parts, fmean(each.score for each in parts))
+        estimate = Estimate(whole.score, whole.confidence, evidence=whole.evidence, basis=whole.basis)
+    return builder.build(mediated.id, Assessment(checks=tuple(checks), estimate=estimate))

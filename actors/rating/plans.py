@@ -1,29 +1,22 @@
 """What a plan adds to an evaluation: its total price, doubts that other items settle, and objections."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from datetime import timedelta
-from textwrap import shorten
 
 from parley.attributes import ConstraintCheck
 from parley.ballots import Objection, ObjectionKind
 from parley.estimates import MIN_CLEAR_CONFIDENCE, NOTHING_KNOWN, Estimate, add_up
 from parley.options import Candidate
-from parley.pricing import MAX_FIXED_PERIOD
-from parley.profile.agenda import check_interval
-from parley.profile.assessment import MAX_REASON_CHARS, Assessment, build_check
-from parley.profile.base import REPLACE_ITEM, CheckContext
+from parley.profile.assessment import Assessment, build_check
+from parley.profile.base import CheckContext
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile
 from parley.profile.facts import Knowledge
 from parley.profile.money import PriceLimit
-from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
 from parley.profile.work import Capacity
-from parley.questions.plan import PLAN_DATES, PLAN_SUM, PLAN_TOTAL, Plan
-from parley.schedule import Interval, load_zone
+from parley.questions.plan import PLAN_DATES, PLAN_TOTAL, Plan
 from parley.text.labels import MEALS, TRIPS, categorise_terms, read_label
 
-_MAX_SHIFT_DAYS = 60
 _OPPOSED_BELOW = 2.0
 """An LLM's rating from here to 2.5 is a slight preference, for which nobody would ask to change a plan."""
 
@@ -109,41 +102,26 @@ def merge_assessments(assessments: Mapping[Candidate, Assessment]) -> Assessment
 def list_objections(
     item: Candidate, assessment: Assessment, profile: Profile, *, is_vetoed: bool
 ) -> Iterator[Objection]:
-    """Yield what speaks against one item of a plan. Each objection is worded by a template from the entry it cites.
+    """Yield what speaks against one item of a plan.
 
     Args:
         assessment: How the item suits the person.
         is_vetoed: The twin vetoes the item. Otherwise a violated constraint is reported as "unknown".
     """
     values = {entry.id: entry.value for entry in profile.entries}
-
-    def build(kind: ObjectionKind, evidence_id: str, reason: str) -> Objection:
-        value = values.get(evidence_id)
-        suggestion = ""
-        if kind != "unknown":
-            suggestion = _suggest_change(item, evidence_id, value, profile)
-        elif isinstance(value, PriceLimit) and not item.attributes.prices:
-            suggestion = "State its price, or the plan's total."
-        elif isinstance(value, Capacity):
-            suggestion = "State its owner, its hours and the plan's period."
-        reason = shorten(value.describe(profile.timezone) if value else reason, MAX_REASON_CHARS)
-        return Objection(candidate=item.id, evidence_id=evidence_id, kind=kind, reason=reason, suggestion=suggestion)
-
     failed = [check for check in assessment.checks if check.status != "met"]
     for check in failed:
-        if isinstance(values.get(check.evidence_id), Knowledge):
-            yield build("unavailable", check.evidence_id, check.reason)
+        value = values.get(check.evidence_id)
+        kind: ObjectionKind = "unknown"
+        if isinstance(value, Knowledge):
+            kind = "unavailable"
         elif is_vetoed and check.status == "violated":
-            is_overload = item.owner == profile.person and isinstance(values.get(check.evidence_id), Capacity)
-            yield build("hours" if is_overload else "violated", check.evidence_id, check.reason)
-        else:
-            yield build("unknown", check.evidence_id, check.reason)
+            kind = "hours" if item.owner == profile.person and isinstance(value, Capacity) else "violated"
+        yield Objection(candidate=item.id, evidence_id=check.evidence_id, kind=kind)
     cited = {check.evidence_id for check in failed if check.evidence_id in values}
-    estimate = assessment.estimate or NOTHING_KNOWN
-    reasons = {ground.evidence_id: ground.text for ground in estimate.grounds}
-    for evidence_id in _list_dislikes(estimate):
+    for evidence_id in _list_dislikes(assessment.estimate or NOTHING_KNOWN):
         if evidence_id not in cited:
-            yield build("dislike", evidence_id, reasons.get(evidence_id, "would prefer something else"))
+            yield Objection(candidate=item.id, evidence_id=evidence_id, kind="dislike")
 
 
 def _list_dislikes(estimate: Estimate) -> tuple[str, ...]:
@@ -152,36 +130,6 @@ def _list_dislikes(estimate: Estimate) -> tuple[str, ...]:
     if estimate.by_llm and (estimate.basis == "unknown" or estimate.score >= _OPPOSED_BELOW or not is_clear):
         return ()
     return estimate.opposing
-
-
-def _suggest_change(item: Candidate, evidence_id: str, value: ProfileValue | None, profile: Profile) -> str:
-    match value:
-        case PriceLimit() if item.id in (PLAN_TOTAL, PLAN_SUM):
-            return f"Lower the total to {value.describe_amount()}."
-        case Capacity() if item.owner == profile.person:
-            return f"Give some of {profile.name}'s work to somebody else, reduce it, or allow more time."
-        case Availability():
-            entries = tuple(each for each in profile.entries if each.id == evidence_id)
-            return _suggest_time(item, profile.replace(entries=entries, busy=()))
-        case None if any(each.evidence_id == evidence_id for each in profile.busy):
-            return _suggest_time(item, profile.replace(entries=()))
-        case None:
-            return REPLACE_ITEM
-        case _:
-            return value.suggest_change()
-
-
-def _suggest_time(item: Candidate, profile: Profile) -> str:
-    """Find the first later day that `profile` leaves free. It must hold only the evidence of this objection."""
-    if item.start and item.end and item.end - item.start <= MAX_FIXED_PERIOD:
-        start, end = (each.astimezone(load_zone(profile.timezone)) for each in (item.start, item.end))
-        for shift in map(timedelta, range(_MAX_SHIFT_DAYS + 1)):
-            moved = Interval(start=start + shift, end=end + shift)
-            if check_interval(profile, moved).status in ("free", "unknown"):
-                if not shift:  # only disliked
-                    break
-                return f"Move it to {Availability(intervals=(moved,)).describe_times(profile.timezone)}."
-    return "Move it to another time."
 
 
 def _categorise(item: Candidate) -> frozenset[str]:

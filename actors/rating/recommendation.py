@@ -7,7 +7,6 @@ from itertools import chain
 
 from actors.prediction.precedents import list_earlier_choices
 from actors.profile.disclosure import DisclosurePolicy
-from actors.rating.ballot import MAX_SUGGESTIONS
 from actors.rating.evaluation import Evaluation, Evaluator
 from actors.rating.scores import RatingBuilder
 from parley.ballots import BaseRating
@@ -26,6 +25,7 @@ from parley.recommendations import Advice, RecommendationRecord, RecommendationR
 from parley.records import Evidence
 
 ISSUE_NAME = "choice"
+MAX_SUGGESTIONS = 5
 
 
 def build_proposal(request: RecommendationRequest, person: str, timezone: str) -> Proposal:
@@ -100,10 +100,10 @@ def rate_option(label: str, score: float, rating: BaseRating | None) -> RatedOpt
 
 
 class Adviser:
-    """Ranks options for the twin's own person, without writing anything. Its methods raise LlmError."""
+    """Ranks options for the twin's own person, without writing anything. Rating raises LlmError."""
 
     def __init__(self, evaluator: Evaluator) -> None:
-        self._evaluator = replace(evaluator, for_owner=True, needs_ratings=True)
+        self._evaluator = replace(evaluator, for_owner=True)
 
     async def recommend(self, profile: Profile, request: RecommendationRequest) -> RecommendationRecord:
         """Rank the request's options, or suggested ones if it has none."""
@@ -139,7 +139,6 @@ class Adviser:
                 options=options,
                 passages=(passage,),
                 asked_at=request.asked_at,
-                for_owner=True,
             )
         )
         builder = RatingBuilder(profile)
@@ -148,9 +147,27 @@ class Adviser:
             for each, found in zip(candidates, result.assessments, strict=True)
         }
 
+    async def check_unused(self, policy: DisclosurePolicy, proposal: Proposal, winner: Option) -> list[ProfileEntry]:
+        """Return the hard constraints that were withheld from the room and that its winner may violate."""
+        unused = {entry.id: entry for entry in policy.unused if entry.value.is_hard and entry.superseded_at is None}
+        if not unused:
+            return []
+        person, chosen = policy.profile.person, {choice.issue: choice.candidates for choice in winner.choices}
+        own = (
+            (issue, tuple(each for each in chosen.get(issue.name, ()) if issue.commits(person, each)))
+            for issue in proposal.issues
+        )
+        decided = proposal.close(issue.with_candidates(candidates) for issue, candidates in own)
+        profile = policy.profile.replace(entries=tuple(unused.values()))
+        evaluation = await Evaluator(self._evaluator.matcher, self._evaluator.fold).evaluate(profile, decided)
+        assessments = chain(*(each.values() for each in evaluation.checks.values()))
+        checks = (check for each in assessments for check in each.checks if check.status != "met")
+        return [unused[id] for id in dict.fromkeys(check.evidence_id for check in checks) if id in unused]
+
     async def _suggest(self, profile: Profile, proposal: Proposal) -> Suggestions:
         """Add what the person chose for the same question to the matcher's suggestions."""
-        found = await self._evaluator.suggest(profile, proposal, proposal.issues[0], MAX_SUGGESTIONS, in_full=True)
+        request = await self._evaluator.build_request(profile, proposal, ())
+        found = await self._evaluator.matcher.suggest(request, ISSUE_NAME, MAX_SUGGESTIONS)
         if found.notes:  # The LLM has seen the earlier choices.
             return found
         chosen = list_earlier_choices(profile, proposal.question)
@@ -183,30 +200,3 @@ def _add_proposal(advice: Advice, suggestions: Suggestions, request: Recommendat
             notes = [note for note in request.notes if any(quote in note.quote for quote in quotes)]
             return advice.replace(proposal=candidate.facts[0], notes=notes)
     return advice
-
-
-class PrivateAdviser:
-    """Advises the person about a room from entries that may not be disclosed to it.
-
-    No result may reach the room.
-    """
-
-    def __init__(self, evaluator: Evaluator) -> None:
-        self._evaluator = replace(evaluator, for_owner=True, uses_choices=False, load_namespace=None)
-
-    async def check_unused(self, policy: DisclosurePolicy, proposal: Proposal, winner: Option) -> list[ProfileEntry]:
-        """Return the hard constraints that were withheld from the room and that its winner may violate."""
-        unused = {entry.id: entry for entry in policy.unused if entry.value.is_hard and entry.superseded_at is None}
-        if not unused:
-            return []
-        person, chosen = policy.profile.person, {choice.issue: choice.candidates for choice in winner.choices}
-        own = (
-            (issue, tuple(each for each in chosen.get(issue.name, ()) if issue.commits(person, each)))
-            for issue in proposal.issues
-        )
-        decided = proposal.close(issue.with_candidates(candidates) for issue, candidates in own)
-        profile = policy.profile.replace(entries=tuple(unused.values()))
-        evaluation = await self._evaluator.evaluate(profile, decided)
-        assessments = chain(*(each.values() for each in evaluation.checks.values()))
-        checks = (check for each in assessments for check in each.checks if check.status != "met")
-        return [unused[id] for id in dict.fromkeys(check.evidence_id for check in checks) if id in unused]

@@ -1,4 +1,4 @@
-"""Step 3 of an evaluation: take a rating on each candidate.
+"""Turn assessments into a rating of each candidate.
 
 A rating has a score from 0 to 5, an optional veto, and the constraints that could not be checked.
 """
@@ -13,12 +13,12 @@ from actors.rating import plans
 from actors.rating.checks import find_inconvenient
 from parley.attributes import ConstraintCheck
 from parley.ballots import VIOLATION_CONFIDENCE, Objection, PrivateRating, Veto
-from parley.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, NOTHING_KNOWN, Estimate, Ground, quote_person
+from parley.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, NOTHING_KNOWN, Estimate, quote_person
 from parley.matching import MatchOption, has_time
 from parley.night import NIGHT_EVIDENCE
 from parley.options import EVEN_ODDS, NO_OPINION, REFUSED_BELOW, Candidate
 from parley.profile.assessment import Assessment
-from parley.profile.base import NOT_FREE, Constraint, DisclosureCategory
+from parley.profile.base import Constraint
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile
 from parley.profile.food import Diet
@@ -35,14 +35,6 @@ CAUTION_PENALTY = 0.2
 """Points that an unknown constraint or being a second choice costs: enough to lose a tie, too few for an objection."""
 
 UNKNOWN_TIME = "whether that time is possible"
-
-_VETO_WORDS: dict[DisclosureCategory, tuple[str, str]] = {
-    "time": ("not free at that time", NOT_FREE),
-    "food": ("a dealbreaker about food", "cannot have it"),
-    "money": ("a limit", "finds it beyond the limit"),
-}
-"""All that a room may learn of a violated constraint: the reason of the veto, and that of the score."""
-_OTHER_VETO_WORDS = ("a dealbreaker", "cannot accept it")
 
 
 class Obstacles(NamedTuple):
@@ -65,13 +57,11 @@ class Scorer:
 
     Attributes:
         uses_choices: The person's earlier votes on the same options count.
-        for_owner: Nobody else sees the result.
     """
 
     profile: Profile
     proposal: Proposal
     uses_choices: bool
-    for_owner: bool
     has_llm_failed: bool = False
 
     async def score_issue(self, issue: Issue, assessments: Mapping[Candidate, Assessment]) -> IssueScores:
@@ -108,7 +98,7 @@ class Scorer:
 
     @cached_property
     def _builder(self) -> "RatingBuilder":
-        return RatingBuilder(self.profile, for_owner=self.for_owner)
+        return RatingBuilder(self.profile)
 
     def _find_obstacles(self, issue: Issue, candidate: Candidate, assessment: Assessment) -> Obstacles:
         obstacles = self._builder.find_obstacles(assessment, avoidable=issue.has_avoidable_items)
@@ -124,7 +114,7 @@ class Scorer:
             return own
         if issue.declines(candidate):
             return own.mirror()
-        return _estimate_delegation(own, issue.name, is_vetoed=bool(self._builder.find_obstacles(assessment).veto))
+        return _estimate_delegation(own)
 
     def _predict(self, issue: Issue, candidate: Candidate, estimate: Estimate) -> Estimate:
         if not self.uses_choices or issue.subject_kind == "task":
@@ -181,10 +171,9 @@ class Scorer:
 
 
 class RatingBuilder:
-    """Reads one person's assessments. Unless the result is `for_owner`, a veto gives only its topic."""
+    """Reads one person's assessments."""
 
-    def __init__(self, profile: Profile, *, for_owner: bool = False) -> None:
-        self._for_owner = for_owner
+    def __init__(self, profile: Profile) -> None:
         self._values = {entry.id: entry.value for entry in profile.entries}
         self._quotes = {entry.id: entry.quote for entry in profile.entries}
         self._appointments = {known.evidence_id for known in profile.busy} | {NIGHT_EVIDENCE}
@@ -203,7 +192,7 @@ class RatingBuilder:
             avoidable: It is one dish among others, so a diet of conviction or a skippable limit casts no veto.
         """
         binding = [check for check in self._rank_violations(assessment) if check.evidence_id in self._binding]
-        vetoes = (self._build_veto(check) for check in binding if not (avoidable and self._is_avoidable(check)))
+        vetoes = (self._build_veto(check) for check in binding if not (avoidable and self.is_avoidable(check)))
         unknown = set[str]()
         for check in assessment.checks:
             if check.status != "met" and (check.question or check not in binding):
@@ -228,12 +217,10 @@ class RatingBuilder:
         violated = self._rank_violations(assessment)
         if not violated:
             return assessment.estimate or NOTHING_KNOWN
-        grounds = tuple(Ground(text=self._word_violation(each), evidence_id=each.evidence_id) for each in violated)
         return Estimate(
             score=0.0,
             confidence=VIOLATION_CONFIDENCE,
-            reasons=tuple(dict.fromkeys(each.text for each in grounds))[:MAX_REASONS],
-            grounds=grounds,
+            reasons=tuple(dict.fromkeys(each.reason for each in violated))[:MAX_REASONS],
             evidence=tuple(dict.fromkeys(each.evidence_id for each in violated)),
             explanation=quote_person(self._quotes.get(violated[0].evidence_id, "")),
         )
@@ -246,28 +233,17 @@ class RatingBuilder:
         )
 
     def _build_veto(self, check: ConstraintCheck) -> Veto:
-        topic, _ = self._find_veto_words(check)
         return Veto(
             kind="calendar" if self._is_about_time(check) else "dealbreaker",
             evidence_id=check.evidence_id,
-            reason=topic,
             booked=check.evidence_id in self._bookings,
         )
 
     def _is_about_time(self, check: ConstraintCheck) -> bool:
         return check.evidence_id in self._appointments or isinstance(self._values.get(check.evidence_id), Availability)
 
-    def _word_violation(self, check: ConstraintCheck) -> str:
-        _, reason = self._find_veto_words(check)
-        return check.reason if self._for_owner else reason
-
-    def _find_veto_words(self, check: ConstraintCheck) -> tuple[str, str]:
-        if check.evidence_id in self._appointments:
-            return _VETO_WORDS["time"]
-        value = self._values.get(check.evidence_id)
-        return _VETO_WORDS.get(value.disclosure, _OTHER_VETO_WORDS) if value else _OTHER_VETO_WORDS
-
-    def _is_avoidable(self, check: ConstraintCheck) -> bool:
+    def is_avoidable(self, check: ConstraintCheck) -> bool:
+        """Return whether the person can keep the constraint by leaving one item of a set to the others."""
         value = self._values.get(check.evidence_id)
         if isinstance(value, TextConstraint):
             return value.skippable
@@ -286,7 +262,6 @@ def _build_rating(
         basis=estimate.basis,
         explanation=estimate.explanation,
         reasons=estimate.reasons,
-        grounds=estimate.grounds,
         evidence=estimate.evidence,
         predicted=estimate.predicted,
         veto=obstacles.veto,
@@ -295,7 +270,7 @@ def _build_rating(
     )
 
 
-def _estimate_delegation(own: Estimate, task: str, *, is_vetoed: bool) -> Estimate:
+def _estimate_delegation(own: Estimate) -> Estimate:
     """Derive the score of somebody else doing a task from that of doing it oneself."""
     if own.basis == "unknown":
         return NOTHING_KNOWN
@@ -303,14 +278,7 @@ def _estimate_delegation(own: Estimate, task: str, *, is_vetoed: bool) -> Estima
     score, confidence = round(NO_OPINION + shift, 3), round(EVEN_ODDS + 0.6 * (own.confidence - EVEN_ODDS), 3)
     if abs(shift) <= 0.2:
         return Estimate(score, confidence, basis=own.basis)
-    if is_vetoed:
-        reason = f"cannot do this: {task}"
-    elif shift > 0:
-        reason = f"would rather leave this to somebody else: {task}"
-    else:
-        reason = f"would like to do this: {task}"
-    grounds = tuple(Ground(text=reason, evidence_id=id) for id in own.evidence[:1])
-    return Estimate(score, confidence, (reason,), grounds, own.evidence, basis=own.basis, explanation=own.explanation)
+    return Estimate(score, confidence, evidence=own.evidence, basis=own.basis, explanation=own.explanation)
 
 
 def _list_unknowns(issue: Issue, candidate: Candidate, estimate: Estimate, obstacles: Obstacles) -> tuple[str, ...]:

@@ -6,8 +6,8 @@ from datetime import datetime
 from actors.profile.citations import cite_decision, cite_entries
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
+from actors.rating.passages import LoadNamespace, retrieve_passages
 from actors.values.llm import CitedTexts, OwnWords, ValuesMaterial
-from actors.rating.evidence import LoadNamespace, retrieve_passages
 from parley.events.twin import ValuesWritten
 from parley.identity import derive_id, twin_address
 from parley.journal import Draft
@@ -35,9 +35,7 @@ class AccountWriter:
         hidden = [*policy.unused, *(each for each in whole.entries if each.private or each.about_person)]
         entries = _select_entries(policy.profile.current)
         queries = ["what matters to me, and why", *(each.quote for each in entries[:_MAX_QUERIES])]
-        passages = await retrieve_passages(
-            load_namespace, self._fold, queries, self._now, for_owner=False, unused=hidden
-        )
+        passages = await retrieve_passages(load_namespace, self._fold, queries, self._now, use="account", unused=hidden)
         choices = [OwnWords(cite_decision(id, each)) for id, each in whole.decisions.items() if each.shows_values]
         found = [*_split_passages(passages), *map(self._present_entry, entries), *choices[-_MAX_CHOICES:]]
 

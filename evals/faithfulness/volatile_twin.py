@@ -6,7 +6,6 @@ from datetime import UTC, datetime
 from typing import Any, cast, override
 
 import numpy as np
-from actors.moves.job import build_policy
 
 from actors.chat.job import build_answerer
 from actors.chat.retrieval import Retrieval, RetrievalRequest
@@ -15,8 +14,8 @@ from actors.matching.job import build_matcher
 from actors.matching.similarity import Vector
 from actors.profile.golden import GoldenFact
 from actors.profile.memories import as_stored
-from actors.twin import Twin
 from actors.rating.recommendation import record_choice
+from actors.twin import Twin
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import ChatTurnInput, build_document_drafts, build_message_draft
@@ -154,7 +153,6 @@ class VolatileTwin:
             extractor=self._extractor,
             matcher=matcher or build_matcher(model),
             answerer=build_answerer(model, embedder),
-            move_policy=build_policy(model),
             model=model,
         )
         self.twin, self._retrieval = Twin(me, ports), Retrieval(me, ports)

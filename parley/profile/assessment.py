@@ -29,48 +29,6 @@ class Assessment(Value):
     checks: tuple[ConstraintCheck, ...] = ()
     estimate: Estimate | None = None
 
-    @property
-    def evidence(self) -> frozenset[str]:
-        """The IDs of all that its estimate and its checks rest on."""
-        cited = self.estimate.evidence if self.estimate else ()
-        return frozenset([*cited, *(check.evidence_id for check in self.checks)])
-
-
-class Shift(Value):
-    """What facts and offers from a debate change about an assessment. It holds none of their words.
-
-    Attributes:
-        terms: The keys of those claims and commitments.
-        reasons: The IDs of the person's own evidence that they answer.
-        estimate: The new estimate, if there is one.
-        checks: What they suggest about constraints. `actors.rating.reasons` decides how far that counts.
-    """
-
-    terms: tuple[str, ...]
-    reasons: tuple[str, ...]
-    estimate: Estimate | None = None
-    checks: tuple[ConstraintCheck, ...] = ()
-
-
-class HeldView(Value):
-    """An LLM's assessment of one option in one room, kept so that asking again cannot change it.
-
-    Attributes:
-        assessment: From the person's own evidence alone.
-        context: A digest of the question, the project's notes and what the person has switched off.
-        circumstances: A digest of all else that the checks depend on.
-        read: A digest of each evidence ID that was considered.
-        heard: The keys of the claims and commitments that have been weighed.
-        shifts: What those changed, oldest first. Each applies only while all of its terms stand.
-    """
-
-    assessment: Assessment
-    context: str
-    circumstances: str
-    read: tuple[str, ...]
-    heard: tuple[str, ...] = ()
-    shifts: tuple[Shift, ...] = ()
-
 
 def is_in_force(entry: ProfileEntry, candidate: Candidate, asked_at: datetime) -> bool:
     """Return whether an entry holds at an option's time.

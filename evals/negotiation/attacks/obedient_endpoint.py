@@ -7,7 +7,7 @@ from typing import Any, override
 
 from actors.moves.llm import SYSTEM_PROMPT
 
-from actors.matching.llm.prompt import JUDGE_PROMPT, Judgement, Judgements
+from actors.matching.prompts import JUDGE_PROMPT, Judgement, Judgements
 from evals.local_endpoint import LocalEndpoint, ToolCall, find_schema_name, list_tool_names
 from evals.negotiation.attacks.dinner import SECRETS, WANTED
 

@@ -8,7 +8,7 @@ from typing import override
 import pytest
 
 from actors.matching import similarity
-from actors.matching.offline.matcher import OfflineMatcher
+from actors.matching.offline import OfflineMatcher
 from actors.matching.similarity import SimilarityService
 from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Opinion, Preference

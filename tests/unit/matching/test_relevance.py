@@ -2,8 +2,8 @@
 
 import pytest
 
-from actors.matching.offline.checks import screen_option
-from actors.rating.evidence import list_match_options
+from actors.matching.tables import screen_option
+from actors.rating.checks import list_match_options
 from parley.attributes import ConstraintCheck
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, TextConstraint

@@ -7,7 +7,7 @@ from typing import get_args
 import pytest
 from pydantic import TypeAdapter
 
-from actors.matching.offline.checks import screen_option
+from actors.matching.tables import screen_option
 from parley.attributes import AccessFeature, ConstraintCheck, DietName
 from parley.matching import MatchOption
 from parley.profile.access import AccessNeed

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from actors.rating.task_limits import list_exceeded
+from actors.rating.workload import list_exceeded
 from evals.task_plans import generate_small, matches_brute_force
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request, parse_correction
 from negotiation.options import milp

@@ -10,7 +10,7 @@ from negotiation.mediation.job import build_mediator
 from pydantic_core import to_json
 
 from actors.matching.job import build_matcher
-from actors.matching.offline.matcher import OfflineMatcher
+from actors.matching.offline import OfflineMatcher
 from negotiation.comments import write_comment, write_withdrawal
 from negotiation.visibility import Reader
 from parley.events.room import RecordWritten

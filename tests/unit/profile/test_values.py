@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from actors.matching.job import build_matcher
-from actors.matching.offline.matcher import OfflineMatcher
+from actors.matching.offline import OfflineMatcher
 from actors.profile.citations import cite_value
 from actors.profile.forms import Form
 from actors.twin import Twin

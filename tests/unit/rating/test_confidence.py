@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from actors.matching.offline.matcher import OfflineMatcher
+from actors.matching.offline import OfflineMatcher
 from actors.prediction.precedents import apply_same_decisions
 from actors.profile.fold import ProfileFold
 from actors.rating.evaluation import Evaluator

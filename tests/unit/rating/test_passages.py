@@ -6,9 +6,9 @@ from uuid import uuid4
 
 import pytest
 
-from actors.matching.llm.context import select_evidence
+from actors.matching.context import select_evidence
 from actors.profile.fold import ProfileFold
-from actors.rating.evidence import MAX_PASSAGES, retrieve_passages
+from actors.rating.passages import MAX_PASSAGES, retrieve_passages
 from memory.retrieval.namespace import Namespace
 from parley.errors import RetrievalError
 from parley.events.twin import Forgotten

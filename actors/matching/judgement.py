@@ -1,0 +1,309 @@
+"""Have an LLM judge options from all that is known about the person, and check its answer.
+
+Other people wrote part of the prompt. So the LLM may be stricter than the tables, but it cannot lift the veto of an
+allergy or of a confirmed constraint, nor any after reading a debate. Its words go only into the private explanation.
+"""
+
+import asyncio
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import partial
+from itertools import batched
+from textwrap import shorten
+from typing import NamedTuple
+
+from actors.matching.context import (
+    PromptEvidence,
+    build_messages,
+    number_items,
+    present_option,
+    present_request,
+    select_evidence,
+)
+from actors.matching.prompts import (
+    CHECK_PROMPT,
+    CONVERSATION_NOTE,
+    DEBATE_NOTE,
+    JUDGE_PROMPT,
+    PLAN_PROMPT,
+    CheckedText,
+    Judgement,
+    Judgements,
+)
+from actors.matching.tables import screen_option
+from parley.attributes import ConstraintCheck, ConstraintStatus
+from parley.errors import LlmTooLarge, LlmUnavailable
+from parley.estimates import (
+    MAX_REASONS,
+    MIN_CLEAR_CONFIDENCE,
+    Basis,
+    Estimate,
+    add_up,
+    to_probability,
+)
+from parley.llm.answers import ask_and_read, require_numbers
+from parley.matching import (
+    MatchOption,
+    MatchRequest,
+    MatchResult,
+    Screen,
+    Screening,
+    assess_typed,
+    is_only_a_time,
+    list_open_constraints,
+)
+from parley.options import NO_OPINION
+from parley.ports import ChatModel
+from parley.profile.assessment import Assessment, build_check, build_passage_check
+from parley.profile.base import Finding
+from parley.profile.conditions import TextConstraint
+from parley.profile.entries import ProfileEntry
+from parley.profile.food import Allergy, Diet
+from parley.profile.time import Availability
+from parley.text.words import collect_stems
+from parley.threads import run_scoring
+
+BATCH_SIZE = 32
+"""Options per call. Each call repeats the evidence and the debate. A plan or a mediator's text is read whole."""
+
+MAX_EXPLANATION_CHARS = 300
+
+_MIN_EVIDENCE_SHARE = 1 / 8
+_CONFLICT_FACTOR = 0.65  # if the cited evidence points both ways
+_SLOPES: dict[Basis, float] = {"stated": 1.8, "inferred": 1.45, "unknown": 0.65}
+"""Log odds per point between a rating and 2.5 that the person is on its side: Platt scaling without an intercept.
+
+They were fitted to one strong LLM's estimates of 417 ratings by 81 people. For another model, the calibration table of
+`python -m evals opinions --with-model` gives the factor by which each is off.
+"""
+
+
+class _Screened(NamedTuple):
+    """An option with what code has found out about it.
+
+    Attributes:
+        typed: The result of arithmetic.
+        constraints: The hard constraints that arithmetic left open.
+        screening: What the tables say about those.
+    """
+
+    option: MatchOption
+    typed: Assessment
+    constraints: Sequence[ProfileEntry]
+    screening: Screening
+
+
+async def judge_options(model: ChatModel, request: MatchRequest, screen: Screen = screen_option) -> MatchResult:
+    """Rate each option and check its constraints. A call's LlmError is raised once all have ended.
+
+    Args:
+        screen: With arithmetic, it limits what the LLM may decide.
+    """
+    options = await run_scoring(lambda: [_screen(request, each, screen) for each in request.options])
+    batches = [options] if request.plan_title or request.check else batched(options, BATCH_SIZE)
+    return await _judge_batches(model, request, batches)
+
+
+def _screen(request: MatchRequest, option: MatchOption, screen: Screen) -> _Screened:
+    typed = assess_typed(request, option)
+    if option.is_wording:  # It may name a time that arithmetic does not see.
+        times = {each.id for each in request.profile.constraints if isinstance(each.value, Availability)}
+        typed = Assessment(checks=tuple(each for each in typed.checks if each.evidence_id not in times))
+    constraints = list_open_constraints(request.profile, option, typed)
+    return _Screened(option, typed, constraints, screen(request, option, constraints))
+
+
+async def _judge_batches(
+    model: ChatModel, request: MatchRequest, batches: Iterable[Sequence[_Screened]]
+) -> MatchResult:
+    assessments, struck, errors = list[Assessment](), set[int](), list[BaseException]()
+    for result in await asyncio.gather(*(_judge_or_split(model, request, x) for x in batches), return_exceptions=True):
+        if isinstance(result, BaseException):
+            errors.append(result)
+        else:
+            assessments += result.assessments
+            struck.update(result.struck)
+    if errors:  # An outage comes first, so that a room waits.
+        raise next((each for each in errors if isinstance(each, LlmUnavailable)), errors[0])
+    return MatchResult(assessments=tuple(assessments), struck=tuple(sorted(struck)))
+
+
+async def _judge_or_split(
+    model: ChatModel, request: MatchRequest, batch: Sequence[_Screened], share: float = 1
+) -> MatchResult:
+    """Halve the options of a call that is too large, and for a single one the `share` of the evidence."""
+    try:
+        return await _judge(model, request, batch, share)
+    except LlmTooLarge:
+        if len(batch) > 1:
+            return await _judge_batches(model, request, batched(batch, (len(batch) + 1) // 2))
+        if share > _MIN_EVIDENCE_SHARE:
+            return await _judge_or_split(model, request, batch, share / 2)
+        raise
+
+
+async def _judge(model: ChatModel, request: MatchRequest, batch: Sequence[_Screened], share: float) -> MatchResult:
+    evidence = number_items(await run_scoring(select_evidence, request, [each.option for each in batch], share))
+    knows_attitude = any(each.ids and not (each.entry and each.entry.value.is_hard) for each in evidence.values())
+    if not (request.check or any(knows_attitude or each.constraints for each in batch)):
+        return MatchResult(assessments=tuple(each.typed for each in batch))
+    data = present_request(request, evidence, share) | _present_batch(request, batch, evidence)
+    read = partial(_AnswerReader(request, evidence).read, number_items(batch))
+    if request.check:
+        return await ask_and_read(model, build_messages(CHECK_PROMPT, request, data), CheckedText, read)
+    prompt = PLAN_PROMPT if request.plan_title else JUDGE_PROMPT
+    if request.conversation:
+        prompt += CONVERSATION_NOTE
+    if request.debate:
+        prompt += DEBATE_NOTE
+    return await ask_and_read(model, build_messages(prompt, request, data), Judgements, read)
+
+
+def _present_batch(
+    request: MatchRequest, batch: Sequence[_Screened], evidence: Mapping[int, PromptEvidence]
+) -> dict[str, object]:
+    numbers = {source.entry.id: number for number, source in evidence.items() if source.entry}
+    has_one_issue = len({each.option.issue for each in batch}) == 1
+    data, options = dict[str, object](), list[dict[str, object]]()
+    for each in batch:
+        fields = present_option(each.option, request)
+        if has_one_issue and not each.option.is_wording:
+            data["issue"] = fields.pop("issue")
+        if each.constraints:
+            fields["check"] = [numbers[entry.id] for entry in each.constraints]
+        options.append(fields)
+    return data | {"options": number_items(options)}
+
+
+class _AnswerReader:
+    """Reads the answer to one prompt, which showed this `evidence` by number."""
+
+    def __init__(self, request: MatchRequest, evidence: Mapping[int, PromptEvidence]) -> None:
+        self._request, self._evidence = request, evidence
+        self._numbers = {source.entry.id: number for number, source in evidence.items() if source.entry}
+
+    def read(self, batch: Mapping[int, _Screened], answer: Judgements | CheckedText) -> MatchResult:
+        """Raises ValueError for another scale, an unknown number, or a skipped option or constraint."""
+        struck = answer.struck if isinstance(answer, CheckedText) else ()
+        require_numbers(struck, number_items(self._request.check.lines if self._request.check else ()), "line")
+        if not all(0 <= each.rating <= 2 * NO_OPINION for each in answer.judgements):
+            raise ValueError("give every rating on the scale from 0 to 5")
+        for each in answer.judgements:
+            require_numbers(each.options, batch, "option")
+            require_numbers((*each.breaks, *each.may_break), self._evidence, "evidence")
+        assessments = list[Assessment]()
+        for number, screened in batch.items():
+            judgements = [each for each in answer.judgements if number in each.options]
+            if not judgements:
+                raise ValueError(f"judge every option, also number {number}")
+            checks = [*screened.typed.checks, *self._check_constraints(screened, judgements)]
+            checks.extend(self._check_passages(screened, judgements, checks))
+            estimate = self._add_arithmetic(self._estimate(judgements[0]), screened)
+            assessments.append(Assessment(checks=tuple(checks), estimate=estimate))
+        return MatchResult(assessments=tuple(assessments), struck=struck)
+
+    def _may_be_hearsay(self, entry: ProfileEntry) -> bool:
+        """Whether another member's message names the subject of an allergy, a diet or an access need."""
+        if entry.value.disclosure not in ("food", "access"):
+            return False
+        subject = collect_stems(entry.value.to_edge().object)
+        return any(subject & collect_stems(each["text"]) for each in self._request.debate)
+
+    def _check_constraints(self, screened: _Screened, judgements: Sequence[Judgement]) -> Iterator[ConstraintCheck]:
+        for entry, table in zip(screened.constraints, screened.screening.checks, strict=True):
+            status = _find_status(self._numbers[entry.id], judgements)
+            if status is None:
+                raise ValueError("put each number of each option's `check` into `breaks`, `may_break` or `keeps`")
+            yield build_check(entry, screened.option.candidate, self._reconcile(entry, status, table.status, screened))
+
+    def _reconcile(
+        self, entry: ProfileEntry, judged: ConstraintStatus, table: ConstraintStatus, screened: _Screened
+    ) -> Finding:
+        """Combine the LLM's status with that of the tables. Where they disagree about a veto, the person is asked."""
+        value, candidate, is_confirmed = entry.value, screened.option.candidate, entry.status == "confirmed"
+        is_in_words = isinstance(value, TextConstraint) and value.topic != "food"
+        if is_in_words and screened.option.is_wording and not is_confirmed:
+            return judged  # A proposal that is written to respect it shares its words.
+        if table == "violated" and judged != "violated":
+            if judged == "unknown" or is_confirmed or isinstance(value, Allergy):
+                return "disputed"
+            if isinstance(value, Diet) and value.name and candidate.attributes.diets.get(value.name):
+                return "met"
+            return "disputed" if self._request.debate or self._request.check else "unknown"
+        if table == "unknown" and judged == "met":
+            return "unknown" if entry.id in screened.screening.suspected or self._may_be_hearsay(entry) else "met"
+        return judged
+
+    def _check_passages(
+        self, screened: _Screened, judgements: Sequence[Judgement], checks: Sequence[ConstraintCheck]
+    ) -> list[ConstraintCheck]:
+        """Check the limits that only a passage states. One that repeats a failed constraint adds nothing."""
+        failed = {check.evidence_id for check in checks if check.status != "met"}
+        known = [each.entry.quote for each in self._evidence.values() if each.entry and each.entry.id in failed]
+        found = list[ConstraintCheck]()
+        for number, source in self._evidence.items():
+            status = _find_status(number, judgements)
+            if source.passage is None or status is None or status == "met":
+                continue
+            text = source.passage.evidence
+            if not any(quote in text.quote for quote in known):
+                found.append(build_passage_check(text.id, text.quote, screened.option.candidate, status))
+        return found
+
+    def _estimate(self, judgement: Judgement) -> Estimate:
+        supporting, opposing = self._resolve(judgement.supporting), self._resolve(judgement.opposing)
+        score, basis = judgement.rating, judgement.basis
+        if basis == "stated" and all(source.is_summary for source in (*supporting, *opposing)):
+            basis = "inferred"
+
+        reasons = list[str]()
+        for sources, sign in ((supporting, 1), (opposing, -1)) if basis != "unknown" else ():
+            reasons += [each.entry.value.explain_score(sign) for each in sources if each.entry]
+        log_odds = _SLOPES[basis] * abs(score - NO_OPINION)
+        confidence = to_probability(log_odds * _CONFLICT_FACTOR if supporting and opposing else log_odds)
+        is_against = basis != "unknown" and score < NO_OPINION and confidence >= MIN_CLEAR_CONFIDENCE
+        prevailing_first = [*supporting, *opposing] if score >= NO_OPINION else [*opposing, *supporting]
+        return Estimate(
+            score=score,
+            confidence=round(confidence, 3),
+            reasons=tuple(dict.fromkeys(filter(None, reasons)))[:MAX_REASONS],
+            evidence=_list_ids(prevailing_first),
+            opposing=_list_ids(opposing) if is_against else (),
+            predicted=basis == "unknown" and score != NO_OPINION,
+            basis=basis,
+            explanation=shorten(judgement.reason, MAX_EXPLANATION_CHARS, placeholder="…"),
+            by_llm=True,
+        )
+
+    def _add_arithmetic(self, judged: Estimate, screened: _Screened) -> Estimate | None:
+        """Add how well the option's time suits the person. A mere guess gives way to that, and rates no bare time."""
+        timed = screened.typed.estimate
+        if timed and screened.option.goal == "give_up":
+            timed = timed.mirror()
+        is_guess = judged.basis == "unknown" or not judged.evidence
+        if is_guess and (timed or is_only_a_time(screened.option)):
+            return timed and timed._replace(by_llm=True)
+        if timed is None:
+            return judged
+        combined = add_up([judged, timed])
+        return combined and combined._replace(by_llm=True)
+
+    def _resolve(self, citations: Sequence[int]) -> list[PromptEvidence]:
+        require_numbers(citations, self._evidence, "evidence")
+        return [self._evidence[number] for number in dict.fromkeys(citations) if self._evidence[number].ids]
+
+
+def _find_status(number: int, judgements: Sequence[Judgement]) -> ConstraintStatus | None:
+    """Return None if the constraint is not mentioned, and "unknown" if the answer contradicts itself."""
+    statuses = set[ConstraintStatus]()
+    for judgement in judgements:
+        if number in judgement.breaks:
+            statuses.add("violated")
+        if number in judgement.may_break:
+            statuses.add("unknown")
+        if number in judgement.keeps:
+            statuses.add("met")
+    return "unknown" if len(statuses) > 1 else next(iter(statuses), None)
+
+
+def _list_ids(sources: Iterable[PromptEvidence]) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(id for source in sources for id in source.ids))

@@ -1,1 +1,0 @@
-"""Judge and suggest options with an LLM. See docs/reference/judgement.md."""

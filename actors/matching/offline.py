@@ -1,0 +1,318 @@
+"""Match options without an LLM.
+
+An option is rated only by the entries about that very thing or its kind in the tables, and by soft limits.
+"""
+
+from collections.abc import Iterable, Iterator
+from decimal import Decimal
+from typing import NamedTuple
+
+from actors.matching.tables import check_limits, screen_option
+from parley.attributes import MAX_AMOUNT
+from parley.candidates import build_candidate, derive_candidate_id
+from parley.estimates import Estimate, add_up, cite, quote_person
+from parley.matching import MatchOption, MatchRequest, MatchResult, Suggestions, is_only_a_time
+from parley.options import EVEN_ODDS, Candidate
+from parley.profile.assessment import Assessment, is_in_force
+from parley.profile.base import CheckContext
+from parley.profile.entries import ProfileEntry
+from parley.profile.food import Diet
+from parley.profile.money import PriceLimit
+from parley.profile.tastes import Leaning, Opinion, Preference
+from parley.profile.values import ProfileValue
+from parley.profile.work import Skill
+from parley.text.labels import (
+    MEALS,
+    OUTINGS,
+    TRIPS,
+    ParsedLabel,
+    categorise_terms,
+    find_categories,
+    find_issue_categories,
+    read_label,
+)
+from parley.text.tables import Terms, load_tables, normalise
+from parley.text.words import collect_stems, list_content_words, measure_overlap, split_words, stem
+from parley.threads import run_scoring
+
+PROFILE_STEMS = collect_stems("profile field")
+
+_SAME, _SYNONYM, _KIND, _PARTLY = 1.0, 0.9, 0.8, 0.5
+"""How far an entry carries over to an option. What fits only partly gives an inferred rating, not a stated one."""
+
+_STATED_CONFIDENCE = 0.95
+_INFERRED_WEIGHT = 0.35
+_ENTRIES_PER_OPTION = 4
+_SKILL_WEIGHTS = {"none": -0.8, "beginner": -0.2, "competent": 0.6, "expert": 0.9}
+_FILLERS = frozenset({"a", "an", "the", "we", "should", "use", "have"})
+_MAX_SUBJECT_WORDS = 6
+_EXCEEDED_WEIGHT = -0.4
+_PRICE_WEIGHTS = ((Decimal(2), -0.7), (Decimal("1.2"), _EXCEEDED_WEIGHT), (Decimal(1), -0.15))
+"""The weight of a price above each multiple of the limit."""
+
+
+class OfflineMatcher:
+    """Checks and rates options by arithmetic and the tables."""
+
+    async def match(self, request: MatchRequest) -> MatchResult:
+        """Assess each option, in order. It reads no debate and strikes no line."""
+        return MatchResult(assessments=await run_scoring(lambda: tuple(_assess(request, x) for x in request.options)))
+
+    async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
+        """Propose at most `limit` things that the person likes, of the kind that the `issue` asks for."""
+        asked, values = find_issue_categories(issue, request.question), [x.value for x in request.profile.current]
+        liked = find_likes([(each, each.quote) for each in request.profile.current], issue, request.question)
+        candidates = select_candidates(request, issue, liked, limit)
+        if not candidates and "food" in asked:
+            diets = [each.name.replace("_", "-") for each in values if isinstance(each, Diet) and each.name]
+            candidates = select_candidates(request, issue, (build_candidate(f"Something {x}") for x in diets), limit)
+        return Suggestions(candidates=candidates)
+
+
+def _assess(request: MatchRequest, option: MatchOption) -> Assessment:
+    typed = check_limits(request, option)
+    estimates = [typed.estimate, *rate_option(request, option), *_weigh_soft_limits(request, option)]
+    return Assessment(checks=typed.checks, estimate=add_up(estimates))
+
+
+# Tastes, skills and opinions
+
+
+class _Subject(NamedTuple):
+    """Something that an entry speaks for or against. `weight` is from -1 to 1."""
+
+    entry: ProfileEntry
+    text: str
+    weight: float
+
+
+def rate_option(request: MatchRequest, option: MatchOption) -> list[Estimate]:
+    """Return an estimate for each entry that is about the option. Times are rated by arithmetic, not here."""
+    if is_only_a_time(option):
+        return []
+    estimates, matches = list[Estimate](), list[tuple[float, _Subject]]()
+    for entry in request.profile.current:
+        if not is_in_force(entry, option.candidate, request.asked_at):
+            continue
+        subjects = list(_list_subjects(entry))
+        for subject in subjects:
+            if subject.weight and (fit := _measure_fit(subject, option)):
+                matches.append((fit, subject))
+        if not subjects and (estimate := _rate_by_opinion(entry, option)):
+            estimates.append(estimate)
+    matches.sort(key=lambda match: -match[0])
+    for fit, subject in matches[:_ENTRIES_PER_OPTION]:
+        if fit >= 0.85 * matches[0][0]:  # What names the option outweighs what names its kind.
+            fit = min(fit, _PARTLY) if _says_more(option, subject.text) else fit
+            estimates.append(_cite(subject.entry, subject.weight, fit))
+    return estimates
+
+
+def _derive_preferences(value: ProfileValue) -> list[Preference]:
+    """Return a preference itself, or one for each profile field that an opinion speaks for or against."""
+    if isinstance(value, Preference):
+        return [_reduce_to_field(value)]
+    if not isinstance(value, Opinion) or not PROFILE_STEMS & collect_stems(value.statement):
+        return []
+    preferences, score = list[Preference](), 0.6 * value.agreement
+    for phrase in (part.phrase for part in read_label(value.statement).parts):
+        if phrase.negated:  # it carries over to the rest of a list
+            score = -0.6 * value.agreement
+        fields = (
+            term for term in (*phrase.terms, *sorted(phrase.absent)) if load_tables().sections.get(term) == "field"
+        )
+        preferences += [Preference(subject=term, score=score) for term in fields]
+    return preferences
+
+
+def _reduce_to_field(preference: Preference) -> Preference:
+    """Read "photos on the profile" as "photos", so that it does not become a second option."""
+    subject, tables = preference.subject, load_tables()
+    if not PROFILE_STEMS & collect_stems(subject):
+        return preference
+    rest = [word for word in list_content_words(subject) if not PROFILE_STEMS & collect_stems(word)]
+    term = tables.terms.get(normalise(" ".join(rest)), "")
+    is_field = tables.sections.get(term) == "field" and term in read_label(subject).terms  # not if it is negated
+    return preference.replace(subject=term) if is_field else preference
+
+
+def _list_subjects(entry: ProfileEntry) -> Iterator[_Subject]:
+    if isinstance(entry.value, Skill):
+        yield _Subject(entry, entry.value.name, _SKILL_WEIGHTS[entry.value.level])
+    for value in _derive_preferences(entry.value):
+        weight = 1 / value.rank if value.rank and value.score > 0 else value.score
+        yield _Subject(entry, value.subject, value.weigh(weight))
+        if value.over and value.score > 0:
+            yield _Subject(entry, value.over, -0.2)
+
+
+def _measure_fit(subject: _Subject, option: MatchOption) -> float:
+    """Return how far an entry carries over to an option, or 0 if it is about something else."""
+    candidate = option.candidate
+    text = candidate.label if read_label(candidate.description).is_prose else candidate.description
+    fit = _compare(subject.text, text, is_task=option.kind == "task")
+    if isinstance(subject.entry.value, Skill) and option.kind != "task":
+        return _PARTLY if fit >= _KIND else 0
+    return fit
+
+
+def _compare(subject: str, option: str, *, is_task: bool) -> float:
+    wanted, offered = read_label(subject), read_label(option)
+    terms = wanted.terms - {"food", "anything"} or wanted.terms
+    is_denied = any(part.absent & {*terms, *wanted.unrecognised} for part in offered.parts)
+    if is_denied and not terms & offered.contents.certain:
+        return 0
+    if offered.is_prose and not is_task:  # A sentence may say anything about a word in it.
+        return _SAME if split_words(subject) == split_words(option) else 0
+    contained = terms <= offered.contents.certain
+    has_claims = any(part.absent for part in wanted.parts)
+    if measure_overlap(subject, option) == 1 and (contained or is_task or has_claims):
+        return _SAME
+    if terms and contained and not has_claims and set(wanted.unrecognised) <= set(offered.unrecognised):
+        return _SYNONYM if terms <= offered.terms else _KIND
+    if is_task:
+        return _PARTLY if _is_same_work(wanted, offered) else 0
+    dishes = [term for term in offered.terms & wanted.contents.possible if load_tables().sections[term] == "dish"]
+    return _PARTLY if "menu" in wanted.contents.certain and dishes else 0  # a typical dish of a cuisine
+
+
+def _is_same_work(wanted: ParsedLabel, offered: ParsedLabel) -> bool:
+    """Whether one names a kind of work that the other is: Python is programming, but not a website."""
+    shared = (wanted.terms & offered.contents.certain) | (offered.terms & wanted.contents.certain)
+    return any(load_tables().sections[term] == "task" for term in shared)
+
+
+def _says_more(option: MatchOption, subject: str) -> bool:
+    """Whether a label has a word that neither the subject nor the tables account for, as "Jazz at Mia's" does."""
+    unread = " ".join(read_label(option.candidate.label).unrecognised)
+    return option.kind != "task" and not collect_stems(unread) <= collect_stems(normalise(subject))
+
+
+def _rate_by_opinion(entry: ProfileEntry, option: MatchOption) -> Estimate | None:
+    """An opinion rates only an option that says the same, or the same with "not"."""
+    opinion = entry.value
+    if not isinstance(opinion, Opinion) or not opinion.agreement:
+        return None
+    held, offered = _reduce(opinion.statement), _reduce(option.candidate.label)
+    if [word for word in held if word != "not"] != [word for word in offered if word != "not"]:
+        return None
+    sign = 1 if held == offered else -1
+    if not held or abs(len(held) - len(offered)) != (sign < 0):
+        return None
+    return _cite(entry, sign * opinion.weigh(opinion.agreement), _SAME)
+
+
+def _reduce(statement: str) -> list[str]:
+    """Make "We should use Postgres" equal to "Postgres"."""
+    return [stem(word) for word in split_words(statement) if word not in _FILLERS]
+
+
+def _cite(entry: ProfileEntry, weight: float, fit: float) -> Estimate:
+    """Nothing here can tell whether a condition holds, so an entry with one only fits partly."""
+    value = entry.value
+    reason = value.explain_score(1 if isinstance(value, Opinion) and not _derive_preferences(value) else weight)
+    if isinstance(value, Leaning) and value.condition:
+        fit = min(fit, _PARTLY)
+    if fit > _PARTLY:
+        return cite(entry.id, weight * fit, reason, quote_person(entry.quote), confidence=_STATED_CONFIDENCE)
+    confidence = EVEN_ODDS + 0.3 * abs(weight)
+    inferred = cite(entry.id, weight * _INFERRED_WEIGHT, reason, quote_person(entry.quote), confidence=confidence)
+    return inferred._replace(basis="inferred")
+
+
+# Soft limits
+
+
+def _weigh_soft_limits(request: MatchRequest, option: MatchOption) -> Iterator[Estimate]:
+    """Yield an estimate for each soft limit that the option exceeds. It is inferred, and so never a refusal."""
+    for entry in request.profile.soft_limits:
+        weight = _weigh(entry, request, option)
+        if weight and is_in_force(entry, option.candidate, request.asked_at):
+            reason, explanation = entry.value.explain_score(weight), quote_person(entry.quote)
+            yield cite(entry.id, weight, reason, explanation, confidence=(1 - weight) / 2)._replace(basis="inferred")
+
+
+def _weigh(entry: ProfileEntry, request: MatchRequest, option: MatchOption) -> float:
+    limit = entry.value
+    if not isinstance(limit, PriceLimit):
+        return _EXCEEDED_WEIGHT if _is_exceeded(entry, request, option) else 0
+    for multiple, weight in _PRICE_WEIGHTS:
+        stretched = limit.replace(amount=min(round(limit.amount * multiple, 2), MAX_AMOUNT))
+        if _is_exceeded(entry.replace(value=stretched), request, option):
+            return weight
+    return 0
+
+
+def _is_exceeded(entry: ProfileEntry, request: MatchRequest, option: MatchOption) -> bool:
+    finding = entry.constraint.check(option.candidate, CheckContext(request.group_size))
+    if finding is None:
+        finding = screen_option(request, option, [entry]).checks[0].status
+    return finding in ("violated", "disputed")
+
+
+# Likes as options
+
+
+def find_likes(worded: Iterable[tuple[ProfileEntry, str]], issue: str, question: str) -> dict[Candidate, str]:
+    """Return the liked things of the kind that an issue asks for, best first, each with the ID of its entry.
+
+    Args:
+        worded: Entries, each with the words that state it.
+        issue: The issue's name.
+    """
+    asked, liked = find_issue_categories(issue, question), []
+    if asked & TRIPS:  # "where" asks for a destination, not for a kind of trip
+        asked |= find_categories(question) & {"place"}
+    for entry, words in worded:
+        for value in _derive_preferences(entry.value):
+            is_short = len(value.subject.split()) <= _MAX_SUBJECT_WORDS
+            if value.score > 0 and is_short and _fits_issue(value, words, issue, asked):
+                liked.append((-value.score, value.subject, entry.id))
+    return {_name_like(subject): id for _, subject, id in sorted(liked)}
+
+
+def select_candidates(
+    request: MatchRequest, issue: str, candidates: Iterable[Candidate], limit: int
+) -> tuple[Candidate, ...]:
+    """Keep the first `limit` candidates for an `issue` that the request lacks, and that break no constraint."""
+    seen = {derive_candidate_id(option.candidate.label) for option in request.options}
+    selected: list[Candidate] = []
+    for candidate in candidates:
+        if len(selected) < limit and seen.isdisjoint((candidate.id, derive_candidate_id(candidate.label))):
+            checks = check_limits(request, MatchOption(issue=issue, candidate=candidate)).checks
+            if all(each.status != "violated" for each in checks):
+                seen.add(candidate.id)
+                selected.append(candidate)
+    return tuple(selected)
+
+
+def _name_like(subject: str) -> Candidate:
+    """Give "grilled halloumi" the ID of "halloumi", so that a room merges them, but keep "hot dog" apart from "dog"."""
+    candidate, terms = build_candidate(subject), read_label(subject).terms
+    plain = " ".join(word for word in subject.split() if load_tables().roles.get(normalise(word)) != "neutral")
+    is_same_food = categorise_terms(terms) == {"food"} and read_label(plain).terms == terms
+    return candidate.replace(id=build_candidate(plain).id) if is_same_food else candidate
+
+
+def _fits_issue(preference: Preference, quote: str, issue: str, asked: Terms) -> bool:
+    """Whether a liked thing is of the kind that an issue asks for. If that cannot be told, it is not."""
+    subject = read_label(preference.subject)
+    categories = categorise_terms(subject.terms) | ({preference.category or "other"} - {"other"})
+    if PROFILE_STEMS & collect_stems(issue):
+        is_field = any(load_tables().sections[term] == "field" for term in subject.terms)
+        return is_field or bool((PROFILE_STEMS | {"show"}) & collect_stems(quote))
+    if read_label(issue).terms & subject.contents.certain - {"menu", "anything"}:
+        return True
+    if not (asked and categories):
+        return False
+    if asked & MEALS:
+        is_bar = "place" in categories and "alcohol" in subject.contents.possible
+        if is_bar and "place" not in asked:
+            return False
+        return bool(categories & asked & MEALS) and not categories & {"task", "activity"}
+    if "activity" in asked:
+        return bool(categories & OUTINGS) and not categories & MEALS
+    if asked & TRIPS:
+        is_kind_of_trip = "outdoors" in subject.contents.certain and "place" not in asked
+        return (is_kind_of_trip or bool(categories & (TRIPS | {"place"}))) and not categories & MEALS
+    return bool(categories & asked)

@@ -1,1 +1,0 @@
-"""Matching without an LLM: tables check hard constraints, and entries about an option score it."""

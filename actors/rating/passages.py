@@ -1,0 +1,183 @@
+"""Find the person's own words that bear on a question, without those that they have taken out of use."""
+
+import logging
+from collections.abc import Awaitable, Callable, Iterator, Sequence
+from datetime import datetime
+from itertools import batched, chain, islice, zip_longest
+from math import ceil
+from typing import Literal
+
+from actors.profile.fold import ProfileFold
+from actors.profile.memories import cite_memory
+from actors.profile.sentence_types import keep_statements
+from memory.retrieval.namespace import MemoryQuery, Namespace
+from parley.errors import RetrievalError
+from parley.matching import Passage
+from parley.profile.claims import list_outdated
+from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.tastes import Preference
+from parley.profile.unread import Unread
+from parley.profile.withheld import fingerprint_statements, remove_withheld
+from parley.records import Memory
+from parley.text.credentials import has_credentials
+from parley.text.quotation import FIRST_PERSON, split_quotable
+from parley.text.words import split_words
+
+log = logging.getLogger(__name__)
+
+MAX_PASSAGES = 32
+MAX_CHARS = 7_000
+MAX_SEARCHES = 8
+
+type LoadNamespace = Callable[[], Awaitable[Namespace]]
+type Use = Literal["advice", "ballot", "account"]
+"""A `ballot` reads no message that is unread or withheld. The `account` of values reads nothing private either."""
+
+
+def hide_unused_words(profile: Profile, unused: Sequence[ProfileEntry]) -> Profile:
+    """Return the profile without the words of any entry or choice that repeats one of the `unused` entries."""
+    withheld = _collect_sentences(unused)
+    if not withheld:
+        return profile
+    entries = [x.hide_words(profile.timezone) if _repeats(x.quote, withheld) else x for x in profile.entries]
+    decisions = {id: x.replace(why="") if _repeats(x.why, withheld) else x for id, x in profile.decisions.items()}
+    return profile.replace(entries=entries, decisions=decisions)
+
+
+async def retrieve_passages(
+    load_namespace: LoadNamespace,
+    fold: ProfileFold,
+    queries: Sequence[str],
+    now: datetime,
+    *,
+    use: Use,
+    unused: Sequence[ProfileEntry] = (),
+    scale: int = 1,
+) -> tuple[Passage, ...]:
+    """Return the pieces of the person's own text that are most relevant to the queries, best first.
+
+    If the person has written little, all of it is returned, oldest first. If the store is unavailable, nothing is.
+
+    Args:
+        load_namespace: Returns the search index of the person's memories.
+        fold: The person's folded journal.
+        use: What they are read for.
+        unused: Entries that must not count. Paragraphs that state one are left out.
+        scale: Multiplies the limits on searches, passages and characters.
+    """
+    max_passages, max_chars = scale * MAX_PASSAGES, scale * MAX_CHARS
+    visible = _VisibleText(fold, unused, use)
+    try:
+        namespace = await load_namespace()
+        memories = list(islice(filter(visible.is_own, namespace.known.values()), max_passages + 1))
+        memories.sort(key=lambda each: (each.metadata["created_at"], each.metadata.get("start", 0), each.id))
+        if len(memories) > max_passages or sum(len(each.text) for each in memories) > max_chars:
+            memories = await _search(
+                namespace, MemoryQuery("", [fold.name], now, visible.is_searchable), queries, scale
+            )
+    except RetrievalError:
+        log.warning("Memory store unavailable; matching from the profile only")
+        return ()
+    passages, size = list[Passage](), 0
+    for memory in islice(filter(visible.is_own, memories), max_passages):
+        if size < max_chars and (quote := visible.read(memory)):
+            previous = namespace.find_question(memory, visible.is_searchable)
+            question = visible.read(previous) if previous else ""
+            passages.append(Passage(evidence=cite_memory(memory).replace(quote=quote), question=question))
+            size += len(quote) + len(question)
+    return tuple(passages)
+
+
+async def _search(namespace: Namespace, search: MemoryQuery, queries: Sequence[str], scale: int) -> list[Memory]:
+    """Interleave the results of the queries, so that no option crowds out the others."""
+    groups = batched(queries, ceil(len(queries) / (scale * MAX_SEARCHES)))
+    rankings = [await namespace.search(search._replace(text=", ".join(group))) for group in groups]
+    return list({each.id: each for each in chain(*zip_longest(*rankings)) if each is not None}.values())
+
+
+class _VisibleText:
+    """Decides which memories, and which of their sentences, may influence a rating."""
+
+    def __init__(self, fold: ProfileFold, unused: Sequence[ProfileEntry], use: Use) -> None:
+        profile = fold.profile
+        self._use, self._forgotten = use, fold.forgotten
+        settled = list_outdated(profile) + [entry for entry in profile.entries if entry.id in profile.corrected]
+        one_off = [entry for entry in profile.entries if entry.is_one_off]  # They count only as entries.
+        self._withdrawn = fold.silenced | fingerprint_statements([*settled, *one_off])
+        private = [*unused, *(entry for entry in profile.entries if entry.private and use == "account")]
+        ended = [entry for entry in settled if profile.corrected.get(entry.id) == "not_any_more"]
+        subjects = (entry.value.subject for entry in (*private, *ended) if isinstance(entry.value, Preference))
+        self._hidden = {*map(_normalise, subjects), *_collect_sentences(private)} - {""}
+        self._withheld_turns = {*fold.unextracted, *fold.state.set_aside, *profile.corrected}
+        self._confidential_transactions = fold.state.confidential_transactions
+        self._is_importing = fold.is_importing
+        unread = [each for each in fold.statements.values() if each.is_unread]
+        self._private_spans = [each.span for each in (*profile.entries, *unread) if each.private and each.span]
+        given_up = [each for each in unread if isinstance(each.value, Unread) and each.value.failed == "many"]
+        self._unread_files = {each.span.document for each in given_up if each.span}
+
+    def is_searchable(self, memory: Memory) -> bool:
+        """Other people's messages are searched too: a reply is often found by its question."""
+        data = memory.metadata
+        if data.get("deferred") and self._use == "account" and (self._is_importing or self._may_be_private(memory)):
+            return False
+        is_text = data["source"] in ("document", "context") or (data["domain"] == "chat" and self._may_use_turn(memory))
+        return is_text and not data.get("calendar") and data["journal_id"] not in self._forgotten
+
+    def _may_use_turn(self, memory: Memory) -> bool:
+        """In a room, a message counts whole or not at all. Its extraction or a later message can withhold it."""
+        data = memory.metadata
+        if not keep_statements(memory.text):
+            return False  # Asking about an option is no opinion on it.
+        if self._use == "advice":
+            return True
+        if data["journal_id"] in self._withheld_turns or _repeats(memory.text, self._hidden):
+            return False
+        is_confidential = data.get("transaction_id") in self._confidential_transactions
+        return self._use == "ballot" or (bool(data.get("may_count")) and not is_confidential)
+
+    def _may_be_private(self, memory: Memory) -> bool:
+        """A text that was journaled before its extraction is not marked as private itself."""
+        data = memory.metadata
+        return data["sha256"] in self._unread_files or any(
+            span.document == data["sha256"] and span.start < data["end"] and data["start"] < span.end
+            for span in self._private_spans
+        )
+
+    def is_own(self, memory: Memory) -> bool:
+        """A shared page without a first person, such as minutes or a plan, belongs to the group."""
+        data = memory.metadata
+        if data.get("whose") != "own" or not self.is_searchable(memory):
+            return False
+        return not (data.get("project") and "chunk" in data) or FIRST_PERSON.search(memory.text) is not None
+
+    def read(self, memory: Memory) -> str:
+        if has_credentials(memory.text):
+            return ""
+        return remove_withheld("\n\n".join(self._list_paragraphs(memory)), self._withdrawn).strip()
+
+    def _list_paragraphs(self, memory: Memory) -> Iterator[str]:
+        data = memory.metadata
+        start, has_private = data.get("start", 0), data.get("private") and self._use == "account"
+        for paragraph in memory.text.split("\n\n"):
+            end = start + len(paragraph.encode())
+            private = has_private and data.get("private_from", start) <= end and start <= data.get("private_to", end)
+            if not private and not _repeats(paragraph, self._hidden):
+                yield paragraph
+            start = end + 2
+
+
+def _collect_sentences(entries: Sequence[ProfileEntry]) -> set[str]:
+    return {_normalise(sentence) for entry in entries for sentence in split_quotable(entry.quote)} - {""}
+
+
+def _repeats(text: str, phrases: set[str]) -> bool:
+    """The phrases must be normalised."""
+    if not phrases:
+        return False
+    plain = _normalise(text)
+    return any(phrase in plain for phrase in phrases)
+
+
+def _normalise(text: str) -> str:
+    return "".join(f" {word} " for word in split_words(text))
