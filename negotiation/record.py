@@ -139,7 +139,7 @@ def format_markdown(record: DecisionRecord) -> str:
     blocks = [f"# {_escape(record.question)}", _escape(record.byline), f"**{_escape(record.headline)}**"]
     for section in record.sections:
         blocks += [f"## {section.title}", "\n".join(f"- {_escape(line)}" for line in section.lines)]
-    return "\n\n".join(filter(None, [*blocks, _escape(record.count)])) + "\n"
+    return "\n\n".join([*blocks, _escape(record.count)]).rstrip() + "\n"
 
 
 # The headline

@@ -15,7 +15,7 @@ from negotiation.context.guests import hide_citations, hide_context
 from negotiation.debate import Contribution
 from negotiation.options.tasks.planning import sum_hours
 from negotiation.people.ballot_form import find_answer, list_ballot_issues
-from negotiation.people.own_input import OwnInput
+from negotiation.people.own_vote import OwnInput
 from negotiation.state import RoomHistory, RoundRecord
 from parley.context import ContextRule
 from parley.context_checks import fill_shortlists
@@ -162,7 +162,7 @@ class Visibility:
         parts = f" · {label.casefold()} · "
         return not any(f" · {each} · " in parts for each in self._hidden_labels)
 
-    def _stands(self, contribution: Contribution) -> bool:
+    def _stands(self, contribution: Contribution[Message] | Contribution[Text]) -> bool:
         return contribution.hidden_at is None and (contribution.is_own or self._is_admitted)
 
     @property

@@ -10,10 +10,10 @@ from textwrap import shorten
 from pydantic import Field
 
 from negotiation.context.guests import hide_citations
-from negotiation.people.own_input import OwnInput
+from negotiation.outcomes.winner import keep_standing
+from negotiation.people.own_vote import OwnInput
 from negotiation.state import RoomHistory, RoundRecord
 from negotiation.tally import Count
-from negotiation.tally.plans import keep_standing
 from negotiation.visibility import Reader, Visibility
 from parley.ballots import Objection, ObjectionKind
 from parley.context import ContextCheck, ContextCitation

@@ -56,7 +56,7 @@ class GridCell(Public):
 
 
 class GridRow(Public):
-    """One row of the ballot, with its `votes` by person ID. `issue` is empty for an option that is scored as a whole."""
+    """One row of the ballot, with its `votes` by person ID. `issue` is empty for an option scored as a whole."""
 
     issue: str
     option: str
