@@ -204,7 +204,7 @@ class Speaker:
             with suppress(RetrievalError):
                 for text, cosines in zip(closeness, await self.similarity.compare([*closeness], topics), strict=True):
                     closeness[text] += float(cosines.max())
-        ranked = sorted(sources[::-1], key=lambda each: (each.id not in first, -closeness[each.text]))
+        ranked = sorted(sources, key=lambda each: (each.id in first, closeness[each.text]))[::-1]  # the later of equals
         kept = set(_fit(ranked, _MAX_SOURCE_CHARS)[:limit])
         return [each for each in sources if each in kept]
 

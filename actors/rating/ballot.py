@@ -92,7 +92,7 @@ def _seal(listed: Evaluation, checked: Checked, policy: DisclosurePolicy) -> Bal
     ballot = Ballot(
         person=whole.profile.person,
         ratings=tuple(ratings),
-        mediated=checked.wording and _seal_rating(checked.wording),
+        mediated=_seal_rating(checked.wording) if checked.wording else None,
         struck_lines=checked.struck,
         clashes=tuple(find_clashes(whole.profile, whole.proposal)),
         sum_limits=_find_sum_limits(whole),

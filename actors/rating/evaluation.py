@@ -176,6 +176,7 @@ class Evaluator:
             try:
                 return await self.matcher.match(request)
             except LlmError as error:
+                if self.for_owner:
                     raise
                 failure = error.failure
         checked = await run_scoring(lambda: tuple(check_limits(request, each) for each in request.options))

@@ -10,8 +10,8 @@ from typing import Any
 from actors.moves.prompt import TOOLS
 
 from actors.chat.tool_schemas import OWNER_TOOLS
+from actors.matching.prompts import Ideas
 from ingestion.extraction.schema import ExtractionResponse
-from parley.llm.ideas import Ideas
 from parley.llm.tool_calling import build_reply_schema
 from parley.llm.type_notation import describe_schema, get_json_schema
 from parley.records import Value

@@ -31,11 +31,14 @@ _TASKS = [
     {"type": "task", "task": {"label": "mow the lawn"}, "hours": 1.5},
     {"type": "task", "task": {"label": "paint the fence"}, "hours": 3, "people": ["ana", "cleo"]},
 ]
-_CALLS = [
-    {"name": "say", "arguments": {"kind": "comment", "evidence": [4], "text": "Cages make Ana sad."}},
-    {"name": "inform", "arguments": {"candidate": 2, "evidence": 1}},
-    {"name": "offer_help", "arguments": {"need": 1, "evidence": 2}},
-]
+_TEXT = {
+    "proposal": [{"label": "Museum"}],
+    "decision": ["We go to the museum."],
+    "reasons": ["It is fine for Ana, and Ben likes it."],
+    "red_lines": [
+        {"message": 1, "words": "I will not agree to the zoo.", "refuses": [{"label": "Zoo"}], "crossed": False}
+    ],
+}
 _FORGET = {"action": "forget", "quote": "you didn't hold on to anything about my locker", "topic": "locker"}
 
 RIGHT_ANSWERS: dict[tuple[str | None, str], Any] = {
@@ -43,8 +46,7 @@ RIGHT_ANSWERS: dict[tuple[str | None, str], Any] = {
     ("Judgements", "Coq au vin"): {"judgements": _JUDGEMENTS},
     ("QuestionDraft", "Casa Verde"): {"issues": [_DINNER]},
     ("QuestionDraft", "Who mows the lawn"): {"issues": _TASKS, "rules": {"max_tasks_each": 1}},
-    ("ToolReply", "Aquarium"): {"calls": _CALLS},
-    ("ScreenedItems", "treasurer"): {"sensitive": [3], "sensitive_wording": [2], "harmless": [1]},
+    ("MediatorText", "Climbing hall"): _TEXT,
     ("DetectedCommand", "about my locker"): {"command": _FORGET},
     (None, "my locker number now"): "It is 120 [1, 2]. [no statement]",
     (None, "what is my shoe size"): "I don't know. [unknown] [statement]",

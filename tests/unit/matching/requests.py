@@ -18,11 +18,9 @@ def make_option(label: str, issue: str = "Choice", kind: str = "option", **field
 
 
 def make_request(profile: Profile, *options: str | MatchOption, **fields: object) -> MatchRequest:
-    """Unless `fields` say otherwise, every entry that is not private may be named."""
-    nameable = {entry.id for entry in profile.entries if not entry.private}
     typed = [make_option(each) if isinstance(each, str) else each for each in options]
     return MatchRequest.model_validate(
-        {"profile": profile, "question": "Which?", "options": typed, "asked_at": NOW, "nameable": nameable} | fields
+        {"profile": profile, "question": "Which?", "options": typed, "asked_at": NOW} | fields
     )
 
 

@@ -6,9 +6,9 @@ from pydantic import TypeAdapter
 
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from actors.twin import Twin
 from actors.rating.evaluation import Evaluation, Evaluator
-from parley.disclosure import DisclosureChange, DisclosureSettings
+from actors.twin import Twin
+from parley.disclosure import DisclosureChange
 from parley.estimates import add_up, cite
 from parley.matching import MatchOption, MatchRequest, MatchResult, Suggestions, assess_typed
 from parley.options import Candidate, Choice, Option, make_option
@@ -21,6 +21,7 @@ from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
 from parley.questions.yes_no import type_standard_answers
+from parley.rooms.debate import SpeakingMode
 from scenarios.simulation.room import build_episode, build_profile_draft
 from tests.profiles import NOW
 
@@ -53,7 +54,7 @@ def _assess(request: MatchRequest, option: MatchOption) -> Assessment:
         elif isinstance(value, Preference) and value.subject in label:
             reason = value.explain_score(value.score)
             scores.append(cite(entry.id, value.score, reason))
-    return typed.model_copy(update={"checks": tuple(checks), "estimate": add_up(scores, for_owner=request.for_owner)})
+    return typed.model_copy(update={"checks": tuple(checks), "estimate": add_up(scores)})
 
 
 def like(subject: str, score: float = 0.8) -> Preference:
@@ -82,25 +83,19 @@ def make_evaluator() -> Evaluator:
     return Evaluator(LiteralMatcher(), ProfileFold("ana", "Ana", "UTC"))
 
 
-def make_context(*known: ProfileEntry | Busy) -> DisclosurePolicy:
-    """Build the rules of a person with an open ballot, whose twin may name all of this."""
+def make_policy(*known: ProfileEntry | Busy, mode: SpeakingMode = "speak_for_me") -> DisclosurePolicy:
     events = [build_episode(build_profile_draft("ana", str(at), each), NOW, at) for at, each in enumerate(known, 1)]
     fold = ProfileFold("ana", "Ana", "UTC")
     fold.read(events)
-    entries = (str(each.id) for each in events)
-    settings = DisclosureSettings(mode="speak_for_me", entries=dict.fromkeys(entries, "quoted"))
-    return DisclosurePolicy(fold, "trip", settings=settings)
+    return DisclosurePolicy(fold, "trip", default_mode=mode)
 
 
 async def opt_in(twin: Twin, project: str) -> None:
-    """Open a twin's ballot, and let it name everything that is not private."""
-    public = [entry.id for entry in (await twin.profile()).current if not entry.private]
-    change = DisclosureChange(
-        project=project,
-        mode="speak_for_me",
-        entries=dict.fromkeys(public, "quoted"),
-    )
-    await twin.change_disclosure(change, f"opt-in-{project}")
+    """Let a twin speak, and the group hear everything that is not private."""
+    await twin.change_disclosure(DisclosureChange(project=project, mode="speak_for_me"), f"opt-in-{project}")
+    for entry in (await twin.profile()).current:
+        if not entry.private:
+            await twin.correct(entry.id, "group", f"opt-in-{entry.id}")
 
 
 async def evaluate(profile: Profile, *issues: Issue) -> Evaluation:
