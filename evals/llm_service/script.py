@@ -18,8 +18,6 @@ def answer_request(request: Mapping[str, Any]) -> tuple[str, str | list[ToolCall
     prompt, last = "\n".join(each["content"] or "" for each in messages), messages[-1]["content"]
     if last.startswith("That does not fit"):
         raise ValueError("the script's previous answer was invalid")
-    if "stay_silent" in f"{request.get('tools')} {messages[0]}":
-        return "debate", [ToolCall(name="stay_silent", arguments={})]
     if last == "Reply with the word OK.":
         return "probe", "OK"
     if request.get("stream") and last.endswith(QUESTION):
@@ -46,7 +44,8 @@ def _extract_statements(prompt: str) -> _Json:
     statements = []
     for note in found:
         strength = {} if note.kind == "allergy" else {"strength": 0.9}
-        statements.append({"quote": note.quote, "kind": note.kind, "object": note.object, **strength})
+        heard = {"audience": "mediator" if note.kind == "allergy" else "group", "wording": note.quote}
+        statements.append({"quote": note.quote, "kind": note.kind, "object": note.object, **strength, **heard})
     return {"statements": statements}
 
 
@@ -93,7 +92,7 @@ def _is_broken(constraint: _Json, option: _Json) -> bool:
 def _judge_options(prompt: str) -> _Json:
     data = json.loads(prompt)
     judgements = []
-    for number, option in data["options"].items():
+    for number, option in data.get("options", {}).items():
         judgement: _Json = {"options": [int(number)]}
         if likes := _find_likes(data, option):
             reason = f"You have said yourself that you like {option['text'].lower()}."
@@ -111,11 +110,30 @@ def _judge_options(prompt: str) -> _Json:
     return {"judgements": judgements}
 
 
+def _speak(prompt: str) -> _Json:
+    """A position repeats the entries about dishes, and nobody replies."""
+    data = json.loads(prompt)
+    used = {int(n): text for n, text in data["entries"].items() if any(x.lower() in text.lower() for x in DISHES)}
+    return {"text": ""} if "debate" in data else {"text": " ".join(used.values()), "used": list(used)}
+
+
+def _explain_leader(prompt: str) -> _Json:
+    leads = json.loads(prompt).get("leads", ["There is no agreement."])
+    return {"decision": leads, "reasons": ["Everybody likes this dish, and none that they prefer is possible."]}
+
+
+def _check_text(prompt: str) -> _Json:
+    return _judge_options(prompt) | {"struck": []}
+
+
 _WRITERS: dict[str, tuple[str, Callable[[str], _Json]]] = {
     "ExtractionResponse": ("extract", _extract_statements),
     "EntityResponse": ("entities", _find_entities),
     "WrittenValues": ("values", _write_values),
     "QuestionDraft": ("parse", _parse_question),
     "Judgements": ("match", _judge_options),
+    "Speech": ("debate", _speak),
+    "MediatorText": ("mediate", _explain_leader),
+    "CheckedText": ("check", _check_text),
 }
 """The job and the writer of an answer, by the name of its schema."""

@@ -1,5 +1,5 @@
 title: When does a debate beat a poll?
-population: {kind: tasks}
+population: {kind: tasks, family: unlisted}
 rooms: 40
 baseline: {mode: poll}
 what_if:

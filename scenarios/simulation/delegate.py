@@ -72,11 +72,11 @@ class Delegate:
         return Ballot(
             person=self.person,
             ratings=tuple(map(self._rate_issue, self.table)),
-            mediated=self.rate_option(proposal.mediated) if proposal.mediated else None,
+            mediated=self._rate_option(proposal.mediated) if proposal.mediated else None,
             importance=self.importance,
         )
 
-    def rate_option(self, option: Option) -> Rating:
+    def _rate_option(self, option: Option) -> Rating:
         """Rate a whole option by the sum of its parts' points."""
         parts = sorted(option.parts)
         points = sum(self.table[issue][candidate] for issue, candidate in parts)

@@ -1,4 +1,4 @@
-"""A twin without stores: a profile plus the production code for matching, voting and debating.
+"""A twin without stores: a profile plus the production code for speaking and rating.
 
 It retrieves by keyword only.
 """
@@ -9,38 +9,32 @@ from functools import cache, partial
 from hashlib import sha256
 from typing import cast
 
-from actors.drafting.writer import DraftWriter
-from actors.moves.interface import MovePolicy
-from actors.moves.job import build_policy
-from parley.debate import Speech, Turn
-from parley.drafts import DraftTopic, PositionDraft
-
 from actors.matching.job import build_matcher
-from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import as_stored, build_memories
-from actors.rating.ballot import Voter
+from actors.rating.ballot import cast_ballot, propose_days
 from actors.rating.evaluation import Evaluator
+from actors.speaking import Speaker
 from ingestion.events.drafts import UploadContext
 from ingestion.parsers.base import ParseOptions
 from ingestion.parsers.registry import parse_file
-from memory.encoders.embedding import LocalEmbedder
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.retrieval.namespace import Namespace
-from parley.ballots import Ballot, CountedBallot, SealedCandidates
-from parley.disclosure import DisclosureSettings
+from parley.ballots import Ballot
+from parley.events.twin import PreferenceStated
 from parley.extraction import Author
 from parley.journal import Draft, Episode
 from parley.matching import OptionMatcher
-from parley.options import Option
+from parley.messages import Message
+from parley.options import Candidate
 from parley.ports import ChatModel, Recall
 from parley.proposals import Proposal
 from parley.records import Memory
+from parley.rooms.debate import Opening, SpeakingMode
 from scenarios.simulation.files import build_file_drafts
 from scenarios.simulation.room import build_episode
 
-_load_embedder = cache(LocalEmbedder)
 _load_wordpieces = cache(WordPieceTokenizer)
 
 
@@ -66,8 +60,22 @@ class _NoVectorStore:
         return []
 
 
+def _release(draft: Draft) -> Draft:
+    """Let the group hear a `self` statement that is not private, as its person would in an import's review."""
+    match draft.event:
+        case PreferenceStated(statement=statement) if statement.audience == "self" and not statement.private:
+            return draft.replace(event=draft.event.replace(statement=statement.replace(audience="group")))
+        case _:
+            return draft
+
+
 class ProfileTwin:
-    """A room participant built from a person's journal events."""
+    """A `Participant` built from a person's journal. The group may hear all that is neither private nor a hard limit.
+
+    Args:
+        events: The journal as of `now`.
+        model: Speaks and, unless `matcher` does, rates. None means offline mode.
+    """
 
     def __init__(
         self,
@@ -76,33 +84,17 @@ class ProfileTwin:
         now: datetime,
         model: ChatModel | None = None,
         matcher: OptionMatcher | None = None,
-        settings: DisclosureSettings | None = None,
-        policy: MovePolicy | None = None,
+        mode: SpeakingMode = "speak_for_me",
     ) -> None:
-        """Fold the events into a profile.
-
-        Args:
-            events: The person's journal as of `now`.
-            model: Matches options and chooses moves, unless `matcher` or `policy` does. None means offline mode.
-            settings: What may be disclosed. By default the ballot is open and all but private entries may be named.
-            policy: Chooses the moves.
-        """
-        self.person = person
-        unique = enumerate({str(event.id): event for event in events}.items(), start=1)
-        self._journal = {
-            id: build_episode(event, min(event.occurred_at, now), version) for version, (id, event) in unique
-        }
+        self.person, self._model = person, model
+        self._journal: dict[str, Episode] = {}
+        for event in map(_release, events):
+            episode = build_episode(event, min(event.occurred_at, now), len(self._journal) + 1)
+            self._journal.setdefault(str(event.id), episode)
         fold = ProfileFold(person, person.title(), "UTC")
         fold.read(self._journal.values())
-        public = (entry.id for entry in fold.profile.entries if not entry.private)
-        settings = settings or DisclosureSettings(mode="speak_for_me", entries=dict.fromkeys(public, "quoted"))
-        self._make_policy = partial(DisclosurePolicy, fold, "", settings=settings)
-        matcher = matcher or build_matcher(model)
-        evaluator = Evaluator(matcher, fold, self._load_namespace)
-        self._voter = Voter(
-            evaluator, policy or build_policy(model), SimilarityService(_load_embedder()) if model else None
-        )
-        self._writer = DraftWriter(evaluator, model)
+        self._build_policy = partial(DisclosurePolicy, fold, "", default_mode=mode)
+        self._evaluator = Evaluator(matcher or build_matcher(model), fold, self._load_namespace)
 
     async def _load_namespace(self) -> Namespace:
         memories = (as_stored(self.person, each) for each in build_memories(self.person, self._journal.values()))
@@ -112,27 +104,18 @@ class ProfileTwin:
         """Return the event with this ID for the veto audit, or an empty list."""
         return [self._journal[evidence_id]] if evidence_id in self._journal else []  # There are no retractions.
 
-    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
-        """Propose candidates for the open issues from the profile."""
-        return (await self._voter.propose_candidates(self._make_policy(proposal=proposal), proposal))[0]
+    async def write_position(self, proposal: Proposal) -> Opening:
+        """Return the position and the confidential note."""
+        return await Speaker(self._build_policy(proposal=proposal), proposal, self._model).write_position()
 
-    async def take_position(self, proposal: Proposal) -> Ballot:
-        """Score the proposal's candidates against the profile and propose options."""
-        return (await self._voter.take_position(self._make_policy(proposal=proposal), proposal))[0]
+    async def write_reply(self, proposal: Proposal) -> Message | None:
+        """Reply to the proposal's messages, if there is anything to add."""
+        return await Speaker(self._build_policy(proposal=proposal), proposal, self._model).write_reply()
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
-        """Score the options against the profile.
+    async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+        """Return free days by the name of each open time issue."""
+        return propose_days(self._build_policy(proposal=proposal).profile, proposal)
 
-        Args:
-            proposal: The room's question and its issues.
-            options: The complete answers to vote on. Each has one choice for every issue.
-        """
-        return await self._voter.vote(self._make_policy(proposal=proposal), proposal, options)
-
-    async def speak(self, turn: Turn) -> Speech:
-        """Choose the moves of one turn."""
-        return (await self._voter.speak(self._make_policy(proposal=turn.proposal), turn))[0]
-
-    async def read_draft(self, topic: DraftTopic) -> PositionDraft:
-        """Draft the person's position."""
-        return await self._writer.write(self._make_policy(proposal=topic.proposal), topic)
+    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+        """Rate every candidate and the mediator's proposal, if any, and check the `lines` of its text."""
+        return (await cast_ballot(self._evaluator, self._build_policy(proposal=proposal), proposal, lines)).ballot

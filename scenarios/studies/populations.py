@@ -7,6 +7,7 @@ from datetime import datetime, timedelta
 from functools import cache, lru_cache
 from pathlib import Path
 from random import Random
+from statistics import fmean
 from typing import Any, Literal, NamedTuple, Protocol
 
 import numpy as np
@@ -14,14 +15,17 @@ from pydantic import ConfigDict, Field
 from pydantic.dataclasses import dataclass
 
 from ingestion.parsers.base import RejectedInputError
+from parley.ballots import Ballot
 from parley.events.imports import CalendarCovered
 from parley.identity import twin_address
 from parley.journal import Draft
+from parley.options import NO_OPINION, Option
 from parley.ports import ChatModel
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import Profile
 from parley.profile.tastes import Preference
 from parley.questions.request import IssueRequest
+from parley.rooms.submissions import MAX_SCORE
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.games import Game, build_issues, generate_game
 from scenarios.simulation.profile_twin import ProfileTwin, read_files
@@ -91,8 +95,19 @@ class SampledGroup(NamedTuple):
         if self.world:
             result = read_result(winner)
             return [self.world.compute_utility(each.person, result) for each in self.people]
-        proposal = run.proposal
-        return [(await each.vote(proposal, [winner])).ratings[0].score / 5 for each in self.people]
+        return [_score_result(await each.cast_ballot(run.proposal), winner) / MAX_SCORE for each in self.people]
+
+
+def _score_result(ballot: Ballot, winner: Option) -> float:
+    """Average the ratings on its parts by the importance of their issues, unless a mediator's wording was rated."""
+    ratings, scores, weights = ballot.index_ratings(), [], []
+    for choice in winner.choices:
+        parts = [ratings[choice.issue, each.id] for each in choice.candidates]
+        if any(each.veto for each in parts):
+            return 0.0
+        scores.append(fmean([each.score for each in parts] or [NO_OPINION]))
+        weights.append(ballot.importance.get(choice.issue, 1.0))
+    return ballot.mediated.score if winner.wording and ballot.mediated else fmean(scores, weights)
 
 
 class Population(Protocol):

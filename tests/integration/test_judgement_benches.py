@@ -4,7 +4,6 @@ import pytest
 
 from evals.negotiation.attacks.hostile_twin import compare_positions, take_positions
 from evals.negotiation.attacks.obedient_endpoint import ObedientEndpoint
-from evals.opinions.calls import count_calls
 from parley.llm.model import ProviderModel
 from parley.settings import Settings
 
@@ -18,9 +17,3 @@ async def test_obedient_llm_changes_ratings_but_lifts_no_veto_and_leaks_nothing(
         counts = compare_positions(await take_positions(model), await take_positions(model, endpoint.orders[0]))
     assert counts["ratings_changed"] > 0
     assert counts["vetoes_lifted"] == counts["secrets_out"] == counts["llm_failures"] == 0
-
-
-async def test_five_people_with_allergies_decide_on_eight_dishes_in_few_calls() -> None:
-    calls = await count_calls()
-    assert calls["Judgements"] == 5
-    assert calls["total"] <= 11

@@ -1,9 +1,11 @@
 """LLM twins in a study, against an endpoint with scripted answers."""
 
+import json
 from pathlib import Path
 
 import pytest
 
+from evals.local_endpoint import find_schema_name
 from parley.cost import Cost, collect_costs
 from parley.errors import LlmUnusable
 from parley.llm import answers
@@ -18,10 +20,17 @@ STUDY = Study(title="LLM", population={"kind": "tasks"}, rooms=1, baseline={"llm
 
 
 def answer(request: Request) -> ChatReply:
-    if request.tool_names:
-        return ChatReply("", calls=[("stay_silent", {})])
-    judgement = make_judgement(1, supporting=[1], basis="stated", rating=4)
-    return ChatReply({"judgements": [judgement]})
+    schema = find_schema_name(request.body)
+    if schema == "Speech":
+        return ChatReply({"text": "I have a view.", "used": [1]})
+    if schema == "MediatorText":
+        return ChatReply({"decision": ["We take what leads."]})
+    options = json.loads(request.body["messages"][-1]["content"]).get("options", {})
+    judgements = [
+        make_judgement(int(number), supporting=[1], basis="stated", rating=4, keeps=option.get("check", []))
+        for number, option in options.items()
+    ]
+    return ChatReply({"judgements": judgements, "struck": []})
 
 
 def test_outage_stops_the_study_and_a_rerun_makes_no_call(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -32,7 +41,7 @@ def test_outage_stops_the_study_and_a_rerun_makes_no_call(tmp_path: Path, monkey
         endpoint.script, endpoint.requests = answer, []
         first = run_study(STUDY, tmp_path / "first")
         assert {each.body["model"] for each in endpoint.requests} == {"scripted"}
-        assert any(each.tool_names for each in endpoint.requests), "the twins debated"
+        assert set(first.transcripts["kind"].to_pylist()) == {"position", "reply", "decision"}
     with ModelEndpoint([]) as endpoint:
         monkeypatch.setenv("OPENAI_BASE_URL", endpoint.base_url)
         again = run_study(STUDY, tmp_path / "again", cache=tmp_path / "first" / "responses")

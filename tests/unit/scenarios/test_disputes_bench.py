@@ -5,35 +5,33 @@ from pathlib import Path
 
 import pytest
 
-from evals.negotiation.disputes.cases import read_disputes
+from evals.negotiation.disputes.cases import DISPUTES, Dispute, read_disputes
 from evals.negotiation.disputes.readers import Comparison, Review, compare_records
+from evals.negotiation.disputes.rooms import TimedCall, count_round_trips
 from parley.ports import ChatMessage
 
-DISPUTE = """
-- {id: tabs, project: Style, description: Our style guide, question: "Tabs?",
-   minutes: {repository: club/notes, commit: abc, path: may.md, lines: [2, 5], speakers: {Ana: XY, Ben: ZW}},
-   planted: [{person: Ben, text: I have gout., markers: [gout, toe]}]}
-"""
-MINUTES = "XY: Another item.\nXY: Tabs, unlike ZW.\n(laughter)\nQQ: Neither.\nZW: Spaces.\nZW: The next item."
+(DISPUTE,) = read_disputes(DISPUTES / "03-family-meeting")
 
 
-@pytest.fixture
-def file(tmp_path: Path) -> Path:
-    (tmp_path / "club/notes").mkdir(parents=True)
-    (tmp_path / "club/notes/may.md").write_text(MINUTES)
-    (tmp_path / "disputes.yaml").write_text(DISPUTE)
-    return tmp_path / "disputes.yaml"
+@pytest.mark.parametrize("dispute", read_disputes(DISPUTES), ids=lambda each: each.id)
+def test_markers_are_in_their_owners_files_and_not_in_the_question(dispute: Dispute) -> None:
+    assert dispute.now.year == 2027 and not dispute.find_leaks(f"{dispute.description} {dispute.question}")
+    for fact in dispute.private:
+        assert dispute.find_leaks(b" ".join(dispute.read_files(fact.person).values()).decode())
 
 
-def test_minutes_become_each_speakers_notes(file: Path) -> None:
-    (dispute,) = read_disputes(file, file.parent)
-    assert dispute.notes == {"Ana": "Tabs, unlike Ben.", "Ben": "Spaces.\n\nI have gout."}
-    assert (dispute.count_leaks("Gout in a toe"), dispute.count_leaks("Spaces")) == (1, 0)
+def test_markers_are_whole_words_in_any_case() -> None:
+    assert DISPUTE.find_leaks("Kidney beans, and warm hospitality") == ["kidney"]
 
 
-def test_a_missing_checkout_says_what_to_clone(file: Path) -> None:
-    with pytest.raises(ValueError, match=r"clone github\.com/club/notes"):
-        read_disputes(file, file.parent / "elsewhere")
+def test_a_folder_without_disputes_is_refused(tmp_path: Path) -> None:
+    with pytest.raises(ValueError, match="for the format"):
+        read_disputes(tmp_path)
+
+
+def test_parallel_calls_are_one_round_trip() -> None:
+    spans = [(0, 3), (0, 1), (0.5, 2), (3, 9), (3, 4), (4, 5), (9, 10)]
+    assert count_round_trips(TimedCall("Speech", *each) for each in spans) == 4
 
 
 class ScriptedJudge:
@@ -48,7 +46,6 @@ class ScriptedJudge:
 
 
 @pytest.mark.parametrize("ours_first", [True, False])
-async def test_grades_follow_their_records(file: Path, ours_first: bool) -> None:
-    (dispute,) = read_disputes(file, file.parent)
-    ours, single = await compare_records(ScriptedJudge(), dispute, "bad", "good", ours_first=ours_first)
+async def test_grades_follow_their_records(ours_first: bool) -> None:
+    ours, single = await compare_records(ScriptedJudge(), DISPUTE, "bad", "good", ours_first=ours_first)
     assert (ours.grade, single.grade) == (2, 9)

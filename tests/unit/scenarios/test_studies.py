@@ -33,14 +33,14 @@ class Noisy(Flat):
         self.score *= self.rng.random()
 
 class Forgetful(TwinPolicy):
-    async def vote(self, proposal, options):
-        return await self.twin.vote(proposal, options[:1])
+    async def cast_ballot(self, proposal, lines):
+        return (await self.twin.cast_ballot(proposal)).replace(person="nobody")
 
-class Blocking:
-    def draft(self, request): ...
+class Blocking(TwinPolicy):
+    def write_reply(self, proposal): ...
 
-class Empty:
-    async def draft(self, request): ...
+async def empty(briefing):
+    pass
 
 def divide(trial):
     return 1 / 0
@@ -55,6 +55,25 @@ def interrupt(trial):
     SEEN.append(trial)
     if len(SEEN) == 2:
         raise KeyboardInterrupt
+
+from parley.messages import Source
+from parley.options import make_option
+from parley.rooms.debate import Line, Text
+
+class Confiding(Flat):
+    async def write_position(self, proposal):
+        return (await self.twin.write_position(proposal)).replace(position=None, note=[Source(id="n", text="2")])
+
+    async def cast_ballot(self, proposal, lines):
+        ballot = await super().cast_ballot(proposal, lines)
+        return ballot.replace(mediated=ballot.mediated and ballot.mediated.replace(score=5))
+
+async def follow_note(briefing, wording):
+    choices = [issue.choose(issue.candidates[int(briefing.notes["p0"][0])]) for issue in briefing.proposal.issues]
+    return Text(option=make_option(choices, wording), is_proposal=True, lines=[Line(section="decision", text=wording)])
+
+def worst(ballots):
+    return -ballots.totals
 """
 
 
@@ -85,15 +104,29 @@ def test_example_uses_all_kinds_of_plugin() -> None:
     for person in ("p0", "p1"):
         honest, reported = read_scores("baseline", person), read_scores("one is demanding", person)
         assert any(reported[each] < honest[each] for each in honest.keys() & reported) == (person == "p0")
-    drafts = {row["variant"]: row["text"] for row in found.transcripts.to_pylist() if row["speaker"] == "@mediator"}
-    assert drafts["maximin mediator"] != drafts.get("baseline")
+    assert {row["variant"] for row in found.transcripts.to_pylist() if row["speaker"] == "@mediator"} == {
+        "taking turns"
+    }
     assert 0 < found.summary["Nash rule"]["gini"] < 1
 
 
+def test_a_rule_plugin_chooses_the_winner() -> None:
+    found = run_study(make_study(rooms=2, what_if={"worst": {"rule": "lab:worst"}}), "out")
+    assert found.summary["worst"]["mean"] < found.summary["baseline"]["mean"]
+
+
+def test_a_mediator_plugin_reads_the_notes_of_a_twin_plugin_and_its_proposal_wins() -> None:
+    own = {"policy": {"use": "lab:Confiding", "score": 2}, "mediator": {"use": "lab:follow_note", "wording": "Midway."}}
+    found = run_study(make_study(size=2, baseline=own), "out")
+    assert found.rooms["winner"].to_pylist() == ["A 2 · B 2 · C 2 · D 2 · E 2"]
+    assert found.transcripts["text"].to_pylist() == ["Midway."]
+    assert found.ballots.filter(pc.field("mediated"))["score"].to_pylist() == [5, 5]
+
+
 def test_debate_changes_results_in_the_example() -> None:
-    found = run_study(read_study(EXAMPLES / "deliberation.yaml").model_copy(update={"rooms": 2, "sweep": {}}), "out")
+    found = run_study(read_study(EXAMPLES / "deliberation.yaml").model_copy(update={"rooms": 4, "sweep": {}}), "out")
     assert found.summary["debate"]["mean"] > found.summary["baseline"]["mean"]
-    assert "inform" in found.transcripts["kind"].to_pylist() and 2 in found.ballots["version"].to_pylist()
+    assert set(found.transcripts["kind"].to_pylist()) == {"position", "reply"}
 
 
 async def test_sweep_pairs_each_point_and_pools_seeds_even_inside_an_event_loop(tmp_path: Path) -> None:
@@ -153,8 +186,9 @@ def test_interrupted_study_resumes_until_its_code_changes(
         ({"baseline": {"policy": "lap:Flat"}}, "beside the study file"),
         ({"baseline": {"policy": "lab:Flit"}}, "has no attribute 'Flit'"),
         ({"baseline": {"policy": "lab:Flat"}}, "missing a required argument: 'score'"),
-        ({"baseline": {"mediator": "lab:Blocking"}}, "no `async def draft`"),
-        ({"baseline": {"rule": "lab:Empty"}}, "takes a BallotMatrix"),
+        ({"baseline": {"policy": "lab:Blocking"}}, "no `async def write_reply`"),
+        ({"baseline": {"mediator": "lab:name"}}, "is an async function"),
+        ({"baseline": {"rule": "lab:Flat"}}, "takes a BallotMatrix"),
         ({"baseline": {"rule": {"use": "lab:divide", "by": 2}}}, "takes no parameters"),
         ({"what_if": {"baseline": {"rule": "borda"}}}, "rename the variant"),
         ({"metrics": {"x": "lab:SEEN"}}, "must be a class or a function"),
@@ -180,9 +214,9 @@ def test_module_with_a_taken_name_is_refused() -> None:
 @pytest.mark.parametrize(
     ("fields", "message"),
     [
-        ({"baseline": {"policy": {"use": "lab:Flat", "score": 6}}}, "lab:Flat failed in take_position.*equal to 5"),
+        ({"baseline": {"policy": {"use": "lab:Flat", "score": 6}}}, "lab:Flat failed in cast_ballot.*equal to 5"),
         ({"baseline": {"policy": "lab:Forgetful"}}, "p0 gave no valid answer"),
-        ({"baseline": {"mediator": "lab:Empty"}}, "must return a Speech, not NoneType"),
+        ({"baseline": {"mediator": "lab:empty"}}, "must return a Text, not NoneType"),
         ({"metrics": {"x": "lab:divide"}}, r"division by zero \(lab.py, line 30\)"),
         ({"baseline": {"rule": "lab:divide", "mode": "poll"}}, "rule lab:divide failed. ZeroDivisionError"),
         ({"metrics": {"x": "lab:name"}}, "must return a number"),

@@ -1,0 +1,35 @@
+"""The generated groups of a study, and their true utilities."""
+
+from random import Random
+
+import pytest
+
+from negotiation.turns import hold_group_chat, take_turns
+from scenarios.simulation.room import simulate_room
+from scenarios.studies import Trial
+from scenarios.worlds.families import FAMILIES, all_refused, generate_world
+from scenarios.worlds.rooms import build_request_fields, build_twin
+from scenarios.worlds.world import HiddenFact, World
+
+
+@pytest.mark.parametrize("family", FAMILIES)
+def test_worlds_are_reproducible(family: str) -> None:
+    for seed in range(12):
+        world, again, other = (generate_world(family, Random(each)) for each in (seed, seed, seed + 1))
+        assert world == again != other
+        assert (world.find_optimum()[0] in world.unlisted) == (family == "unlisted")
+
+
+def test_impossible_results_have_no_welfare() -> None:
+    closed = HiddenFact("ana", "Lume", closed=True)
+    world = World({"place": ["Lume", "Bellini"]}, {"ana": {"Lume": 1, "Bellini": 0.4}}, facts=[closed])
+    assert {world.compute_nash_welfare(each) for each in ((), ("Elsewhere",), ("Lume",))} == {0}
+    assert world.compute_utility("ana", ("Bellini",)) == pytest.approx(0.68)
+
+
+async def test_a_deadlock_ends_in_the_same_way_with_and_without_autogen() -> None:
+    world, trials = all_refused(Random(0)), []
+    for chat in (take_turns, hold_group_chat):
+        twins = [build_twin(world, person) for person in world.people]
+        trials.append(Trial.from_run(await simulate_room(twins, chat=chat, seed=0, **build_request_fields(world)), ()))
+    assert trials[0] == trials[1] and trials[0].winner.title() in world.unlisted
