@@ -13,11 +13,11 @@ from ingestion.replacements.calendars import CalendarPair
 from ingestion.replacements.files import FileComparison, ImportedFile, group_by_file
 from ingestion.replacements.notes import compare_notes
 from parley.events.imports import FilesLinked
-from parley.events.twin import ConsentChanged, Corrected, Forgotten, PreferenceStated, Retracted
+from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
 from parley.journal import Episode, select, select_events
 from parley.profile.claims import identify_claim
 
-RULING_KINDS = (FilesLinked, Retracted, Forgotten, Corrected, ConsentChanged)
+RULING_KINDS = (FilesLinked, Retracted, Forgotten, Corrected)
 
 
 class FileHistory:
@@ -52,8 +52,6 @@ class FileHistory:
                         self.hidden.pop(id, None)
                 case Corrected():
                     (self._confirmed if event.change == "confirm" else self._adjusted).update(event.ids)
-                case ConsentChanged():
-                    self._adjusted.update(event.change.entries)
                 case _:
                     others.append(episode)
         self.gone = collect_retracted_ids(others)

@@ -13,7 +13,7 @@ from ingestion.events.shared_context import build_shared_drafts
 from ingestion.events.statements import build_note_source, outlasts_event
 from ingestion.events.versions import collect_retracted_ids, get_revision
 from parley.events.imports import ChunkImported, ItemImported, Revision, TextImported
-from parley.events.twin import ConsentChanged, Corrected, Forgotten, PreferenceStated, Retracted
+from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
 from parley.extraction import ExtractedStatement, SourceText
 from parley.journal import Draft, Episode, select
 from parley.profile.entries import Statement
@@ -21,7 +21,7 @@ from parley.profile.withheld import remove_withheld
 from parley.records import Span
 from parley.text.quotation import split_quotable
 
-PROFILE_KINDS = (PreferenceStated, Corrected, Retracted, Forgotten, ConsentChanged)
+PROFILE_KINDS = (PreferenceStated, Corrected, Retracted, Forgotten)
 
 
 @dataclass(frozen=True, eq=False)

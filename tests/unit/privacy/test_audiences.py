@@ -1,146 +1,153 @@
-"""Each audience has its own types, so a new field is private until somebody publishes it."""
+"""Who may hear an entry, and in which words. The LLM's answers are scripted."""
 
-from collections.abc import Iterator
-from functools import cache
-from inspect import get_annotations
-from pathlib import Path
-from typing import Any, TypeAliasType, get_args
+from dataclasses import replace
 
 import pytest
-from pydantic import BaseModel, create_model
 
-from parley.ballots import CountedBallot, PrivateRating, Veto
-from parley.disclosure import seal_rating
-from parley.estimates import Ground
-from parley.outcomes import Question, QuestionPart, Turnout
-from parley.proposals import Proposal
-from parley.public import Public
-from serving.integrations.operations import RoomReport
-from serving.routes.table import ROUTES
-from serving.schemas.rooms import ProposalStatus, RoomState
-from serving.schemas.streams import RoomStreamEvent, SentEvent
-from tests.fakes.room_people import view_openly
-from tests.unit.negotiation.test_pass import PROPOSAL, Outing
+from actors.twin import Twin
+from ingestion.extraction.job import build_extractor
+from parley.profile.entries import Change
+from tests.fakes.extraction import ScriptedClaim, ScriptedExtraction, claim
+from tests.unit.actors.world import PROJECT, TwinWorld
+from tests.unit.privacy.group import Group, find_scores, list_ruled_out
 
-ROOM_VIEWS = (RoomState, RoomStreamEvent, ProposalStatus, RoomReport)
-PUBLISHED_FIELDS = Path(__file__).with_name("published_fields.txt")
-MARKER = "not for readers"
-SEALED_MODULES = (
-    "parley.ballots",
-    "parley.results",
-    "parley.outcomes",
-    "parley.rooms",
-    "parley.events",
+TACOS = "I hate tacos, because of Zanzibar."
+DISLIKE = claim("dislike", "I hate tacos", "tacos", audience="group", wording="Tacos remind me of Zanzibar.")
+LADDERS = "No ladders since Zanzibar."
+LIMIT = claim("constraint", "No ladders", LADDERS, excludes=["ladders"], audience="mediator", wording=LADDERS)
+BARE_LIMIT = "I have to rule out ladders."
+
+
+async def tell(messages: list[str], *answers: list[ScriptedClaim]) -> Twin:
+    """Without `answers`, the messages are read offline."""
+    world = TwinWorld({"ana": "Ana"})
+    if answers:
+        world.dependencies = replace(world.dependencies, extractor=build_extractor(ScriptedExtraction(*answers)))
+    await world.chat("ana", *messages)
+    return await world.twin("ana")
+
+
+async def list_heard(twin: Twin) -> tuple[set[str], set[str]]:
+    """Return the wordings for the group, and those for the mediator."""
+    disclosure = await twin.get_disclosure(PROJECT)
+    assert disclosure.group or disclosure.mediator or disclosure.kept
+    return {each.text for each in disclosure.group}, {each.text for each in disclosure.mediator}
+
+
+@pytest.mark.parametrize(
+    "messages",
+    [
+        ["Between you and me, {}"],
+        ["Keep this private: {}"],
+        ["{} Please don't tell anyone."],
+        ["{}", "Don't tell anyone."],
+    ],
 )
-TWIN_MODULES = ("parley.profile", "parley.estimates", "parley.matching", "actors")
-RATING = PrivateRating(
-    option="satay",
-    score=0,
-    confidence=1,
-    reasons=("avoids peanuts",),
-    grounds=(Ground(text="avoids peanuts", evidence_id="e1"),),
-    veto=Veto(kind="dealbreaker", evidence_id="e1"),
+async def test_a_request_for_secrecy_overrules_a_careless_llm(messages: list[str]) -> None:
+    assert await list_heard(await tell([each.format(TACOS) for each in messages], [DISLIKE])) == (set(), set())
+    assert await list_heard(await tell([each.format(LADDERS) for each in messages], [LIMIT])) == (set(), {BARE_LIMIT})
+
+
+@pytest.mark.parametrize("gap", [{"audience": None}, {"wording": " "}, {"audience": "self"}])
+async def test_without_an_audience_and_its_wording_only_a_bare_limit_is_heard(gap: ScriptedClaim) -> None:
+    assert await list_heard(await tell([f"{TACOS} {LADDERS}"], [DISLIKE | gap, LIMIT | gap])) == (set(), {BARE_LIMIT})
+
+
+async def test_only_its_person_gives_a_hard_limit_to_the_group_and_never_its_sentence() -> None:
+    twin = await tell([LADDERS], [LIMIT | {"audience": "group", "wording": "No ladders.", "private": True}])
+    assert await list_heard(twin) == (set(), {"No ladders."})
+    [entry] = (await twin.profile()).current
+    [widened] = (await twin.correct(entry.id, "group", "t")).current
+    assert await list_heard(twin) == ({"No ladders."}, set()) and widened.private
+
+
+async def test_a_sensitive_keyword_does_not_overrule_the_llm() -> None:
+    twin = await tell(["I hate tacos, and we can't afford them."], [DISLIKE])
+    assert await list_heard(twin) == ({DISLIKE["wording"]}, set())
+
+
+@pytest.mark.parametrize(
+    "pair",
+    [
+        [{"kind": "dislike"}, {"kind": "dislike"}],
+        [{"kind": "knowledge", "price": 3}, {"kind": "knowledge", "price": 5}],
+        [{"kind": "like"}, {"kind": "dislike", "audience": "mediator"}],
+    ],
 )
+async def test_two_statements_about_one_subject_in_one_sentence_are_both_kept(pair: list[ScriptedClaim]) -> None:
+    claims = [DISLIKE | fields | {"wording": wording} for fields, wording in zip(pair, ("One.", "Two."), strict=True)]
+    group, mediator = await list_heard(await tell([TACOS], claims))
+    assert group | mediator == {"One.", "Two."}
 
 
-def is_sealed(model: type) -> bool:
-    """A question is written for its person, who gets all of it."""
-    return model is Proposal or (
-        model.__module__.startswith(SEALED_MODULES) and model not in (Turnout, Question, QuestionPart)
-    )
+@pytest.mark.parametrize(("kind", "kept"), [("dislike", {DISLIKE["wording"]}), ("like", set())])
+async def test_a_repetition_keeps_an_earlier_reason_and_a_change_of_mind_ends_it(kind: str, kept: set[str]) -> None:
+    later = claim(kind, "Oh, tacos", "tacos", audience="group", wording="Later.")
+    assert await list_heard(await tell([TACOS, "Oh, tacos."], [DISLIKE], [later])) == ({"Later.", *kept}, set())
 
 
-def is_private(model: type) -> bool:
-    return is_sealed(model) or model.__module__.startswith(TWIN_MODULES)
+async def test_widening_an_entry_does_not_widen_the_wording_of_its_repetition() -> None:
+    wish = DISLIKE | {"audience": "mediator"}
+    twin = await tell([TACOS, TACOS], [wish], [wish | {"wording": "No tacos."}])
+    await twin.correct((await twin.profile()).current[0].id, "group", "t")
+    assert await list_heard(twin) == ({"No tacos."}, {wish["wording"]})
 
 
-def find_models(annotation: Any) -> Iterator[type]:
-    """Yield every model that a value of this type can contain, and the models from which they inherit fields."""
-    if isinstance(annotation, TypeAliasType):
-        yield from find_models(annotation.__value__)
-    elif isinstance(annotation, type) and issubclass(annotation, BaseModel):
-        yield from annotation.__mro__
-        for field in annotation.model_fields.values():
-            if annotation not in get_args(field.annotation):  # a model may contain itself
-                yield from find_models(field.annotation)
-    elif isinstance(annotation, type) and get_annotations(annotation):  # such as a dataclass
-        yield annotation
-    for argument in get_args(annotation):
-        yield from find_models(argument)
+async def test_a_correction_leaves_no_stale_wording() -> None:
+    twin = await tell([TACOS], [DISLIKE | {"strength": 1}])
+    await twin.correct((await twin.profile()).current[0].id, "weaker", "t")
+    assert await list_heard(twin) == ({"I do not like tacos."}, set())
 
 
-@cache
-def extend(model: type[BaseModel]) -> type[BaseModel]:
-    return create_model(model.__name__, __base__=model, new_field=(str, ""))
+async def test_offline_a_chats_plain_views_are_heard_at_once_and_a_files_after_their_release() -> None:
+    sentences = ["I love jazz, because of Zanzibar.", "I hate my boss.", "I dislike Peter.", "I am allergic to soy."]
+    sentences.append("I hate bars, because I am in recovery.")
+    expected = {"I love jazz."}, {"I cannot have any soy."}
+    assert await list_heard(await tell(sentences)) == expected
+
+    twin = (await Group.create(ana="\n\n".join(sentences))).twins["ana"]
+    assert await list_heard(twin) == (set(), expected[1])
+    await twin.release_entries([each.id for each in (await twin.profile()).current])
+    assert await list_heard(twin) == expected
 
 
-def add_field(value: Any) -> Any:
-    """Return a copy in which every sealed or twin record, at any depth, has a new field that holds `MARKER`."""
-    if isinstance(value, tuple | list):
-        return type(value)(map(add_field, value))
-    if not isinstance(value, BaseModel):
-        return value
-    fields = {name: add_field(each) for name, each in value}
-    if is_private(type(value)):
-        return extend(type(value)).model_construct(**fields, new_field=MARKER)
-    return value.model_construct(**fields)
+@pytest.mark.parametrize("change", ["self", "mediator", "private"])
+async def test_a_restriction_outlasts_a_repetition_and_the_entry_still_counts(change: Change) -> None:
+    group = await Group.create(ana="I hate tacos.", ben="")
+    await group.allow_everything("ana")
+    await group.twins["ana"].correct(await group.find_entry("ana", "tacos"), change, "restrict")
+    await group.world.chat("ana", "I really hate tacos.")
+    group.twins["ana"] = await group.world.twin("ana")
+    heard, confided = await list_heard(group.twins["ana"])
+    assert not heard and bool(confided) == (change == "mediator")
+    room = await group.decide("Tacos", "Pizza")
+    assert find_scores(await group.read(room, "ana"), "ana")["Tacos"] < 1.5
+    assert "dislike" not in await group.read_everything(room, "ben")
 
 
-def has_marker(*values: object) -> bool:
-    return MARKER in repr(values)
+async def test_an_unused_limit_is_neither_heard_nor_counted() -> None:
+    group = await Group.create(ana="I am allergic to peanuts.\n\nI like jazz.", ben="")
+    assert list_ruled_out(await group.read(await group.decide("Peanut curry", "Rice"), "ben")) == ["Peanut curry"]
+    await group.twins["ana"].correct(await group.find_entry("ana", "peanuts"), "do_not_use", "off")
+    assert await list_heard(group.twins["ana"]) == (set(), set())
+    assert not list_ruled_out(await group.read(await group.decide("Peanut curry", "Rice"), "ben"))
 
 
-@pytest.mark.parametrize("response", ROOM_VIEWS)
-def test_views_of_a_room_hold_no_sealed_or_twin_type(response: Any) -> None:
-    models = set(find_models(response))
-    assert Public in models
-    assert not set(filter(is_private, models))
+async def test_an_unused_entry_counts_neither_itself_nor_through_its_passage() -> None:
+    group = await Group.create(ana="I love sushi.\n\nI like pizza.\n", ben="")
+    await group.twins["ana"].correct(await group.find_entry("ana", "sushi"), "do_not_use", "t")
+    scores = find_scores(await group.read(await group.decide("Sushi", "Pizza"), "ana"), "ana")
+    assert scores["Sushi"] == 2.5 < scores["Pizza"]
 
 
-def list_published_fields() -> list[str]:
-    """Return a line for each type that a view of a room can contain, other than the `Public` ones."""
-    lines = []
-    for model in {each for view in ROOM_VIEWS for each in find_models(view)}:
-        assert issubclass(model, BaseModel) or not get_annotations(model), "Only the fields of models are checked."
-        if issubclass(model, BaseModel) and model.model_fields and not issubclass(model, Public | SentEvent):
-            fields = sorted([*model.model_fields, *model.model_computed_fields])
-            lines.append(f"{model.__name__}: {' '.join(fields)}")
-    return sorted(lines)
-
-
-def test_a_new_field_of_a_shared_type_must_be_declared_public() -> None:
-    assert list_published_fields() == PUBLISHED_FIELDS.read_text().splitlines(), (
-        f"Readers of a room get every field of these types. If they may, update {PUBLISHED_FIELDS.name}."
-    )
-
-
-def test_no_response_holds_a_sealed_type() -> None:
-    found = {}
-    for routes in ROUTES.values():
-        for route in routes:
-            models = set(find_models(route.operation.signature.return_annotation))
-            if any(map(is_sealed, models)):
-                found[route.operation.name] = set(filter(is_sealed, models))
-    assert not found
-
-
-def test_a_ballot_refuses_a_rating_that_was_not_sealed() -> None:
-    with pytest.raises(ValueError, match="Rating"):
-        CountedBallot(person="ana", ratings=(RATING,))
-
-
-def test_a_new_field_does_not_leave_the_twin() -> None:
-    rating = add_field(RATING)
-    assert has_marker(rating.veto) and has_marker(rating.grounds)
-    assert not has_marker(seal_rating(rating)) and "peanuts" not in repr(seal_rating(rating))
-
-
-@pytest.mark.parametrize("reader", [None, "ana", "cara"])
-async def test_a_new_field_reaches_no_reader(reader: str | None) -> None:
-    room = Outing(PROPOSAL)
-    room.ana.rules_out, room.cara.note = frozenset({"hill"}), "No deep water."
-    await room.run()
-    view = view_openly(add_field(await room.events()), reader)
-    state = view.build_state()
-    assert has_marker(view.history.current.verdict) and state.verdict.ruled_out and state.conversation
-    assert not has_marker(state, *map(view.publish_event, view.episodes))
+async def test_only_its_owner_learns_of_a_conflict_with_an_unused_allergy() -> None:
+    group = await Group.create(ana="Between us, I'm allergic to mussels.", ben="I love mussels.")
+    await group.twins["ana"].correct(await group.find_entry("ana", "mussels"), "do_not_use", "t")
+    room = await group.decide("Mussels", "Pizza")
+    view = await group.view(room, "ana")
+    proposal, verdict = view.history.build_proposal(view.history.current), view.build_state().verdict
+    assert (verdict.winner.label, verdict.provisional) == ("Mussels", False)
+    conflicts = await group.twins["ana"].check_unused(proposal, verdict.winner)
+    assert [each.value.type for each in conflicts] == ["allergy"]
+    (pizza,) = (each for each in view.history.current.options if each.label == "Pizza")
+    assert await group.twins["ben"].check_unused(proposal, pizza) == []

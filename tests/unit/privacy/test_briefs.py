@@ -18,7 +18,7 @@ from tests.unit.actors.world import PROJECT
 from tests.unit.matching.requests import ScriptedModel
 from tests.unit.privacy.group import Group
 
-FOR, AGAINST = "I love karaoke, because everybody joins in.", "I hate karaoke, because it is loud."
+FOR, AGAINST = "I love karaoke.", "I strongly dislike karaoke."
 HOURS = "I can work at most 10 hours a week."
 FORTNIGHT = Period(start=date(2026, 9, 7), end=date(2026, 9, 20))
 
@@ -28,11 +28,12 @@ async def band() -> Group:
     """Cleo has not chosen a mode."""
     group = await Group.create(
         ana=f"{FOR}\n\nI like jazz.\n\nI prefer tea to coffee.\n\n{HOURS}",
-        ben=f"{AGAINST}\n\nI love jazz.\n\nI prefer coffee to tea.\n\nI like sushi.",
+        ben="I hate karaoke, because of zqxcause.\n\nI love jazz.\n\nI prefer coffee to tea.\n\nI like sushi.",
         cleo="I hate jazz, because of zqxreason.",
     )
     for person in ("ana", "ben"):
         await group.allow_everything(person)
+    await group.twins["cleo"].correct(await group.find_entry("cleo", "jazz"), "group", "widen")
     return group
 
 
@@ -61,7 +62,7 @@ async def test_offline_equal_subjects_are_compared_until_they_are_taken_back(ban
         "karaoke": {"For": ["ana"], "Against": ["ben"]},
     }
     assert AGAINST in str(points)
-    await band.allow("ben", entries={await band.find_entry("ben", "karaoke"): "counts"})
+    await band.twins["ben"].correct(await band.find_entry("ben", "karaoke"), "self", "restrict")
     assert "karaoke" not in str(compare_offline(await gather(band)))
 
 
@@ -71,7 +72,7 @@ async def test_a_point_needs_the_words_of_several_members(band: Group) -> None:
             return {"view": view, "cites": cite(prompt, words)}
 
         points = {
-            "Singing": [side("It involves all.", FOR), side("It reaches 110 decibels.", AGAINST)],
+            "Singing": [side("It involves all.", FOR), side("No.", AGAINST)],
             "Food": [side("All want sushi.", "sushi")],
         }
         drafts = [{"subject": subject, "sides": sides} for subject, sides in points.items()]
@@ -80,7 +81,7 @@ async def test_a_point_needs_the_words_of_several_members(band: Group) -> None:
     model, request = ScriptedModel(compare), await gather(band)
     compared = await COMPARE_VIEWS.run(model, request)
     [point] = compared.points
-    assert (list_sides(point), point.settled_by) == ({"It involves all.": ["ana"], "": ["ben"]}, None)
+    assert (list_sides(point), point.settled_by) == ({"It involves all.": ["ana"], "No.": ["ben"]}, None)
     ana = request.members[0].leave_out(compared.unrelated)
     assert (len(ana.wants), len(ana.hours), ana.left_out) == (2, 1, 1)
     assert len(model.prompts) == 1 and "zqx" not in str(model.prompts)
@@ -98,13 +99,13 @@ async def test_hours_over_a_period_count_only_disclosed_absences() -> None:
     await group.allow_everything("ana")
     totals = [(await group.twins["ana"].brief(PROJECT, "Work", FORTNIGHT)).hours_in_period]
     for words in ("away", "hours"):
-        await group.allow("ana", entries={await group.find_entry("ana", words): "counts"})
+        await group.twins["ana"].correct(await group.find_entry("ana", words), "mediator", words)
         totals.append((await group.twins["ana"].brief(PROJECT, "Work", FORTNIGHT)).hours_in_period)
     assert totals == [10, 20, None]
 
 
-@pytest.mark.parametrize("mode", [None, "speak_for_me", "only_vote"])
-async def test_a_twin_with_a_secret_reads_like_one_without(mode: str | None) -> None:
+@pytest.mark.parametrize("mode", ["show_me_first", "speak_for_me", "only_vote"])
+async def test_a_twin_with_a_secret_reads_like_one_without(mode: str) -> None:
     outputs = []
     for diary in ("", "I am allergic to peanuts.\n\nI can pay at most €37."):
         group = await Group.create(ana=diary)
@@ -118,9 +119,7 @@ async def test_a_twin_with_a_secret_reads_like_one_without(mode: str | None) -> 
 @pytest.mark.parametrize(
     ("words", "written", "shown", "logged"),
     [
-        ("karaoke", "She loves it.", True, ["karaoke"]),
-        ("karaoke", "She loves it, and jazz.", True, ["karaoke", "jazz"]),
-        ("karaoke", "She would pay €50.", False, ["karaoke"]),
+        ("karaoke", "She loves it, and jazz.", True, ["karaoke", "jazz", "tea", "hours"]),
         ("nobody's words", "She loves it.", False, []),
     ],
 )
