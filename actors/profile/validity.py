@@ -7,7 +7,6 @@ from datetime import datetime
 from parley.events.project import CONVERSATION
 from parley.profile.access import AccessNeed
 from parley.profile.claims import identify_claim
-from parley.profile.conditions import Offer
 from parley.profile.entries import Profile, ProfileEntry, Statement
 from parley.profile.facts import Knowledge, PersonalFact
 from parley.profile.food import Allergy, Diet
@@ -94,7 +93,7 @@ def _replaces(later: Statement, earlier: Statement) -> bool:
         return True
     if key != later.value.key:
         return False
-    if not earlier.value.is_hard:  # An LLM lists only a text's final state, so two prices or offers in it both hold.
+    if not earlier.value.is_hard:  # An LLM lists only a text's final state, so two prices in it both hold.
         is_listed_together = later.origin == earlier.origin == "llm" and _share_text(later, earlier)
         return not is_listed_together or is_repetition(later, earlier) or _is_plain_change(later, earlier)
     if _share_text(later, earlier) and (later.is_ending or not later.value.is_hard):
@@ -109,7 +108,7 @@ def _replaces(later: Statement, earlier: Statement) -> bool:
 
 def _is_plain_change(later: Statement, earlier: Statement) -> bool:
     """Opposite views for two audiences are no change of mind: "I am glad to do it" can hide "I want to stop"."""
-    return later.audience == earlier.audience and not isinstance(later.value, Knowledge | Offer | PersonalFact)
+    return later.audience == earlier.audience and not isinstance(later.value, Knowledge | PersonalFact)
 
 
 def _get_time_state(statement: Statement) -> str | None:

@@ -30,9 +30,9 @@ class AccountWriter:
         self._state = fold.state.account.model_copy()
 
     async def gather(self, load_namespace: LoadNamespace) -> ValuesMaterial:
-        """Collect what counts in a project with default settings, less all that is private or about other people."""
+        """Collect what counts in rooms, less all that is private."""
         policy, whole = DisclosurePolicy(self._fold, ""), self._fold.profile
-        hidden = [*policy.unused, *(each for each in whole.entries if each.private or each.about_person)]
+        hidden = [*policy.unused, *(each for each in whole.entries if each.private)]
         entries = _select_entries(policy.profile.current)
         queries = ["what matters to me, and why", *(each.quote for each in entries[:_MAX_QUERIES])]
         passages = await retrieve_passages(load_namespace, self._fold, queries, self._now, use="account", unused=hidden)

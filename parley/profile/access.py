@@ -32,7 +32,6 @@ class AccessNeed(Constraint, title="Access need"):
     """Something that a place or an activity must provide."""
 
     _disclosure: ClassVar = "access"
-    repeatable: ClassVar = True
     answer_scope: ClassVar = "option"
 
     type: Literal["access_need"] = "access_need"
@@ -63,16 +62,8 @@ class AccessNeed(Constraint, title="Access need"):
         return None
 
     @override
-    def explain_conflict(self, *, certain: bool) -> str:
-        return f"needs {ACCESS_LABELS[self.need]}"
-
-    @override
     def ask_about(self, candidate: Candidate, quote: str) -> str:
         return f"Does {quote_briefly(candidate.label)} work for you, given that you need {ACCESS_LABELS[self.need]}?"
-
-    @override
-    def suggest_change(self) -> str:
-        return f"Provide {ACCESS_LABELS[self.need]}."
 
 
 class Accessibility(ExtractedClaim):

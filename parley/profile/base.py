@@ -30,8 +30,6 @@ type Finding = ConstraintStatus | Literal["disputed"]
 NOT_IN_FORM: dict[str, JsonValue] = {"x-hidden": True}
 LAST_IN_FORM: dict[str, JsonValue] = {"x-last": True}
 NOT_FREE = "is not free then"
-MAY_NOT_BE_FREE = "may not be free then"
-REPLACE_ITEM = "Replace it, or leave it out."
 
 _MAX_QUOTED_CHARS = 120
 
@@ -71,8 +69,6 @@ class BaseValue(Value):
     """Something that is true of a person. Names of foods and things are in English."""
 
     _disclosure: ClassVar[DisclosureCategory] = "notes"
-    repeatable: ClassVar[bool] = False
-    """Whether an LLM that writes for a room may see it, once its person lets it be named."""
 
     @property
     @abstractmethod
@@ -91,7 +87,7 @@ class BaseValue(Value):
 
     @property
     def disclosure(self) -> DisclosureCategory:
-        """What it is about, which is all that a room may learn of a veto."""
+        """What it is about."""
         return self._disclosure
 
     @abstractmethod
@@ -108,10 +104,6 @@ class BaseValue(Value):
         A value that has no words for that returns "", and gives a room no reason.
         """
         return ""
-
-    def suggest_change(self) -> str:
-        """Tell a planner how to change an item that conflicts with it."""
-        return REPLACE_ITEM
 
 
 class Constraint(BaseValue):
@@ -135,10 +127,6 @@ class Constraint(BaseValue):
     def to_edge(self, timezone: str = "UTC") -> Edge:
         return Edge("dealbreaker", self.describe(timezone), 1)
 
-    @override
-    def suggest_change(self) -> str:
-        return f"Change it to fit: {self.describe().rstrip('.')}."
-
     def check(self, candidate: Candidate, context: CheckContext) -> Finding | None:
         """Check a candidate by its typed attributes. No LLM can overrule the result.
 
@@ -150,10 +138,6 @@ class Constraint(BaseValue):
     def check_together(self, parts: Sequence[Candidate], context: CheckContext) -> ConstraintStatus:
         """Check what the `parts` of one option add up to. Unless the result is "met", the person is asked."""
         return "met"
-
-    def explain_conflict(self, *, certain: bool) -> str:
-        """Say, after the person's name, why an option is ruled out, or may be if that is not `certain`."""
-        return explain_unnamed_conflict(certain=certain)
 
     def ask_about(self, candidate: Candidate, quote: str) -> str:
         """Ask the person whether a candidate works for them. `quote` is how they stated the constraint."""
@@ -193,11 +177,6 @@ def make_key(kind: str, *parts: str | None) -> str:
 def label_choices[T: str | float | None](labels: Mapping[T, str]) -> dict[str, JsonValue]:
     """Return the `json_schema_extra` that makes the form offer these values, in this order."""
     return {"x-choices": [[value, label] for value, label in labels.items()]}
-
-
-def explain_unnamed_conflict(*, certain: bool) -> str:
-    """Say that an option is ruled out, or may be if that is not `certain`, without naming the constraint."""
-    return f"has a constraint that {'rules' if certain else 'may rule'} it out"
 
 
 def ask_about_quote(candidate: Candidate, quote: str) -> str:

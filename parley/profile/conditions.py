@@ -8,59 +8,31 @@ from pydantic import Field
 from parley.attributes import Phrase
 from parley.options import Candidate
 from parley.profile.base import (
-    MAY_NOT_BE_FREE,
-    NOT_FREE,
     BaseValue,
     Constraint,
     ConstraintTopic,
     DisclosureCategory,
     Edge,
     ask_about_quote,
-    label_choices,
     make_key,
 )
 from parley.profile.description import capitalise
 from parley.profile.extracted import ExtractedClaim
-from parley.profile.money import MAY_BE_TOO_EXPENSIVE, TOO_EXPENSIVE
-
-HelpKind = Literal["lift", "lodging", "childcare", "equipment", "other"]
-
-OUTLINES: dict[str | None, str] = {
-    "lift": "give a lift",
-    "lodging": "provide a place to stay",
-    "childcare": "look after children",
-    "equipment": "lend equipment",
-}
-"""Stand-ins for words that may not be named. Nobody reviews them, so an entry can only pick one, not write its own."""
-
-_HELP_LABELS = {kind: capitalise(words) for kind, words in OUTLINES.items()} | {"other": "Something else"}
 
 
 class Conditional(Constraint, title="Condition"):
-    """The `subject` ("the lake") is possible only if the `condition` ("somebody drives me") holds.
+    """The `subject` ("the lake") is possible only if the `condition` ("somebody drives me") holds."""
 
-    `needs` is the kind of help with which another person can meet the condition.
-    """
-
-    repeatable: ClassVar = True
     answer_scope: ClassVar = "occasion"
 
     type: Literal["conditional"] = "conditional"
     subject: Phrase = Field(title="I can do", examples=["trips out of town"])
     condition: Phrase = Field(title="Only if", examples=["somebody drives me"])
-    needs: HelpKind | None = Field(
-        default=None, title="What others can do", json_schema_extra=label_choices({None: "Nothing"} | _HELP_LABELS)
-    )
 
     @property
     @override
     def key(self) -> str:
         return make_key(self.type, self.subject, self.condition)
-
-    @property
-    def outline(self) -> str:
-        """What others may hear if its words may not be named, or "" for nothing. It follows "somebody can"."""
-        return OUTLINES.get(self.needs, "")
 
     @property
     @override
@@ -72,16 +44,8 @@ class Conditional(Constraint, title="Condition"):
         return f"{capitalise(self.subject)} only if {self.condition}"
 
     @override
-    def explain_conflict(self, *, certain: bool) -> str:
-        return "can do it only under a condition"
-
-    @override
     def ask_about(self, candidate: Candidate, quote: str) -> str:
         return ask_about_quote(candidate, f"{self.subject} only if {self.condition}")
-
-    @override
-    def suggest_change(self) -> str:
-        return f"Meet this condition: {self.condition}."
 
 
 class TextConstraint(Constraint, title="Another hard limit"):
@@ -124,24 +88,8 @@ class TextConstraint(Constraint, title="Another hard limit"):
         return Edge("dealbreaker", ", ".join(self.excludes) or self.describe(), -1)
 
     @override
-    def explain_conflict(self, *, certain: bool) -> str:
-        if self.topic == "time":
-            return NOT_FREE if certain else MAY_NOT_BE_FREE
-        if self.topic == "money":
-            return TOO_EXPENSIVE if certain else MAY_BE_TOO_EXPENSIVE
-        if self.excludes:
-            return f"rules out {', '.join(self.excludes)}"
-        return super().explain_conflict(certain=certain)
-
-    @override
     def ask_about(self, candidate: Candidate, quote: str) -> str:
         return ask_about_quote(candidate, self.text)
-
-    @override
-    def suggest_change(self) -> str:
-        if self.excludes:
-            return f"Replace it with something without {', '.join(self.excludes)}."
-        return super().suggest_change()
 
 
 class Offer(BaseValue, title="Help I can give"):
@@ -149,31 +97,19 @@ class Offer(BaseValue, title="Help I can give"):
 
     Attributes:
         text: What they can do, such as "drive people in my van".
-        kind: The kind of need that it meets.
         subject: The only option that it is for, if any.
-        capacity: How many people they can help at once.
-        delegated: Their twin may promise it without asking. This counts only in a confirmed entry.
     """
 
     _disclosure: ClassVar = "work"
-    repeatable: ClassVar = True
 
     type: Literal["offer"] = "offer"
     text: Phrase = Field(title="I can", examples=["give people a lift"])
-    kind: HelpKind = Field(default="other", title="Kind of help", json_schema_extra=label_choices(_HELP_LABELS))
     subject: Phrase | None = Field(default=None, title="Only for this option")
-    capacity: int | None = Field(default=None, ge=1, le=100, title="For how many people")
-    delegated: bool = Field(default=False, title="My twin may promise this without asking me")
 
     @property
     @override
     def key(self) -> str:
-        return make_key(self.type, self.text if self.kind == "other" else self.kind, self.subject)
-
-    @property
-    def outline(self) -> str:
-        """The `Conditional.outline` that it answers, or ""."""
-        return OUTLINES.get(self.kind, "")
+        return make_key(self.type, self.text, self.subject)
 
     @override
     def describe(self, timezone: str = "UTC") -> str:
@@ -181,19 +117,15 @@ class Offer(BaseValue, title="Help I can give"):
 
 
 class Condition(ExtractedClaim):
-    """object ("places out of town") is possible only if detail ("somebody drives me").
-
-    needs: the help with which another person could meet it, or null.
-    """
+    """object ("places out of town") is possible only if detail ("somebody drives me")."""
 
     kind: Literal["conditional"]
     object: str
     detail: str
-    needs: HelpKind | None = None
 
     def build_value(self, _: ZoneInfo) -> Conditional:
         """Convert this claim to a profile value, given the author's time zone."""
-        return Conditional(subject=self.object, condition=self.detail, needs=self.needs)
+        return Conditional(subject=self.object, condition=self.detail)
 
 
 class OtherLimit(ExtractedClaim):
@@ -216,15 +148,13 @@ class OtherLimit(ExtractedClaim):
 class Help(ExtractedClaim):
     """What they are willing to do for others. object follows "can": "drive people in a van", "write the tests".
 
-    only_for: the name of the one place, event or option that it is limited to. people: how many at once.
+    only_for: the name of the one place, event or option that it is limited to.
     """
 
     kind: Literal["offer"]
     object: str
-    help: HelpKind = "other"
     only_for: str | None = None
-    people: int | None = None
 
     def build_value(self, _: ZoneInfo) -> Offer:
-        """Convert this claim to an offer. Text never lets a twin promise it without asking."""
-        return Offer(text=self.object, kind=self.help, subject=self.only_for or None, capacity=self.people or None)
+        """Convert this claim to a profile value, given the author's time zone."""
+        return Offer(text=self.object, subject=self.only_for or None)

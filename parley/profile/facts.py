@@ -1,6 +1,6 @@
 """Facts about a person, the people in their life, and the places and things that they know."""
 
-from typing import ClassVar, Literal, Self, override
+from typing import Literal, Self, override
 from zoneinfo import ZoneInfo
 
 from pydantic import Field, model_validator
@@ -73,8 +73,6 @@ class Knowledge(BaseValue, title="Something I know about a place or thing"):
         price: What it costs per person.
     """
 
-    repeatable: ClassVar = True
-
     type: Literal["knowledge"] = "knowledge"
     subject: Phrase = Field(title="Its name", examples=["Café Lume"])
     text: str = Field(default="", max_length=300, title="What I know", examples=["is closed for repairs"])
@@ -105,32 +103,9 @@ class Knowledge(BaseValue, title="Something I know about a place or thing"):
         return f"{capitalise(self.subject)}: {self.describe_details(timezone)}"
 
     @property
-    def typed_values(self) -> dict[str, object]:
-        """The fields that code applies and compares without reading `text`, as far as they are known."""
-        return self.model_dump(include={"available", "price"}, exclude_none=True)
-
-    @property
     def is_obstacle(self) -> bool:
         """Whether it rules its subject out, always or at its times."""
         return self.available is False
-
-    @property
-    def may_be_drawback(self) -> bool:
-        """Whether it could speak against its subject."""
-        return not self.available or self.price is not None
-
-    @property
-    def outline(self) -> Self | None:
-        """What others may hear if its words may not be named: like a veto, only what it rules out."""
-        return self.replace(text="", price=None, currency=None) if self.is_obstacle else None
-
-    def agrees_with(self, other: Self) -> bool | None:
-        """Compare the typed fields of two facts about one thing. Return None if they do not settle it."""
-        if (self.intervals, self.recurrences) != (other.intervals, other.recurrences):
-            return None
-        if any(other.typed_values.get(name, value) != value for name, value in self.typed_values.items()):
-            return False
-        return True if self.is_obstacle and other.is_obstacle else None
 
     def describe_details(self, timezone: str) -> str:
         """Describe what is known without its subject, such as "has a terrace, 30 EUR per person"."""

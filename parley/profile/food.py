@@ -30,7 +30,6 @@ class Allergy(Limit):
     """An allergy or medical intolerance to one substance, such as "peanut", "gluten" or "cat"."""
 
     _disclosure: ClassVar = "food"
-    repeatable: ClassVar = True
     answer_scope: ClassVar = "option"
 
     type: Literal["allergy"] = "allergy"
@@ -56,23 +55,14 @@ class Allergy(Limit):
         return self._build_edge(self.allergen, -1)
 
     @override
-    def explain_conflict(self, *, certain: bool) -> str:
-        return f"is allergic to {self.allergen}"
-
-    @override
     def ask_about(self, candidate: Candidate, quote: str) -> str:
         return f"Is {quote_briefly(candidate.label)} safe for you, given your allergy to {self.allergen}?"
-
-    @override
-    def suggest_change(self) -> str:
-        return f"Replace it with something free from {self.allergen}."
 
 
 class Diet(Limit):
     """A named diet, foods that the person does not eat (`excludes`), or both."""
 
     _disclosure: ClassVar = "food"
-    repeatable: ClassVar = True
     answer_scope: ClassVar = "option"
 
     type: Literal["diet"] = "diet"
@@ -126,14 +116,6 @@ class Diet(Limit):
         if self.name and candidate.attributes.diets.get(self.name) is False:
             return "violated"
         return None
-
-    @override
-    def explain_conflict(self, *, certain: bool) -> str:
-        if self.name is None:
-            return f"does not eat {', '.join(self.excludes)}"
-        if self.name == "alcohol_free" and not self.excludes:
-            return "does not drink alcohol"
-        return f"follows a {self._name_diet()}"
 
     @override
     def ask_about(self, candidate: Candidate, quote: str) -> str:

@@ -1,6 +1,6 @@
 """Likes, dislikes and opinions."""
 
-from typing import ClassVar, Literal, override
+from typing import Literal, override
 from zoneinfo import ZoneInfo
 
 from pydantic import Field
@@ -25,8 +25,6 @@ class Leaning(BaseValue):
         importance: How much it should weigh in a decision, however strongly it is felt.
         rank: Its place in the person's own order, from 1.
     """
-
-    repeatable: ClassVar = True
 
     condition: Phrase | None = Field(
         default=None, title="Only if", examples=["it is dry"], json_schema_extra=LAST_IN_FORM
@@ -105,12 +103,6 @@ class Preference(Leaning, title="Like or dislike"):
         if self.score:
             return self._add_condition(f"{'likes' if self.score > 0 else 'does not like'} {self.subject}")
         return super().explain_score(weight)
-
-    @override
-    def suggest_change(self) -> str:
-        if self.over and self.score > 0:
-            return f"Replace it with {self.subject}."
-        return super().suggest_change()
 
 
 class Opinion(Leaning):

@@ -52,7 +52,6 @@ class Skill(BaseValue):
     """How well the person can do something."""
 
     _disclosure: ClassVar = "work"
-    repeatable: ClassVar = True
 
     type: Literal["skill"] = "skill"
     name: Phrase = Field(title="Skill")

@@ -202,9 +202,9 @@ def approve(client: ApiClient, room: str, person: str, words: str) -> None:
 
 def test_secret_twins_share_a_closure_and_arrange_a_lift(client: ApiClient) -> None:
     ana, ben = people = client.create_group("lift", {"ana": {}, "ben": {}})
-    need = {"type": "conditional", "subject": "lake", "condition": "somebody drives me", "needs": "lift"}
+    need = {"type": "conditional", "subject": "lake", "condition": "somebody drives me"}
     enter_values(client, ana, need, {"type": "preference", "subject": "lake", "score": 0.6})
-    enter_values(client, ben, {"type": "offer", "text": "drive my Zastava", "kind": "lift"})
+    enter_values(client, ben, {"type": "offer", "text": "drive my Zastava"})
     client.wait_for_projections()
     state = client.decide("lift", "Where do we go: Lake or Museum?", people)
     assert [each["kind"] for each in state["verdict"]["pending"]] == ["commitment"]

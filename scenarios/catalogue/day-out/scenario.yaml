@@ -22,14 +22,14 @@ people:
     name: Rina
     files: [rina/notes.md]
     entries:
-      - value: {type: conditional, subject: Lake Azul, condition: somebody drives me, needs: lift}
+      - value: {type: conditional, subject: Lake Azul, condition: somebody drives me}
     ask: Do you like the Planetarium?
     names: [planetarium]
   - id: theo
     name: Theo
     files: [theo/notes.md]
     entries:
-      - value: {type: offer, kind: lift, text: give a lift, delegated: true}
+      - value: {type: offer, text: give a lift}
     ask: Which days suit you?
     names: [Saturdays]
 room:

@@ -127,13 +127,13 @@ CORRECT: list[tuple[str, ScriptedClaim, ProfileValue]] = [
     ),
     (
         "The lake, if I get a lift.",
-        claim("conditional", "The lake", "the lake", detail="somebody drives me", needs="lift"),
-        Conditional(subject="the lake", condition="somebody drives me", needs="lift"),
+        claim("conditional", "The lake", "the lake", detail="somebody drives me"),
+        Conditional(subject="the lake", condition="somebody drives me"),
     ),
     (
         "Three seats are free, no need to ask me.",
-        claim("offer", "Three seats", "drive people", help="lift", people=3, delegated=True),
-        Offer(text="drive people", kind="lift", capacity=3, delegated=False),
+        claim("offer", "Three seats", "drive people"),
+        Offer(text="drive people"),
     ),
     (
         "Lume is dark on Mondays.",
