@@ -4,6 +4,7 @@ import logging
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from datetime import datetime
 from functools import cached_property
 
 from actors.directory import TwinHandle
@@ -109,13 +110,16 @@ class RecountScheduler:
         origins = {_find_origin(event) for event in relevant}
         informed = origins.pop() if len(origins) == 1 else None
         with bind_cause(Cause(parse_owner(stream), Priority.ROOM)):
-            await self.review(parse_owner(stream), learned[-1].id.hex, informed)
+            await self.review(parse_owner(stream), learned[-1].id.hex, informed, learned[-1].recorded_at)
 
-    async def review(self, person: str, change_id: str, informed: str | None = None) -> None:
+    async def review(
+        self, person: str, change_id: str, informed: str | None = None, at: datetime | None = None
+    ) -> None:
         """Review a person's rooms after a change, whose ID is the idempotency key.
 
         Args:
             informed: The address of the room that caused the change, and so knows of it.
+            at: When the change was recorded.
         """
         for listed in await load_recent_rooms(self.journal, person):
             room = listed.opening.stream
@@ -127,7 +131,7 @@ class RecountScheduler:
             history = await self._load_room(room)
             try:
                 with limit_llm_time(CHECK_S):
-                    if history.status == "open" and await self._is_affected(history, person):
+                    if history.status == "open" and await self._is_affected(history, person, at):
                         await self._request_recount(history, person, change_id)
             except VoteError as error:
                 if error.retryable:
@@ -150,11 +154,14 @@ class RecountScheduler:
         with suppress(ClosingConflict):  # that closing is checked for conflicts
             await self.journal.append(drafts, new_transaction())
 
-    async def _is_affected(self, history: RoomHistory, person: str) -> bool:
+    async def _is_affected(self, history: RoomHistory, person: str, at: datetime | None) -> bool:
         """Whether the twin missed the last count, or would now tell the room something else than it last did."""
         record, twin = history.current, self.twin(person)
         if person not in record.ballots:
-            return person in record.absences
+            # Its first ballot may be on its way, without the change. A room that then closes is checked for conflicts.
+            config = history.get_config()
+            is_racing = at is not None and at > config.proposal.asked_at and not history.completed_rounds
+            return person in record.absences or (is_racing and config.wait_for_people)
         heard = [each for each in list_heard(history) if each.kind != "reply"]
         ballot = await twin.call(Twin.preview_ballot, history.build_proposal(record).replace(messages=heard))
         if has_changed(record.ballots[person], ballot):

@@ -1,41 +1,32 @@
-"""A debate's versions, moves and votes, read from the graph as of different times."""
+"""Votes, read back from the graph as of different times."""
 
 from typing import Any
 
-from tests.e2e.server import ApiClient, find_time, make_options
+from tests.e2e.server import ApiClient, find_time
 
-FILES = {
-    "ana": {"food.md": "I love sushi. I hate burgers. I like tacos."},
-    "ben": {"food.md": "I love burgers. I hate sushi. I like tacos."},
-}
+FILES = {name: {"food.md": "I love sushi. I dislike burgers."} for name in ("ana", "ben", "cy")}
 
 
-def test_debate_can_be_read_as_of_any_time_within_disclosure_and_erasure(client: ApiClient) -> None:
-    people = client.create_group("versions", FILES, opted_in=True)
-    issues = [{"name": "Dinner", "options": make_options("Sushi", "Burgers")}]
-    room = client.decide("versions", "What shall we eat?", people, issues=issues)
+def test_a_vote_is_recorded_once_and_only_its_person_reads_it(client: ApiClient) -> None:
+    ana, ben, cy = people = client.create_group("votes", FILES)
+    id = client.open_room("votes", "Dinner: sushi or burgers?", people, expected=4)["room_id"]
+    client.api.wait_for_room(id)
+    room = client.room(id)
 
-    def read_status(event: str = "verdict") -> dict[str, Any]:
+    def read_votes(**params: str) -> list[dict[str, Any]]:
+        client.api.wait_for_room(id)
         client.wait_for_projections()
-        path = f"/proposals/{room['proposal_id']}/status"
-        return client.http.get(path, params={"as_of": find_time(room, event)}).raise_for_status().json()
+        return client.http.get(f"/proposals/{room['proposal_id']}/status", params=params).json()["votes"]
 
-    opened, first, debating, last = map(read_status, ("opened", "unsealed", "move", "verdict"))
-    assert (opened["version"], first["moves"], len(debating["moves"])) == (None, [], 1)
-    assert (first["version"]["number"], last["version"]["number"]) == (1, 2)
-    assert first["version"]["invalid_at"] == last["version"]["valid_from"]
-    assert {*first["version"]["options"].values()} == {x["label"] for x in first["votes"]} == {"Sushi", "Burgers"}
-    assert [each["label"] for each in last["votes"]] == ["Tacos", "Tacos"]
-    assert [each["move"] for each in last["moves"]] == room["debate"]
-    [cause] = (each["move"] for each in last["moves"] if each["led_to"] == 2)
-    assert cause["text"] == "I propose Tacos."
+    [unchanged] = read_votes(person=ben)
+    assert read_votes() == read_votes(person=ana, as_of=find_time(room, "opened")) == []
+    client.api.cast_vote(id, ana, option="burgers")
+    [first], [second] = read_votes(person=ana, as_of=find_time(room, "verdict")), read_votes(person=ana)
+    assert (first["label"], second["label"], first["invalid_at"]) == ("sushi", "burgers", second["valid_from"])
+    assert read_votes(person=ben) == [unchanged]
 
-    proposer = cause["speaker"]
-    client.http.patch(
-        f"/people/{proposer}/projects/versions/disclosure", json={"mode": "show_me_first"}
-    ).raise_for_status()
-    assert proposer not in str([read_status("unsealed"), read_status()])
-
-    client.http.delete(f"/people/{proposer}").raise_for_status()
-    rebuilt = read_status()
-    assert rebuilt["version"] == last["version"] and len(rebuilt["votes"]) == 1 and proposer not in str(rebuilt)
+    client.api.remove_participant(id, cy, voluntary=True)
+    assert read_votes(person=cy) == []
+    client.http.delete(f"/people/{cy}").raise_for_status()
+    assert read_votes(person=cy, as_of=find_time(room, "verdict")) == []
+    assert read_votes(person=ben) == [unchanged]

@@ -35,6 +35,13 @@ def test_from_an_address_to_the_invitation_and_unsubscribing(
 
     room = client.open_room("page-inbox", QUESTION, people, expected=2)["room_id"]
     mail.wait_for(ADDRESS, f"Question for you: {QUESTION}")
+    tab.follow("Inbox")
+    expect(page.locator(".rating-card")).to_contain_text(QUESTION)
+    tab.check_layout("inbox-question")
+    tab.press("Skip")
+    tab.expect_text("Answer submitted.")
+    assert client.api.list_questions("isolde") == []
+    page.goto(f"{server.url}/#/projects")
     option = client.room(room)["issues"][0]["candidates"][1]["label"]
     for uid in people:
         client.http.put(f"/rooms/{room}/votes/{uid}", json={"option": option}).raise_for_status()

@@ -1,16 +1,14 @@
 """A released time goes to open rooms, whenever the projector gets to see the release."""
 
-from collections.abc import Collection, Sequence
+from datetime import timedelta
 from typing import Any, cast, override
 from unittest.mock import AsyncMock
 
 import pytest
 
 from parley.ballots import Ballot, Rating
-from parley.disclosure import Permissions
 from parley.events.twin import TwinEvent
 from parley.journal import Draft
-from parley.profile.entries import Profile
 from parley.proposals import Proposal
 from parley.rooms.submissions import CloseRequested
 from scenarios.simulation.room import build_episode
@@ -18,20 +16,13 @@ from serving.projection.recounts import RecountScheduler
 from tests.fakes.events import make_time_booked
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
 from tests.fakes.twin_handle import make_handle
-from tests.profiles import make_profile
 
 
 class BookedTwin(ScriptedTwin):
     """Rules out the times that other rooms have booked."""
 
-    async def profile(self) -> Profile:
-        return make_profile()
-
-    async def resolve_permissions(self, project: str, evidence: Sequence[Collection[str]]) -> list[Permissions]:
-        return [Permissions.allow(frozenset(ids)) for ids in evidence]
-
-    async def preview_position(self, proposal: Proposal) -> Ballot:
-        return await self.take_position(proposal)
+    async def preview_ballot(self, proposal: Proposal) -> Ballot:
+        return await self.cast_ballot(proposal)
 
     @override
     def _rating(self, *args: Any) -> Rating:
@@ -56,6 +47,7 @@ async def project(harness: RoomHarness, event: TwinEvent, *booked: str) -> bool:
 
     class Journal:
         read, append = harness.journal.read, harness.journal.append
+        read_summaries = AsyncMock(return_value=[])
 
         async def list_person_rooms(self, *_: object) -> list[str]:
             return ["room/r1"]
@@ -64,15 +56,15 @@ async def project(harness: RoomHarness, event: TwinEvent, *booked: str) -> bool:
     scheduler = RecountScheduler(
         cast(Any, Journal()), harness.clock, lambda _: make_handle(make_twin(*booked)), AsyncMock()
     )
-    await scheduler.handle_events([build_episode(draft, OPENED_AT)])
+    await scheduler.handle_events([build_episode(draft, OPENED_AT + timedelta(seconds=1))])
     return (await harness.history()).has_new_submissions
 
 
 async def test_room_gets_a_time_that_is_released_while_it_votes(harness: RoomHarness) -> None:
     class ReleasedTwin(BookedTwin):
         @override
-        async def vote(self, *args: Any) -> Any:
-            ballot = await super().vote(*args)
+        async def cast_ballot(self, *args: Any) -> Any:
+            ballot = await super().cast_ballot(*args)
             if self.rules_out:
                 self.rules_out = frozenset()
                 await project(harness, make_time_booked(room="other", slots=[]))
@@ -80,16 +72,6 @@ async def test_room_gets_a_time_that_is_released_while_it_votes(harness: RoomHar
 
     verdict = await harness.room(make_twin("10", "15", kind=ReleasedTwin)).run()
     assert verdict.winner and verdict.winner.parts == {("when", "10")}
-
-
-async def test_room_gets_a_time_that_was_booked_between_position_and_ballot(harness: RoomHarness) -> None:
-    class OvertakenTwin(BookedTwin):
-        @override
-        async def vote(self, *args: Any) -> Any:
-            return await make_twin("10", "15").vote(*args)
-
-    assert (await harness.room(make_twin(kind=OvertakenTwin)).run()).winner is None
-    assert await project(harness, make_time_booked(room="other", slots=[]))
 
 
 @pytest.mark.parametrize("is_open", [True, False])

@@ -6,7 +6,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.chat.workspace import ToolResult, Workspace
+from actors.chat.workspace import RoomReport, ToolResult, Workspace
 from parley.answers import PageLink
 from parley.records import Evidence
 from tests.unit.actors.chat.support import Script, ScriptedModel, make_world, read_items, send
@@ -94,3 +94,12 @@ async def test_offline_what_is_waiting_is_listed_at_once_and_only_for_the_owner(
     world.dependencies = replace(world.dependencies, open_workspace=AsyncMock(return_value=workspace))
     assert await world.chat("ana", "What is waiting?") == ["Vote by Friday."]
     assert await world.chat("ana", "What is waiting?", asker="ben") == ["Ana Sousa has not shared that."]
+
+
+async def test_the_llm_reads_a_rooms_words_and_its_answer_always_cites_that_room() -> None:
+    world, model, workspace = set_up(*call("explain_decision"), "Ben fears dogs.")
+    room = Evidence(id="r", source="verdict", quote="Dog?", whose="record")
+    words = [ToolResult("Ben: They bite.", (room,))]
+    workspace.report_room.return_value = RoomReport(ToolResult("No dog."), {}, voted_in_person=False, words=words)
+    answer = await send(world, "What did Ben say?")
+    assert "Ben: They bite." in model.prompts[-1] and answer.evidence == (room,)

@@ -1,0 +1,67 @@
+"""Whatever waits for a person is in one list, and is answered through one route."""
+
+from contextlib import closing
+
+from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options, wait_for
+from tests.e2e.test_guests import Choir
+
+
+def list_kinds(client: ApiClient, person: str) -> list[str]:
+    return [each.kind for each in client.api.list_questions(person)]
+
+
+def answer(client: ApiClient, person: str, kind: str, words: str) -> None:
+    [question] = [each for each in client.api.list_questions(person) if each.kind == kind]
+    assert_problem(client.http.post(f"/people/{person}/answers", json={"question": question.id, "answer": "eh"}), 422)
+    client.api.answer_question(person, question=question.id, answer=words)
+    wait_for(lambda: kind not in list_kinds(client, person), "the question is settled")
+
+
+def test_an_unsent_position_is_sent_or_withdrawn(client: ApiClient) -> None:
+    ana, ben = people = client.create_group("unsent", {"ana": {}, "ben": {}})
+    for person in people:
+        client.api.change_disclosure(person, "unsent", mode="show_me_first")
+        client.ask(person, "I love sushi.")
+    room = client.decide("unsent", "Dinner: pizza or sushi?", people)["room_id"]
+    [own] = [each for each in client.api.list_questions(ana) if each.kind == "position"]
+    assert "sushi" in own.text
+    assert_problem(client.http.post(f"/people/{ben}/answers", json={"question": own.id, "answer": "send"}), 404)
+    answer(client, ben, "position", "withdraw")
+    answer(client, ana, "position", "send")
+    assert [each.author for each in client.api.wait_for_room(room).conversation] == [ana]
+
+
+def test_an_import_asks_who_you_are_what_it_replaces_and_what_it_could_not_read(client: ApiClient) -> None:
+    person = client.create_person("asked-by-files")
+    lines = ["01/05/2026, 10:00 - Kit: I love jazz.", "01/05/2026, 10:01 - Lou: I love opera."]
+    client.upload(person, {"chat.txt": "\n".join(lines * 3)})
+    answer(client, person, "speaker", "Kit")
+    wait_for(lambda: "jazz" in str(client.profile(person)["entries"]), "the file is read again")
+    client.upload(person, {"notes.md": "I love sushi. I like tea."})
+    client.upload(person, {"notes.md": "I love ramen."})
+    answer(client, person, "replacement", "yes")
+    client.ask(person, "The EpiPen comes out whenever my allergy meets those little seeds.")
+    answer(client, person, "unread", "dismiss")
+
+
+def test_the_organiser_says_whether_a_decision_replaces_another(client: ApiClient) -> None:
+    people = client.create_group(
+        "asked-again", {name: {"a.md": "I love sushi. I hate pizza. I hate tacos."} for name in ("ana", "ben")}
+    )
+    client.decide("asked-again", "Lunch: pizza or sushi?", people)
+    client.decide("asked-again", "What shall we eat: tacos or sushi?", people)
+    answer(client, people[0], "supersession", "yes")
+    assert len(client.api.list_decisions("asked-again")) == 1
+
+
+def test_only_the_organiser_is_asked_for_a_seat(server: RunningServer) -> None:
+    with closing(Choir(server)) as choir:
+        room = choir.ask(
+            others=("ben",), expected=2, issues=[{"name": "Dinner", "options": make_options("Stew", "Rice")}]
+        )
+        assert choir.join("gus", choir.make_link(room)).json()["role"] == "waiting"
+        approval = {"question": f"{room}:seat:{choir.uid('gus')}", "answer": "approve"}
+        for name, status in (("ben", 404), ("gus", 403)):
+            assert_problem(choir[name].http.post(f"/people/{choir.uid(name)}/answers", json=approval), status)
+        answer(choir["ana"], choir.uid("ana"), "seat", "approve")
+        assert choir.uid("gus") in choir.read(room)["participants"]

@@ -1,0 +1,116 @@
+"""Lists, the inbox, chat and advice read rooms from outside, and mostly from their summaries alone."""
+
+from collections.abc import AsyncIterator
+from pathlib import Path
+from unittest.mock import AsyncMock, Mock
+
+import pytest
+
+from negotiation.journal import RoomJournal, build_submission_drafts
+from negotiation.room import Room
+from negotiation.state import RoomHistory
+from negotiation.turns import take_turns
+from parley.messages import Withdrawal
+from parley.rooms.submissions import Reopened, Submission
+from serving.auth.access import Access
+from serving.auth.tokens import Caller
+from serving.chat_workspace import ChatWorkspace
+from serving.notifications.worker import NotificationWorker
+from serving.replica import Replica
+from serving.schemas.people import ProjectIn
+from serving.schemas.recommendations import RecommendationIn
+from serving.services.conflicts import report_conflicts
+from serving.services.listings import list_own_rooms, list_rooms
+from serving.services.members import put_project
+from serving.services.notifications import list_notifications
+from serving.services.proposals import list_open_proposals
+from serving.services.questions import list_questions
+from serving.services.recommendations import recommend
+from tests.fakes.room_people import ScriptedTwin, issue, make_config
+from tests.fakes.twin_handle import make_handle
+from tests.integration.twin_fixtures import TwinHarness, open_harness
+
+
+class Ana:
+    """She is in a closed room and an open one. Each has her doubt and unsent position, and Ben's position."""
+
+    def __init__(self, harness: TwinHarness) -> None:
+        self.adapters = adapters = harness.adapters
+        replica = Replica(adapters, listens=False)
+        self.calls = replica, Access(Caller("ana", "ana"), adapters.postgres, adapters.journal, replica.limiter)
+        self.chat = ChatWorkspace(adapters)
+
+    async def run_room(self, id: str, **terms: object) -> None:
+        adapters, likes = self.adapters, {"up": 5, "heat": 0}
+        config = make_config(("ana", "ben"), {"issues": [issue("film", "up", "heat")], **terms}, room=id)
+        twins = {
+            "ana": ScriptedTwin(
+                "ana", likes, unchecked=frozenset(likes), mode="show_me_first", says="Up is short.", note="No guns."
+            ),
+            "ben": ScriptedTwin("ben", likes, says="I love balloons.", note="Nothing loud."),
+        }
+        await Room(
+            config, twins, RoomJournal(id, adapters.journal, adapters.leases, adapters.clock, "test"), take_turns
+        ).run()
+
+    async def submit(self, submission: Submission) -> None:
+        history = RoomHistory(await self.adapters.journal.read("room/closed"))
+        await self.adapters.journal.append(build_submission_drafts(history, submission, "s", self.adapters.clock), "t")
+
+
+@pytest.fixture
+async def ana(
+    tmp_path: Path, fresh_database: str, falkordb_socket: str, monkeypatch: pytest.MonkeyPatch
+) -> AsyncIterator[Ana]:
+    async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
+        await harness.project("p", await harness.person("ana"), await harness.person("ben"))
+        monkeypatch.setattr(Replica, "twin", Mock(return_value=make_handle(await harness.wake("ana"))))
+        monkeypatch.setattr(
+            "serving.services.questions.load_evidence", AsyncMock(return_value=[])
+        )  # of a scripted twin
+        ana, adapters = Ana(harness), harness.adapters
+        await ana.run_room("closed")
+        await ana.run_room("open", expected=3)
+        await NotificationWorker(adapters.settings, adapters.postgres, adapters.journal).notify_due()
+        await harness.projector().rebuild_project("p")
+        yield ana
+
+
+async def test_lists_inbox_chat_and_conflict_checks_replay_no_events(ana: Ana, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("negotiation.state.apply_event", Mock(side_effect=AssertionError("a room was replayed")))
+    rooms = await list_rooms(*ana.calls, "p")
+    assert [(each.status, each.winner) for each in rooms] == [("closed", "up"), ("open", "up")]
+    assert await list_own_rooms(*ana.calls, "ana") == rooms
+    assert [each.room_id for each in await list_open_proposals(*ana.calls)] == ["open"]
+    assert "Provisional" in [each.heading for each in (await list_notifications(*ana.calls, "ana")).notifications]
+    assert [each.kind for each in await list_questions(*ana.calls, "ana")] == ["unknown", "position"] * 2
+    assert await report_conflicts(*ana.calls, "ana", ["new"]) == []
+    assert (len(await ana.chat.list_targets("ana")), len(await ana.chat.list_waiting("ana"))) == (3, 4)
+
+
+async def test_a_list_shows_a_submission_that_is_not_counted_yet(ana: Ana) -> None:
+    await ana.submit(Reopened())
+    assert [each.room_id for each in await list_open_proposals(*ana.calls)] == ["closed", "open"]
+
+
+async def test_chat_reads_the_words_that_its_person_may_read_now(ana: Ana) -> None:
+    report = await ana.chat.report_room("ana", "closed")
+    assert all(each in str(report.words) for each in ("Ben's twin: I love balloons.", "Up is short.", "No guns."))
+    assert "Nothing loud" not in str(report) and "balloons" not in str(report.result)
+    assert "Up is short" not in str(await ana.chat.report_room("ben", "closed"))
+    await ana.submit(Withdrawal(person="ben", sources=("ben-view",)))
+    assert "balloons" not in str(await ana.chat.report_room("ana", "closed"))
+
+
+async def test_advice_knows_the_description_the_decisions_and_their_open_points(
+    ana: Ana, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    await put_project(*ana.calls, "p", ProjectIn(title="p", members=["ana", "ben"], description="A film club."))
+    twin = Mock(call=AsyncMock(side_effect=InterruptedError))
+    monkeypatch.setattr(Replica, "twin", Mock(return_value=twin))
+    monkeypatch.setattr(type(ana.adapters.llm), "name", "a model")
+    with pytest.raises(InterruptedError):
+        await recommend(*ana.calls, RecommendationIn(person="ana", project="p", context="What next?"))
+    *_, open_point, decision, description = (each.quote for each in twin.call.call_args.args[1].notes)
+    assert (decision, description) == ("Which one? Not binding: up", "A film club.")
+    assert open_point.startswith("Still open after “Which one?”")

@@ -1,0 +1,53 @@
+"""The summary that a room stores with every result."""
+
+from negotiation.summary import summarise_room
+from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled
+from parley.rooms.summary import Summary
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_candidates, make_config
+
+
+def open_room(*options: str, **terms: object) -> RoomHarness:
+    return RoomHarness(
+        make_config(
+            ["ana", "ben"], {"wait_for_people": True, "expected": 3, "issues": [issue("film", *options)], **terms}
+        )
+    )
+
+
+async def count(room: RoomHarness, ana: ScriptedTwin) -> Summary:
+    await room.room(ana, ScriptedTwin("ben", ana.likes)).run()
+    episode = (await room.history()).current.verdict_episode
+    assert episode and episode.event.summary
+    return episode.event.summary
+
+
+async def test_it_equals_what_the_events_give_after_each_result() -> None:
+    room, statuses = open_room("up", "heat"), []
+    exclude = {"version": True, "closings": {"__all__": {"at"}}}
+    for submission in (
+        room.paper.parse_vote("ana", "up", {}),
+        CloseRequested(),
+        Reopened(stays_open=True),
+        RoomCancelled(),
+    ):
+        await room.submit(submission)
+        stored = await count(room, ScriptedTwin("ana", {"up": 5, "heat": 1}))
+        assert stored.model_dump(exclude=exclude) == summarise_room(await room.history()).model_dump(exclude=exclude)
+        statuses.append((stored.status, stored.winner))
+    assert statuses == [("open", "up"), ("closed", "up"), ("open", "up"), ("cancelled", None)]
+
+
+async def test_it_has_no_words_of_a_twin_until_its_option_is_adopted() -> None:
+    room = open_room()
+    ana = ScriptedTwin("ana", {"zardoz": 5}, says="MARKER", note="MARKER", proposes={"film": make_candidates("zardoz")})
+    leading = await count(room, ana)
+    assert leading.outcome == "decided" and "zardoz" not in leading.model_dump_json()
+    await room.submit(CloseRequested())
+    adopted = await count(room, ana)
+    assert adopted.winner == "zardoz" and "MARKER" not in f"{leading}{adopted}"
+
+
+async def test_that_of_an_open_secret_poll_does_not_depend_on_the_ballots() -> None:
+    first = await count(open_room("up", "heat", secret=True), ScriptedTwin("ana", {"up": 5, "heat": 1}))
+    second = await count(open_room("up", "heat", secret=True), ScriptedTwin("ana", {"up": 1, "heat": 5}))
+    assert first == second and first.outcome is None
