@@ -62,6 +62,10 @@ class AccessNeed(Constraint, title="Access need"):
         return None
 
     @override
+    def explain_conflict(self, *, certain: bool) -> str:
+        return f"needs {ACCESS_LABELS[self.need]}"
+
+    @override
     def ask_about(self, candidate: Candidate, quote: str) -> str:
         return f"Does {quote_briefly(candidate.label)} work for you, given that you need {ACCESS_LABELS[self.need]}?"
 

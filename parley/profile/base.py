@@ -30,6 +30,7 @@ type Finding = ConstraintStatus | Literal["disputed"]
 NOT_IN_FORM: dict[str, JsonValue] = {"x-hidden": True}
 LAST_IN_FORM: dict[str, JsonValue] = {"x-last": True}
 NOT_FREE = "is not free then"
+MAY_NOT_BE_FREE = "may not be free then"
 
 _MAX_QUOTED_CHARS = 120
 
@@ -101,7 +102,7 @@ class BaseValue(Value):
     def explain_score(self, weight: float) -> str:
         """Say, after the person's name, why it raises (`weight` above 0) or lowers the score of an option.
 
-        A value that has no words for that returns "", and gives a room no reason.
+        A value that has no words for that returns "".
         """
         return ""
 
@@ -138,6 +139,10 @@ class Constraint(BaseValue):
     def check_together(self, parts: Sequence[Candidate], context: CheckContext) -> ConstraintStatus:
         """Check what the `parts` of one option add up to. Unless the result is "met", the person is asked."""
         return "met"
+
+    def explain_conflict(self, *, certain: bool) -> str:
+        """Say, after the person's name, why an option is ruled out, or may be if that is not `certain`."""
+        return explain_unnamed_conflict(certain=certain)
 
     def ask_about(self, candidate: Candidate, quote: str) -> str:
         """Ask the person whether a candidate works for them. `quote` is how they stated the constraint."""
@@ -177,6 +182,11 @@ def make_key(kind: str, *parts: str | None) -> str:
 def label_choices[T: str | float | None](labels: Mapping[T, str]) -> dict[str, JsonValue]:
     """Return the `json_schema_extra` that makes the form offer these values, in this order."""
     return {"x-choices": [[value, label] for value, label in labels.items()]}
+
+
+def explain_unnamed_conflict(*, certain: bool) -> str:
+    """Say that an option is ruled out, or may be if that is not `certain`, without naming the constraint."""
+    return f"has a constraint that {'rules' if certain else 'may rule'} it out"
 
 
 def ask_about_quote(candidate: Candidate, quote: str) -> str:

@@ -8,6 +8,8 @@ from pydantic import Field
 from parley.attributes import Phrase
 from parley.options import Candidate
 from parley.profile.base import (
+    MAY_NOT_BE_FREE,
+    NOT_FREE,
     BaseValue,
     Constraint,
     ConstraintTopic,
@@ -18,6 +20,7 @@ from parley.profile.base import (
 )
 from parley.profile.description import capitalise
 from parley.profile.extracted import ExtractedClaim
+from parley.profile.money import MAY_BE_TOO_EXPENSIVE, TOO_EXPENSIVE
 
 
 class Conditional(Constraint, title="Condition"):
@@ -42,6 +45,10 @@ class Conditional(Constraint, title="Condition"):
     @override
     def describe(self, timezone: str = "UTC") -> str:
         return f"{capitalise(self.subject)} only if {self.condition}"
+
+    @override
+    def explain_conflict(self, *, certain: bool) -> str:
+        return "can do it only under a condition"
 
     @override
     def ask_about(self, candidate: Candidate, quote: str) -> str:
@@ -86,6 +93,16 @@ class TextConstraint(Constraint, title="Another hard limit"):
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
         return Edge("dealbreaker", ", ".join(self.excludes) or self.describe(), -1)
+
+    @override
+    def explain_conflict(self, *, certain: bool) -> str:
+        if self.topic == "time":
+            return NOT_FREE if certain else MAY_NOT_BE_FREE
+        if self.topic == "money":
+            return TOO_EXPENSIVE if certain else MAY_BE_TOO_EXPENSIVE
+        if self.excludes:
+            return f"rules out {', '.join(self.excludes)}"
+        return super().explain_conflict(certain=certain)
 
     @override
     def ask_about(self, candidate: Candidate, quote: str) -> str:

@@ -55,6 +55,10 @@ class Allergy(Limit):
         return self._build_edge(self.allergen, -1)
 
     @override
+    def explain_conflict(self, *, certain: bool) -> str:
+        return f"is allergic to {self.allergen}"
+
+    @override
     def ask_about(self, candidate: Candidate, quote: str) -> str:
         return f"Is {quote_briefly(candidate.label)} safe for you, given your allergy to {self.allergen}?"
 
@@ -116,6 +120,14 @@ class Diet(Limit):
         if self.name and candidate.attributes.diets.get(self.name) is False:
             return "violated"
         return None
+
+    @override
+    def explain_conflict(self, *, certain: bool) -> str:
+        if self.name is None:
+            return f"does not eat {', '.join(self.excludes)}"
+        if self.name == "alcohol_free" and not self.excludes:
+            return "does not drink alcohol"
+        return f"follows a {self._name_diet()}"
 
     @override
     def ask_about(self, candidate: Candidate, quote: str) -> str:

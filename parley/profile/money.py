@@ -13,6 +13,9 @@ from parley.pricing import convert_price
 from parley.profile.base import CheckContext, Edge, Finding, Limit, make_key, quote_briefly
 from parley.profile.extracted import ExtractedClaim, parse_amount
 
+TOO_EXPENSIVE = "finds it too expensive"
+MAY_BE_TOO_EXPENSIVE = "may find it too expensive"
+
 
 class PriceLimit(Limit, title="Price limit"):
     """The most that the person will pay. Without a `category` it applies to everything that has a price."""
@@ -54,6 +57,10 @@ class PriceLimit(Limit, title="Price limit"):
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
         return self._build_edge(f"more than {self.describe_amount()}", -1)
+
+    @override
+    def explain_conflict(self, *, certain: bool) -> str:
+        return TOO_EXPENSIVE if certain else MAY_BE_TOO_EXPENSIVE
 
     @override
     def ask_about(self, candidate: Candidate, quote: str) -> str:

@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 from pydantic import Field, TypeAdapter, model_validator
 
 from parley.identity import derive_id
-from parley.profile.base import NOT_IN_FORM, Constraint, Edge, label_choices, make_key
+from parley.profile.base import MAY_NOT_BE_FREE, NOT_FREE, NOT_IN_FORM, Constraint, Edge, label_choices, make_key
 from parley.profile.description import describe_interval, describe_recurrence, join_phrases
 from parley.profile.extracted import ExtractedClaim, parse_day
 from parley.records import Value
@@ -104,6 +104,10 @@ class Availability(Constraint):
     @override
     def explain_score(self, weight: float) -> str:
         return "likes that time" if weight > 0 else "would prefer another time"
+
+    @override
+    def explain_conflict(self, *, certain: bool) -> str:
+        return NOT_FREE if certain else MAY_NOT_BE_FREE
 
 
 class Repeat(Value):
