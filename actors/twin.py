@@ -30,6 +30,7 @@ from actors.profile.memories import (
     make_style_memory_id,
 )
 from actors.profile.recording import Recorder
+from actors.profile.withdrawals import build_withdrawal_drafts, find_restricted
 from actors.rating.ballot import cast_ballot, propose_days, remove_mediated
 from actors.rating.conflicts import ConflictChecker
 from actors.rating.evaluation import Evaluator
@@ -55,13 +56,14 @@ from parley.errors import (
 from parley.events.chat import MessageSent
 from parley.events.twin import ConsentChanged, Disclosed, Explained, Recommended
 from parley.extraction import ProfileUpdate
-from parley.identity import derive_id, make_chat_key, new_transaction, person_group, twin_address
+from parley.identity import derive_id, make_chat_key, new_transaction, person_group, project_address, twin_address
 from parley.journal import Draft, Episode, select_events
 from parley.llm.cause import Cause, Priority, bind_cause
 from parley.llm.deadline import wait_for_llm
 from parley.log import bind_scope
 from parley.messages import Message, Source
 from parley.options import Candidate, Option
+from parley.posts import make_withdrawal_key
 from parley.profile.account import describe_account
 from parley.profile.entries import Change, Profile, ProfileEntry
 from parley.profile.withheld import remove_withheld
@@ -111,6 +113,7 @@ class Twin:
         self._unprojected: list[Episode] = []  # read, but not yet projected
         self._skipped_to, self._backlog_lock = 0, asyncio.Lock()  # see `_load_backlog`
         self._profile_texts: dict[str, str] = {}  # of the stored memories of style and values, by their IDs
+        self._withdrawn_up_to, self._withdrawal_lock = 0, asyncio.Lock()  # see `_withdraw_restricted`
         self._values_lock = asyncio.Lock()
         self._position = self._snapshot_position = 0  # the last journal version in the projections, and in the snapshot
         self._fence: Fence | None = None
@@ -198,6 +201,7 @@ class Twin:
         if self._dependencies.model is None:
             await self._try_reading(self._fold.unextracted)
         await self._retract_unposted()
+        await self._withdraw_restricted()
 
     async def _read_ahead_of_queue(self) -> None:
         """Catch up for work that needs the LLM anyway, and would have to be repeated once the queue has drained."""
@@ -243,6 +247,20 @@ class Twin:
     async def _retract_unposted(self) -> None:
         if self._fold.state.unposted:
             await self._apply_written(await self._recorder.retract_unposted(self.fence))
+
+    async def _withdraw_restricted(self) -> None:
+        """Take back from each room what the person has forgotten or restricted since the twin used it there."""
+        journal, told = self._dependencies.journal, self._fold.state.told
+        async with self._withdrawal_lock:
+            version = told.changed_version
+            for project in list(told.rooms) if version > self._withdrawn_up_to else ():
+                posts = await self._retrieval.shared.list_own_posts(project, "")
+                for lost in list(find_restricted(self._fold, project, posts)):
+                    own, in_room = build_withdrawal_drafts(self._fold, lost, self._dependencies.clock.now())
+                    drafts = [own, in_room] if await journal.head(in_room.stream) else [own]  # It may be deleted.
+                    await journal.append(drafts, new_transaction(), fence=self.fence)
+                    await self._catch_up()
+            self._withdrawn_up_to = version
 
     async def _apply_written(self, written: Sequence[Episode]) -> None:
         """Fold the events that this twin has just appended, if possible without reading them back."""
@@ -409,6 +427,7 @@ class Twin:
         await self._apply_written(
             await self._dependencies.journal.append([draft, *changes], question.transaction_id, fence=self.fence)
         )
+        await self._withdraw_restricted()
 
     async def _record_message(self, message: Episode[MessageSent], *, states_nothing: bool = False) -> ProfileUpdate:
         """A guest never waits for the owner's extractions."""
@@ -494,7 +513,7 @@ class Twin:
             await self._refresh()
             plan = plan_form(self._fold, form)
             await self._dependencies.journal.append(plan.drafts, form.transaction, fence=self.fence)
-            await self._catch_up()
+            await self._refresh()
             return [find_entry(self._fold.profile, entry_id) for entry_id in plan.entry_ids]
 
     # --- the account of values
@@ -543,6 +562,7 @@ class Twin:
         event, now = ConsentChanged(change=change), self._dependencies.clock.now()
         draft = Draft(stream=self._stream, key=f"consent:{transaction}", occurred_at=now, event=event)
         await self._apply_written(await self._dependencies.journal.append([draft], transaction, fence=self.fence))
+        await self._withdraw_restricted()
 
     async def release_entries(self, ids: Collection[str]) -> None:
         """Let the group hear those of these entries that are plain views. Safe to retry."""
@@ -630,9 +650,7 @@ class Twin:
         importing = await self.has_waiting_text()
         async with self._enter_room(proposal) as policy:
             ballot, explanations, checked = await cast_ballot(self._evaluator, policy, proposal, lines)
-            is_new = explanations != await self.load_explanations(proposal.room)
-            if is_new and self._fold.state.forgotten_version <= policy.profile.position:  # or they may quote it
-                await self._save_explanations(proposal, explanations)
+            await self._save_explanations(proposal, policy, explanations)
             await self._log_disclosure(self._build_record(proposal).replace(checked=checked))
             cited = {each.evidence_id for each in ballot.objections}
             quotes = await self._build_speaker(policy, proposal).quote_for_plan(cited)
@@ -643,37 +661,50 @@ class Twin:
         async with self._enter_room(proposal) as policy:
             return (await cast_ballot(self._evaluator, policy, proposal)).ballot
 
-    async def load_explanations(self, room: str) -> dict[str, dict[str, str]]:
-        """Return why the twin rated a room's candidates as it did, by issue and candidate, for the person alone."""
+    async def load_explanations(self, room: str, hidden: Collection[str] = ()) -> dict[str, dict[str, str]]:
+        """Return why the twin rated a room's candidates as it did, by issue and candidate, for the person alone.
+
+        They may repeat what it read. So there are none if that includes a withdrawn post, or a `hidden` message's ID.
+        """
+        explained = await self._load_explained(room)
+        if explained is None or not set(hidden).isdisjoint(explained.messages):
+            return {}
+        for post in explained.posts:
+            if await self._dependencies.journal.find(project_address(explained.project), make_withdrawal_key(post)):
+                return {}
+        return explained.explanations
+
+    async def _load_explained(self, room: str) -> Explained | None:
         await self._catch_up()
         event_id = self._fold.state.explained.get(room)
         stored = await self._dependencies.journal.find_by_id(event_id) if event_id else None
-        return stored.event.explanations if stored and isinstance(stored.event, Explained) else {}
+        return stored.event if stored and isinstance(stored.event, Explained) else None
 
-    async def _save_explanations(self, proposal: Proposal, explanations: dict[str, dict[str, str]]) -> None:
-        draft = Draft(
-            stream=self._stream,
-            key=f"explained:{proposal.room}:{self._fold.position}",
-            occurred_at=self._dependencies.clock.now(),
-            event=Explained(project=proposal.project, room=proposal.room, explanations=explanations),
-        )
-        await self._dependencies.journal.append_batched(draft, self.fence)
+    async def _save_explanations(
+        self, proposal: Proposal, policy: DisclosurePolicy, explanations: dict[str, dict[str, str]]
+    ) -> None:
+        event = Explained(project=proposal.project, room=proposal.room, explanations=explanations)
+        if explanations and self._dependencies.model:
+            event = event.replace(messages=[x.id for x in proposal.messages], posts=[x.id for x in policy.conversation])
+        stored = await self._load_explained(proposal.room)
+        is_new = event != stored if stored else bool(explanations)
+        if is_new and self._fold.state.forgotten_version <= policy.profile.position:  # or they may quote it
+            key, now = f"explained:{proposal.room}:{self._fold.position}", self._dependencies.clock.now()
+            draft = Draft(stream=self._stream, key=key, occurred_at=now, event=event)
+            await self._dependencies.journal.append_batched(draft, self.fence)
 
     def _build_speaker(self, policy: DisclosurePolicy, proposal: Proposal) -> Speaker:
         async def log_sources(ids: Collection[str]) -> None:
             """A later restriction finds the room through this record. One that came just before stops the twin."""
             if not ids:
                 return
-            await self._log_disclosure(self._build_record(proposal).replace(named=sorted(set(ids))))
+            noted = [each.id for each in policy.list_entries("mediator") if each.id in ids]
+            record = self._build_record(proposal).replace(named=sorted(set(ids)), noted=noted)
+            await self._log_disclosure(record.replace(is_unsent=policy.mode != "speak_for_me"))
             await self._catch_up()
-            if self._fold.position > policy.profile.position:
-                before, now = (
-                    policy.build_overview(),
-                    (await self._load_policy(proposal.project, proposal)).build_overview(),
-                )
-                lost = (set(before.group) - set(now.group)) | (set(before.mediator) - {*now.group, *now.mediator})
-                if before.mode != now.mode or any(each.id in ids for each in lost):
-                    raise VoteError("what it may say has just changed", retryable=True)
+            await self._withdraw_restricted()
+            if not self._fold.state.told.rooms[proposal.project][proposal.room].keys() >= set(ids):
+                raise VoteError("what it may say has just changed", retryable=True)
 
         model = self._dependencies.model
         return Speaker(policy, proposal, model, self._similarity if model else None, log_sources)
@@ -683,9 +714,11 @@ class Twin:
         return DisclosureRecord(project=proposal.project, room=proposal.room, audience=tuple(sorted(audience)))
 
     async def _log_disclosure(self, record: DisclosureRecord) -> None:
+        """An equal record is written once, and again only after a withdrawal."""
+        since = self._fold.state.told.withdrawn_version if record.named else 0
         draft = Draft(
             stream=self._stream,
-            key=f"disclosure:{derive_id('disclosure', record.model_dump_json()).hex}",
+            key=f"disclosure:{derive_id('disclosure', record.model_dump_json(), since).hex}",
             occurred_at=self._dependencies.clock.now(),
             event=Disclosed(record=record),
         )

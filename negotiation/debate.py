@@ -148,6 +148,11 @@ class Debate:
                 standing[message.id] = message
         return list(standing.values())
 
+    def list_hidden_ids(self) -> list[str]:
+        """Return the IDs of the posted messages that are hidden, unless a twin has said the same again."""
+        standing = {each.content.id for each in self.messages if each.hidden_at is None}
+        return [each.content.id for each in self.messages if each.content.id not in standing]
+
     def find_unsent(self, person: str) -> Message | None:
         """Return the position that only the mediator reads until the person sends it."""
         written = _find_latest(self.unsent, person)

@@ -20,6 +20,8 @@ class DisclosureRecord(Value):
     Attributes:
         audience: The other participants, and the person who opened the room.
         named: The IDs of the entries and posts that were read to write words for others.
+        noted: Those of them that only went into the confidential note.
+        is_unsent: The others went into a position that was not posted.
         checked: The IDs of the constraints that stood against an option, or might have.
         question: What an inquiry asked. It is erased with the asker, who is the `audience`.
     """
@@ -28,5 +30,7 @@ class DisclosureRecord(Value):
     room: str
     audience: tuple[str, ...]
     named: tuple[str, ...] = ()
+    noted: tuple[str, ...] = ()
+    is_unsent: bool = False
     checked: tuple[str, ...] = ()
     question: str = ""

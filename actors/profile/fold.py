@@ -8,6 +8,7 @@ from pydantic import BaseModel, Field
 from actors.profile.account import AccountState
 from actors.profile.bookings import find_event_uid
 from actors.profile.occasions import Occasions
+from actors.profile.told import ToldState
 from actors.profile.validity import resolve_entries
 from actors.profile.voice import derive_tuning, extract_own_writing
 from parley.events.base import ProjectScoped
@@ -127,6 +128,7 @@ class FoldState(BaseModel):
     explained: dict[str, str] = Field(default_factory=dict)  # the latest `Explained` event since then, by room
     modes: dict[str, SpeakingMode] = Field(default_factory=dict)  # by project
     account: AccountState = Field(default_factory=AccountState)
+    told: ToldState = Field(default_factory=ToldState)
     occasions: Occasions = Field(default_factory=Occasions)
 
 
@@ -154,6 +156,7 @@ class ProfileFold:
                 self._count_style(episode)
                 self._apply(episode)
                 self.state.account.apply(str(episode.id), episode.event)
+                self.state.told.apply(episode, self.state.statements)
                 self.state.occasions.apply(episode, self.state.statements)
                 self._advance_time(episode.recorded_at)
                 self.state.position, self._profile = episode.version, None

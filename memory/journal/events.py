@@ -28,7 +28,15 @@ from parley.events.room import (
     Submitted,
     SupersessionConfirmed,
 )
-from parley.events.twin import Disclosed, DraftDiscarded, Explained, PositionDrafted, Recommended, TwinEvent
+from parley.events.twin import (
+    Disclosed,
+    DisclosureWithdrawn,
+    DraftDiscarded,
+    Explained,
+    PositionDrafted,
+    Recommended,
+    TwinEvent,
+)
 from parley.identity import new_transaction
 from parley.journal import Draft, Episode, select
 from parley.ports import Clock
@@ -40,6 +48,7 @@ _UNPROJECTED = (
     PositionDrafted,
     DraftDiscarded,
     Disclosed,
+    DisclosureWithdrawn,
     PassagesReplaced,
     SentencesWithheld,
     *get_args(ConversationEvent),

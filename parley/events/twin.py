@@ -206,12 +206,16 @@ class Explained(Event):
 
     Attributes:
         explanations: By issue name, then by candidate ID.
+        messages: The IDs of the room's messages that it had read.
+        posts: The same for the project's conversation.
     """
 
     kind: Literal["explained"] = "explained"
     project: str
     room: str
     explanations: dict[str, dict[str, str]]
+    messages: tuple[str, ...] = ()
+    posts: tuple[str, ...] = ()
 
 
 class ConsentChanged(Event):
@@ -226,6 +230,15 @@ class Disclosed(Event):
 
     kind: Literal["disclosed"] = "disclosed"
     record: DisclosureRecord
+
+
+class DisclosureWithdrawn(Event):
+    """The twin took the entries and posts with these `ids` back from a room, whose `Withdrawal` has the same commit."""
+
+    kind: Literal["disclosure_withdrawn"] = "disclosure_withdrawn"
+    project: str
+    room: str
+    ids: tuple[str, ...]
 
 
 class TimeBooked(Event):
@@ -260,6 +273,7 @@ TwinEvent = (
     | Recommended
     | ConsentChanged
     | Disclosed
+    | DisclosureWithdrawn
     | Explained
     | TimeBooked
     | VerdictRemembered

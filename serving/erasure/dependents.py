@@ -8,6 +8,8 @@ from parley.events.base import Event
 from parley.events.chat import MessageAnswered, MessageSent, SessionSummarised
 from parley.events.twin import (
     Corrected,
+    Disclosed,
+    DisclosureWithdrawn,
     Forgotten,
     PreferenceStated,
     Retracted,
@@ -104,6 +106,8 @@ def _strip_erased(event: Event, rewrite: JournalRewrite) -> Event | None:
             ids = [id for id in event.ids if id not in erased]
             statements = {id: each for id, each in event.statements.items() if id in ids}
             return event.replace(ids=ids, statements=statements) if ids else None
+        case Disclosed() | DisclosureWithdrawn():  # They have only IDs, and the other entries must still find the room.
+            return event
         case SessionSummarised() | ValuesWritten():  # A background job writes it again.
             return None
         case _:

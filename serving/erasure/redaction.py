@@ -180,7 +180,8 @@ def _list_proposed(contribution: Contribution) -> list[Value]:
         case Message() as message:
             return [message]
         case Text(option=option) if option:
-            return [option]
+            new = [x.replace(candidates=[each for each in x.candidates if each.is_mediated]) for x in option.choices]
+            return [option.replace(choices=new)]
         case _:
             return []
 

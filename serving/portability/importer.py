@@ -32,6 +32,7 @@ from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
     Disclosed,
+    DisclosureWithdrawn,
     Explained,
     Forgotten,
     Recommended,
@@ -58,6 +59,7 @@ _LOCAL_KINDS = {
     for each in (
         ConsentChanged,
         Disclosed,
+        DisclosureWithdrawn,
         Explained,
         TimeBooked,
     )

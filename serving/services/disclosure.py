@@ -75,9 +75,8 @@ async def list_own_ratings(view: RoomView, uid: str, replica: Replica) -> list[O
     evidence = await load_evidence(replica.adapters.journal, twin_address(uid), sorted(ids))
     descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
     evidence = await replica.twin(uid).call(Twin.remove_forgotten, evidence)
-    explanations = await replica.twin(uid).call(Twin.load_explanations, history.get_config().proposal.room)
-    if any(each.is_withdrawn for each in history.debate.contributions):  # An explanation may repeat them.
-        explanations = {}
+    hidden = history.debate.list_hidden_ids()
+    explanations = await replica.twin(uid).call(Twin.load_explanations, history.get_config().proposal.room, hidden)
     reasons = [OwnReason(description=descriptions.get(each.id, ""), evidence=each) for each in evidence]
     return [
         _present_rating(

@@ -23,7 +23,7 @@ from serving.services.operation import operation
 from serving.services.participants import fill_ballot
 from serving.services.room_submissions import submit
 from serving.services.rooms import load_history
-from serving.services.seats import load_public_history, take_seat, vacate_seat
+from serving.services.seats import take_seat, vacate_seat
 
 _WITHOUT_LINK = JoinIn(token=None, vote=None)
 
@@ -145,7 +145,7 @@ async def load_invited_room(link: InvitationLink, person: str | None, replica: R
     """Return a link's room, if it has one. Raises RequestError (409) if the person, or a newcomer, gets no seat."""
     if link.room is None:
         return None
-    history = await load_public_history(link.room, replica)
+    history = await load_history(link.room, replica)
     config = history.get_config()
     if person not in config.proposal.participants:
         if history.is_cancelled or person in (*config.removed, *config.discarded):

@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import AsyncGenerator, Sequence
 from datetime import datetime
 
+from actors.twin import Twin
 from ingestion.events.attribution import find_provenance
 from memory.journal.messages import MessageStore, StoredMessage
 from memory.journal.registry import Person
@@ -85,6 +86,7 @@ async def withdraw_message(replica: Replica, access: Access, id: Uid, message: s
     stored = await _load_own_message(id, message, replica, access)
     drafts = build_withdrawal_drafts(stored, replica.adapters.clock.now())
     await replica.adapters.journal.append(drafts, new_transaction())
+    await _take_from_rooms(stored, replica)
 
 
 @operation(in_project("id"), limit="messages")
@@ -95,7 +97,15 @@ async def correct_message(
     stored = await _load_own_message(id, message, replica, access)
     correction = MessageIn(text=body.text, person=stored.event.by, replies_to=stored.event.message.replies_to)
     drafts = await _write_message(id, correction, message, replica, access, before=stored.version)
-    return await _append(id, [*build_withdrawal_drafts(stored, replica.adapters.clock.now()), *drafts], replica, access)
+    posted = await _append(id, build_withdrawal_drafts(stored, replica.adapters.clock.now()) + drafts, replica, access)
+    await _take_from_rooms(stored, replica)
+    return posted
+
+
+async def _take_from_rooms(withdrawn: StoredMessage, replica: Replica) -> None:
+    """A twin that catches up tells the rooms in which it used the message. After a crash, the projector wakes it."""
+    if withdrawn.event.by:
+        await replica.twin(withdrawn.event.by).call(Twin.profile)
 
 
 @operation(in_project("id"), limit="rooms")

@@ -10,7 +10,6 @@ from negotiation.messages import build_message_drafts
 from negotiation.people.participation import can_leave
 from negotiation.people.submissions import BallotPaper
 from negotiation.state import RoomHistory
-from negotiation.visibility import Reader
 from parley.errors import ClosingConflict, RequestError
 from parley.journal import Draft
 from parley.messages import Message
@@ -58,9 +57,6 @@ async def take_seat(
 ) -> JoinOut:
     """Seat the holder of a room's link together with their vote, or keep both for the organiser's approval.
 
-    Args:
-        history: From `load_public_history`.
-
     Raises:
         RequestError: The vote does not fit the ballot (409, 422), or the room takes nobody (409). Nothing is stored.
     """
@@ -93,7 +89,7 @@ async def give_seat(person: str, config: RoomConfig, replica: Replica, access: A
 
 async def _approve(room: str, request: SeatRequest, replica: Replica) -> None:
     """The vote is about the options that its person saw. The room asks them again about any that were edited."""
-    view = await RoomView.load(await load_room_events(room, replica), Reader(), replica.twin)
+    view = RoomView(await load_room_events(room, replica))
     person, ballot = await replica.adapters.registry.get_person(request.person), None
     if request.vote:
         seen = view.rewind_to(request.seen_version).history
@@ -129,14 +125,9 @@ async def _join_and_vote(
     try:
         await append_join(join, history, replica, is_approved=is_approved, related=[*posted, *cast, *learned])
     except ClosingConflict:
-        closed = await load_public_history(history.get_config().proposal.room, replica)
+        closed = await load_history(history.get_config().proposal.room, replica)
         return await _join_and_vote(join, ballot, closed, replica, is_approved=is_approved)
     return bool(cast)
-
-
-async def load_public_history(room: str, replica: Replica) -> RoomHistory:
-    """Return a room without the proposals that were withdrawn, as a ballot needs it. Raises RequestError (404)."""
-    return (await RoomView.load(await load_room_events(room, replica), Reader(), replica.twin)).history
 
 
 async def vacate_seat(departure: Left | Removed, history: RoomHistory, replica: Replica) -> None:

@@ -24,6 +24,7 @@ from parley.events.twin import (
     ConsentChanged,
     Corrected,
     Disclosed,
+    DisclosureWithdrawn,
     DraftDiscarded,
     EntriesReviewed,
     Explained,
@@ -116,6 +117,7 @@ def list_twin_events() -> list[JournalEvent]:
         PositionDrafted(project="trip", room="r1", basis="b", draft=PositionDraft(text="I like soup.")),
         DraftDiscarded(project="trip", room="r1"),
         Explained(project="trip", room="r1", explanations={"dinner": {"soup": "You like soup."}}),
+        DisclosureWithdrawn(project="trip", room="r1", ids=[ID]),
         Disclosed(record={"project": "trip", "room": "r1", "audience": ["ben"]}),
         make_time_booked(slots=[period]),
         ValuesWritten(
