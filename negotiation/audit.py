@@ -1,41 +1,33 @@
-"""Check each veto, claim, need and commitment against its person's journal.
+"""Check each veto against its person's journal.
 
 A veto must cite a hard constraint of its person that is still valid; its content is never disclosed. One that does not
-becomes an unknown constraint, so the audit cannot make a verdict firm. Whether the constraint concerns the option is
+becomes an unknown constraint, so the audit cannot make a result firm. Whether the constraint concerns the option is
 the twin's judgement, which the audit never overrules.
 """
 
 from collections.abc import Awaitable, Callable, Sequence
-from contextlib import suppress
-from datetime import UTC, datetime
+from datetime import datetime
 from typing import NamedTuple, Protocol
 from uuid import UUID
 
-from parley.debate import MoveRejected, Speech, Turn
-from parley.moves import names_candidate
-from parley.terms import Claim, Commitment
-
-from negotiation.validation import is_evidence_id
-from parley.ballots import Ballot, CountedBallot, IssueRatings, Move, Rating, SealedCandidates
+from parley.ballots import Ballot, Clash, Rating, Veto
 from parley.events.imports import AppointmentImported
 from parley.events.twin import ChoiceMade, Corrected, Forgotten, PreferenceStated, Retracted, TimeBooked
 from parley.identity import twin_address
 from parley.journal import Draft, Episode, select, select_events
+from parley.messages import Message
 from parley.night import NIGHT_EVIDENCE
-from parley.options import Option
+from parley.options import Candidate
 from parley.ports import Participant
 from parley.profile.bookings import Booking
 from parley.profile.calendars import Busy
-from parley.profile.conditions import Offer
 from parley.profile.decisions import Decision
 from parley.profile.entries import Statement
-from parley.profile.facts import Knowledge
 from parley.proposals import Proposal
+from parley.rooms.debate import Opening
 
 type EventLookup = Callable[[str], Awaitable[Draft | None]]
 """Returns the event with a journal ID, or None."""
-
-_END_OF_TIME = datetime.max.replace(tzinfo=UTC)
 
 
 class AuditSource(Protocol):
@@ -63,75 +55,54 @@ class AuditedParticipant:
         """The ID of the person represented."""
         return self._participant.person
 
-    async def propose_candidates(self, proposal: Proposal) -> SealedCandidates:
-        """Return the twin's candidates, which need no audit."""
-        return await self._participant.propose_candidates(proposal)
+    async def write_position(self, proposal: Proposal) -> Opening:
+        """Return the twin's position and note, which need no audit."""
+        return await self._participant.write_position(proposal)
 
-    async def take_position(self, proposal: Proposal) -> Ballot:
-        """Return the twin's position with unsupported vetoes struck."""
-        self._evidence.clear()  # a new round begins
-        position = await self._participant.take_position(proposal)
-        ratings = await self._audit_issues(position.ratings, proposal)
+    async def write_reply(self, proposal: Proposal) -> Message | None:
+        """Return the twin's reply, which needs no audit."""
+        return await self._participant.write_reply(proposal)
+
+    async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+        """Return the twin's days, which need no audit."""
+        return await self._participant.propose_days(proposal)
+
+    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+        """Return the twin's ballot with unsupported vetoes struck."""
+        ballot = await self._participant.cast_ballot(proposal, lines)
+        self._evidence.clear()
+        ratings = []
+        for issue in ballot.ratings:
+            audited = [await self._audit_rating(each, proposal) for each in issue.ratings]
+            ratings.append(issue.replace(ratings=audited))
+        mediated = ballot.mediated and await self._audit_rating(ballot.mediated, proposal)
+        clashes = [await self._audit_clash(each, proposal) for each in ballot.clashes]
         vetoed_since = max((each.known_since for each in self._evidence.values() if each), default=None)
-        return position.replace(ratings=ratings, vetoed_since=vetoed_since)
-
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
-        """Return the twin's ballot with unsupported vetoes struck.
-
-        Args:
-            proposal: The room's question and its issues.
-            options: The complete answers to vote on. Each has one choice for every issue.
-        """
-        ballot = await self._participant.vote(proposal, options)
-        ratings = [await self._audit_rating(each, proposal) for each in ballot.ratings]
-        members = await self._audit_issues(ballot.members, proposal)
-        return ballot.replace(ratings=tuple(ratings), members=members)
-
-    async def speak(self, turn: Turn) -> Speech:
-        """Return the twin's moves without the claims, needs and commitments that its journal does not support."""
-        speech = await self._participant.speak(turn)
-        moves = list[Move]()
-        for move in speech.moves:
-            with suppress(MoveRejected):
-                moves.append(await self._audit_move(move, turn.proposal, [*turn.moves, *moves]))
-        return speech.replace(moves=tuple(moves))
-
-    async def _audit_move(self, move: Move, proposal: Proposal, earlier: Sequence[Move]) -> Move:
-        if (term := move.term) is None:
-            return move
-        if term.excerpt and isinstance(term, Claim):  # Signed words, like a comment. They can do nothing that is typed.
-            return move.replace(claim=term.replace(fact=None, issue="", candidate="", status="supported"))
-        if term.excerpt and isinstance(term, Commitment):
-            return move.replace(commitment=term.replace(status="pending"))
-        found = await self._read(term.evidence_id)
-        if found is None or not isinstance(entry := found.entry, Statement):
-            raise MoveRejected("move_without_evidence")
-        if isinstance(term, Claim):
-            return move.replace(claim=_audit_claim(term, entry, found.known_since, proposal))
-        if isinstance(term, Commitment):
-            return move.replace(commitment=_audit_commitment(term, entry, earlier))
-        return move
-
-    async def _audit_issues(self, issues: Sequence[IssueRatings], proposal: Proposal) -> tuple[IssueRatings, ...]:
-        audited: list[IssueRatings] = []
-        for one in issues:
-            ratings = [await self._audit_rating(each, proposal) for each in one.ratings]
-            audited.append(IssueRatings(issue=one.issue, ratings=tuple(ratings)))
-        return tuple(audited)
+        return ballot.replace(ratings=ratings, mediated=mediated, clashes=clashes, vetoed_since=vetoed_since)
 
     async def _audit_rating(self, rating: Rating, proposal: Proposal) -> Rating:
-        veto = rating.veto
-        if veto is None:
-            return rating
-        if veto.evidence_id == NIGHT_EVIDENCE:  # only assumed, so the person is asked
-            return rating.add_unknown_constraints([NIGHT_EVIDENCE])
+        for name, veto in (("avoidable_veto", rating.avoidable_veto), ("veto", rating.veto)):
+            if veto and veto.evidence_id == NIGHT_EVIDENCE:  # only assumed, so the person is asked
+                rating = rating.add_unknown_constraints([NIGHT_EVIDENCE])
+            elif veto:
+                upheld = await self._audit_veto(veto, proposal)
+                rating = rating.replace(**{name: upheld})
+                if upheld is None:
+                    rating = rating.replace(struck=veto).add_unknown_constraints([veto.evidence_id])
+        return rating
+
+    async def _audit_clash(self, clash: Clash, proposal: Proposal) -> Clash:
+        if clash.veto is None:
+            return clash
+        cited = sorted({*clash.constraints, clash.veto.evidence_id})
+        return clash.replace(veto=await self._audit_veto(clash.veto, proposal), constraints=cited)
+
+    async def _audit_veto(self, veto: Veto, proposal: Proposal) -> Veto | None:
         evidence = await self._load_evidence(veto.evidence_id)
         if evidence is None:
-            cited = filter(is_evidence_id, [veto.evidence_id])
-            return rating.replace(veto=None, struck=veto).add_unknown_constraints(cited)
+            return None
         booked = isinstance(evidence.entry, Booking)
-        late = not booked and evidence.known_since > proposal.asked_at
-        return rating.replace(veto=veto.replace(late=late, booked=booked))
+        return veto.replace(late=not booked and evidence.known_since > proposal.asked_at, booked=booked)
 
     async def _load_evidence(self, id: str) -> _Evidence | None:
         """Return the evidence with this ID if it can rule something out."""
@@ -145,28 +116,6 @@ class AuditedParticipant:
                 id, [each for each in trail if each.stream == twin_address(self.person)]
             )
         return self._evidence[id]
-
-
-def _audit_claim(claim: Claim, entry: Statement, known_since: datetime, proposal: Proposal) -> Claim:
-    """A claim must repeat its entry. About a candidate, that must name it and predate the room to count at once."""
-    fact, candidate = entry.value, proposal.find_target(claim)
-    if not isinstance(fact, Knowledge) or claim.fact not in (fact, claim.replace(fact=fact).redact(candidate).fact):
-        raise MoveRejected("move_without_evidence")
-    start, end = (candidate.start, candidate.end) if candidate else (None, None)
-    if not entry.holds_during(start or proposal.asked_at, end or _END_OF_TIME):
-        raise MoveRejected("move_without_evidence")
-    is_supported = candidate is None or (known_since <= proposal.asked_at and names_candidate(fact.subject, candidate))
-    return claim.replace(status="supported" if is_supported else "unconfirmed")
-
-
-def _audit_commitment(commitment: Commitment, entry: Statement, earlier: Sequence[Move]) -> Commitment:
-    offer = entry.value if isinstance(entry.value, Offer) else None
-    if offer is None and not commitment.need:
-        raise MoveRejected("move_without_evidence")
-    made = sum(move.commitment.key == commitment.key for move in earlier if move.commitment and move.commitment.need)
-    if offer and offer.capacity and made >= offer.capacity:
-        raise MoveRejected("move_without_mandate")
-    return commitment if offer and offer.delegated else commitment.replace(status="pending")
 
 
 def _read_evidence(id: str, trail: Sequence[Episode]) -> _Evidence | None:

@@ -12,11 +12,10 @@ from typing import Any, NoReturn
 from negotiation.deadline import is_closing
 from negotiation.journal import RoomJournal
 from negotiation.parsing.offline.completion import complete_proposal
-from negotiation.validation import uphold_vetoes
 from negotiation.round_context import RoundContext
 from negotiation.tally import Count, count_room
 from negotiation.turns import list_heard, run_together
-from negotiation.validation import admit_ballot
+from negotiation.validation import admit_ballot, uphold_vetoes
 from parley.ballots import Absence, Ballot
 from parley.batching import BATCH_SIZE
 from parley.context_checks import fill_shortlists
@@ -159,7 +158,8 @@ class Panel:
             await self._cast_ballots(self._people, self._ask(draft), afresh=afresh)
         key = self._history.version, draft
         if key not in self._counts:
-            tally = partial(count_room, self._history, self._journal.clock.now(), self._participants, draft)
+            known = [each.pool for each in self._counts.values()]
+            tally = partial(count_room, self._history, self._journal.clock.now(), self._participants, draft, known)
             self._counts[key] = await asyncio.to_thread(tally) if self._config.proposal.tasks else tally()
         return self._counts[key]
 

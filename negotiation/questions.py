@@ -1,26 +1,25 @@
-"""When a verdict is provisional, and the one question that each person has to answer to make it firm.
+"""What a room asks people: one question each, and only if the answer could change the result or make it firm.
 
-A room knows a constraint only by its evidence ID, so nothing here can name a need.
+A room knows a constraint only by its evidence ID, so nothing here can name one.
 """
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from typing import Literal, get_args
+from typing import get_args
 
-from negotiation.options.opinions import Opinions
+from negotiation.options.opinions import Opinions, Target
 from negotiation.outcomes.regret import UsefulRating
-from negotiation.outcomes.winner import Ending, TallyInput
-from negotiation.people.ballot_form import ANSWER_SCORES, BallotAnswer, mark_row
+from negotiation.outcomes.winner import Ending, TallyInput, list_silent
+from negotiation.people.ballot_form import ANSWER_SCORES, CardAnswer, mark_mediated, mark_row
 from negotiation.people.consent import index_listings
-from negotiation.people.own_vote import OwnInput, build_own_votes
+from negotiation.people.own_vote import OwnVote
 from negotiation.people.submissions import NO, SKIP, SKIP_CARD, YES, Submissions, format_refusal
 from negotiation.state import RoomHistory
-from negotiation.tally.explanation import PENDING_SENTENCES
 from parley.ballots import Rating
 from parley.context import ContextCheck
 from parley.errors import RequestError
 from parley.identity import derive_id
 from parley.night import NIGHT_EVIDENCE
-from parley.options import Candidate, Option
+from parley.options import MEDIATED, Candidate, Option
 from parley.outcomes import Member, PendingCheck, PendingReason, Question, QuestionKind, QuestionPart
 from parley.profile.description import join_phrases
 from parley.proposals import Proposal
@@ -28,6 +27,7 @@ from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
 from parley.rooms.submissions import MAX_SCORE, CardSkipped, Mark, Vote
 
+_MEDIATED_LABEL = "the mediator's proposal"
 _QUESTION_HINTS: dict[PendingReason, str] = {
     "constraint": "It may conflict with one of your constraints.",
     "import": "Your twin had not read all your files and messages yet.",
@@ -50,16 +50,17 @@ class Confirmations:
         inputs: TallyInput,
         ending: Ending,
         submissions: Submissions,
+        votes: Mapping[str, OwnVote],
         members: Sequence[Member],
         not_attending: Collection[str],
     ) -> None:
         self._offered = {(each.issue, each.id) for each in members if each.status == "optional"}
         self._inputs, self._ending, self._submissions = inputs, ending, submissions
         self._opinions = inputs.opinions
-        self._ballots = {ballot.person: ballot for ballot in inputs.ballots}
-        self._mandates = build_own_votes(inputs.proposal.participants, inputs.config, submissions)
+        self._counted = {ballot.person: ballot for ballot in inputs.counted}
+        self._votes = {person: votes[person] for person in inputs.proposal.participants}
         self._listings = index_listings(inputs.proposal.issues)
-        self._absent = {each.person for each in inputs.absences if each.phase == "positions"}
+        self._absent = {each.person for each in inputs.absences}
         self._parts: dict[str, list[QuestionPart]] = {}
         for person in inputs.proposal.participants:
             if ending.winner and person not in not_attending:
@@ -67,13 +68,13 @@ class Confirmations:
 
     def list_pending(self, context: Sequence[ContextCheck]) -> Iterator[PendingCheck]:
         """Yield what makes the result provisional, given what the project's `context` says about it."""
-        for reason in PENDING_SENTENCES:
-            for person in self._mandates:
+        for reason in _QUESTION_HINTS:
+            for person in self._votes:
                 if reason in _list_reasons(self._parts.get(person, ())) or reason in self._list_missing_views(person):
                     yield PendingCheck(kind=reason, person=person)
         for person in self._parts:
-            position = self._inputs.positions.get(person)
-            if position and position.has_unread:
+            ballot = self._inputs.ballots.get(person)
+            if ballot and ballot.has_unread:
                 yield PendingCheck(kind="unread", person=person)
         if self._inputs.config.unused and self._ending.winner:
             yield PendingCheck(kind="unused")
@@ -83,14 +84,18 @@ class Confirmations:
     def list_questions(self) -> list[Question]:
         """Return at most one question per person: about the result, an added time, or a disputed veto of theirs."""
         questions = {person: self._build_question(person, parts) for person, parts in self._parts.items() if parts}
-        for question in (*self._ask_about_added_times(), *self._ask_about_disputed_vetoes()):
+        for question in (
+            *self._ask_about_added_times(),
+            *self._ask_about_vetoed_proposal(),
+            *self._ask_about_disputed_vetoes(),
+        ):
             questions.setdefault(question.person, question)
         return list(questions.values())
 
     def list_blind_questions(self) -> tuple[Question, ...]:
         """Ask each person about an added time, or else about their best liked candidate in doubt, whatever leads."""
         questions = {question.person: question for question in self._ask_about_added_times()}
-        for person in self._mandates:
+        for person in self._votes:
             doubts = []
             for target, listing in self._listings.items():
                 rating = self._opinions.find_rating(person, *target)
@@ -102,44 +107,37 @@ class Confirmations:
         return tuple(questions.values())
 
     def _find_unconfirmed(self, person: str, option: Option) -> list[QuestionPart]:
-        own = [(*part, self._find_unknown(person, *part)) for part in self._list_commitments(person, option)]
-        rating = self._ballots[person].find_rating(option.id) if person in self._ballots else None
-        option_unknowns = set(rating.unknown_constraints if rating else ()).difference(*(ids for _, _, ids in own))
-        option_unknowns.update(self._list_gaps(person))
-        mandate = self._mandates[person]
-        joint = {  # asked about all parts at once, even those that the person has accepted alone
-            id
-            for id in (rating.joint_constraints if rating else ())
-            if not all(mandate.has_cleared(option.id, issue.name, each.id, id) for issue, each, _ in own)
-        }
+        """A doubt about a combination is asked about all of its parts, even those that are accepted alone."""
+        own, gaps = self._votes[person], set(self._list_gaps(person))
+        whole = self._counted[person].find_rating(option.id) if person in self._counted else None
+        doubts = set(whole.unknown_constraints if whole else ())
+        joint = doubts.intersection(whole.joint_constraints if whole else ())
         parts: list[QuestionPart] = []
-        for issue, candidate, ids in own:
-            unsettled = (
-                id for id in ids | option_unknowns if not mandate.has_cleared(option.id, issue.name, candidate.id, id)
-            )
-            if left := sorted(joint.union(unsettled)):
+        for issue, candidate in self._list_commitments(person, option):
+            cleared = own.get_consent((issue.name, candidate.id), option.id).doubts
+            if left := joint | ((self._find_unknown(person, issue, candidate) | gaps) - cleared):
                 parts.append(self._build_part(issue, candidate, left))
-        return parts
+        if not option.wording:
+            return parts
+        doubts.update(gaps - own.get_consent((MEDIATED, option.id)).doubts, *(part.evidence for part in parts))
+        return [_build_mediated_part(option.id, doubts)] if doubts else []
 
     def _list_commitments(self, person: str, option: Option) -> Iterator[tuple[Issue, Candidate]]:
         """Yield the parts of an option that ask something of the person."""
         proposal = self._inputs.proposal
-        issues = {issue.name: issue for issue in proposal.issues if issue.concerns(person)}
-        for choice in option.choices:
-            for candidate in choice.candidates if choice.issue in issues else ():
-                if issues[choice.issue].commits(person, candidate):
-                    yield issues[choice.issue], candidate
-        for name, id in sorted(self._offered - option.parts):
-            candidate = proposal.find_candidate(name, id)
-            if name in issues and candidate and self._find_unknown(person, issues[name], candidate):
-                yield issues[name], candidate
+        for issue, candidate in proposal.list_parts(option):
+            if issue.commits(person, candidate):
+                yield issue, candidate
+        for target in sorted(self._offered - option.parts):
+            if self._find_unknown(person, *self._listings[target]):
+                yield self._listings[target]
 
     def _find_unknown(self, person: str, issue: Issue, candidate: Candidate) -> set[str]:
         rating = self._opinions.find_rating(person, issue.name, candidate.id)
         ids = set(rating.unknown_constraints if rating else ())
         if rating and rating.veto and rating.veto.skippable:  # it goes ahead without them
             return set()
-        if rating and rating.veto:  # the ballot disagrees with the position
+        if rating and rating.veto:  # they may have accepted it within this option
             ids.add(rating.veto.evidence_id)
         if isinstance(issue, AssignmentIssue) and issue.hours is None and person in self._inputs.proposal.hours:
             ids.add("constraint")  # the planner's limit on hours has no evidence ID
@@ -150,20 +148,20 @@ class Confirmations:
         proposal = self._inputs.proposal
         if person in proposal.optional and all(issue.subject_kind == "time" for issue in proposal.issues):
             return
-        if person in self._absent or person not in self._ballots:
+        if person in self._absent or person not in self._counted:
             yield "absent"
-        elif person in self._inputs.positions:
-            yield from self._inputs.positions[person].gaps
+        elif person in self._inputs.ballots:
+            yield from self._inputs.ballots[person].gaps
 
     def _list_missing_views(self, person: str) -> Sequence[PendingReason]:
         """A twin's gaps bear on any result, even one that asks nothing of its person, until they answer themselves."""
-        position = self._inputs.positions.get(person)
-        return position.gaps if position and not self._mandates[person].has_input else ()
+        ballot = self._inputs.ballots.get(person)
+        return ballot.gaps if ballot and not self._votes[person].is_given else ()
 
     def _ask_about_added_times(self) -> Iterator[Question]:
-        for person, mandate in self._mandates.items():
+        for person, own in self._votes.items():
             parts = []
-            for target in sorted(mandate.unseen_times & self._listings.keys()):
+            for target in sorted(own.unseen_times & self._listings.keys()):
                 rating = self._opinions.find_rating(person, *target)
                 parts.append(self._build_part(*self._listings[target], rating.unknown_constraints if rating else ()))
             if parts:
@@ -171,7 +169,7 @@ class Confirmations:
 
     def _build_question(self, person: str, parts: Sequence[QuestionPart], disputed_evidence: str = "") -> Question:
         """A question about another version of its parts has another ID, so an earlier answer does not settle it."""
-        *others, last = (f"“{part.label}”" for part in parts)
+        *others, last = map(_name_part, parts)
         asked = f"Are {', '.join(others)} and {last} all" if others else f"Is {last}"
         key = person, self._submissions.version, disputed_evidence, *(part.model_dump_json() for part in parts)
         answers = [YES, *map(format_refusal, parts if others else ()), NO]
@@ -192,7 +190,7 @@ class Confirmations:
         )
 
     def _explain_question(self, person: str, parts: Sequence[QuestionPart], disputed_evidence: str) -> str:
-        targets, own = [(part.issue, part.candidate) for part in parts], OwnInput(person, self._submissions)
+        targets, own = [(part.issue, part.candidate) for part in parts], self._votes[person]
         if not own.unseen_times.isdisjoint(targets):
             return "The options were changed after you answered."
         if all(part.evidence == (NIGHT_EVIDENCE,) for part in parts):
@@ -205,10 +203,10 @@ class Confirmations:
 
     def _name_items(self, person: str, parts: Sequence[QuestionPart]) -> list[str]:
         """Say which items of a plan are in doubt."""
-        plan, position = self._inputs.proposal.plan, self._inputs.positions.get(person)
-        if plan is None or position is None:
+        plan, ballot = self._inputs.proposal.plan, self._inputs.ballots.get(person)
+        if plan is None or ballot is None:
             return []
-        doubted = {each.candidate for each in position.objections if each.evidence_id in parts[0].evidence}
+        doubted = {each.candidate for each in ballot.objections if each.evidence_id in parts[0].evidence}
         labels = [f"“{each.label}”" for each in plan.items if each.id in doubted]
         return [f"Check {', '.join(labels)}."] if labels else []
 
@@ -222,20 +220,38 @@ class Confirmations:
                 for each in issue.candidates
             }
             for candidate in sorted(issue.candidates, key=lambda each: -totals[each.id]):
-                if (issue.name, candidate.id) in ineligible:
+                if candidate.is_mediated or (issue.name, candidate.id) in ineligible:
                     continue
                 vetoers = opinions.list_vetoers(issue, candidate.id)
                 ratings = {person: opinions.find_rating(person, issue.name, candidate.id) for person in vetoers}
                 if not all(each and each.is_disputed and not each.refuses for each in ratings.values()):
                     continue
                 for person, rating in ratings.items():
-                    if rating and rating.veto and person in self._mandates:
+                    if rating and rating.veto and person in self._votes:
                         part = self._build_part(issue, candidate, rating.unknown_constraints)
                         yield self._build_question(person, [part], disputed_evidence=rating.veto.evidence_id)
 
-    def _build_part(self, issue: Issue, candidate: Candidate, ids: Sequence[str]) -> QuestionPart:
+    def _ask_about_vetoed_proposal(self) -> Iterator[Question]:
+        mediated = self._inputs.proposal.mediated
+        ratings = self._inputs.collect_ratings(mediated) if mediated else {}
+        if all(each.is_disputed for each in ratings.values() if each.veto):
+            for person, rating in ratings.items():
+                if rating.veto and person in self._votes:
+                    part = _build_mediated_part(rating.option, rating.unknown_constraints)
+                    yield self._build_question(person, [part], disputed_evidence=rating.veto.evidence_id)
+
+    def _build_part(self, issue: Issue, candidate: Candidate, ids: Collection[str]) -> QuestionPart:
         label = issue.find_subject(candidate).label
         return QuestionPart(issue=issue.name, candidate=candidate.id, label=label, evidence=tuple(sorted(ids)))
+
+
+def _build_mediated_part(option: str, doubts: Collection[str]) -> QuestionPart:
+    """It has none of the mediator's words, which a withdrawal may hide."""
+    return QuestionPart(issue=MEDIATED, candidate=option, label=_MEDIATED_LABEL, evidence=tuple(sorted(doubts)))
+
+
+def _name_part(part: QuestionPart) -> str:
+    return part.label if part.issue == MEDIATED else f"“{part.label}”"
 
 
 def _is_in_doubt(rating: Rating) -> bool:
@@ -243,13 +259,15 @@ def _is_in_doubt(rating: Rating) -> bool:
 
 
 def _list_reasons(parts: Sequence[QuestionPart]) -> list[PendingReason]:
-    found = {id if id in PENDING_SENTENCES else "constraint" for part in parts for id in part.evidence}
-    return [reason for reason in PENDING_SENTENCES if reason in found]
+    found = {id if id in _QUESTION_HINTS else "constraint" for part in parts for id in part.evidence}
+    return [reason for reason in _QUESTION_HINTS if reason in found]
 
+
+# Cards, and questions about what no twin knows
 
 _MAX_RATINGS = 3
 _MAX_PLAIN_QUESTIONS = 3
-_URGENCY: tuple[QuestionKind, ...] = ("unknown", "commitment", "claim", "rating", "opinion")
+_URGENCY: tuple[QuestionKind, ...] = ("unknown", "rating", "opinion")
 
 
 def select_questions(
@@ -270,18 +288,22 @@ def select_questions(
     """
     config, answered = inputs.config, submissions.answered_questions
     excused = {each.person for each in (*required, *submissions.select(CardSkipped))}
-    cards = _deal_cards(inputs, [each for each in ratings if each.person not in excused], submissions)
+    cards = deal_cards(inputs, [each for each in ratings if each.person not in excused], submissions)
     excused.update(card.person for card in cards)
 
     found, limit = list[Question](), max(0, _MAX_PLAIN_QUESTIONS - len(required))
     if ending.winner is not None:
         found += _ask_unknowns(inputs, ending.winner)
-        found += _ask_opinions(inputs, inputs.unfilled_issues, config.proposal.participants)
+        if not ending.winner.wording:
+            found += _ask_opinions(inputs, inputs.unfilled_issues, config.proposal.participants)
     elif ending.outcome in ("no_opinion", "no_candidates") and not ratings:
-        silent = ending.without_opinion if inputs.ballots else config.proposal.participants
-        found += _ask_opinions(inputs, [*inputs.proposal.issues, *inputs.unfilled_issues], silent)
+        silent = list_silent(inputs) or config.proposal.participants
+        issues = [issue.without_mediated() for issue in (*inputs.proposal.issues, *inputs.unfilled_issues)]
+        found += _ask_opinions(inputs, issues, silent)
         if config.wait_for_people:  # everybody's answer is useful
             limit = len(silent)
+    elif inputs.proposal.mediated:
+        found += _ask_opinions(inputs, inputs.unfilled_issues, config.proposal.participants)
     others = keep_most_urgent([each for each in found if each.person not in excused and each.id not in answered])
     return [*required, *cards, *others[:limit]]
 
@@ -294,34 +316,37 @@ def keep_most_urgent(questions: Sequence[Question]) -> list[Question]:
     return list(kept.values())
 
 
-def _deal_cards(inputs: TallyInput, ratings: Sequence[UsefulRating], submissions: Submissions) -> list[Question]:
+def deal_cards(inputs: TallyInput, ratings: Sequence[UsefulRating], submissions: Submissions) -> list[Question]:
     """Ask each person for their most valuable ratings."""
-    hands: dict[str, list[UsefulRating]] = {person: [] for person in sorted(inputs.config.proposal.participants)}
+    hands: dict[str, set[Target]] = {person: set() for person in sorted(inputs.config.proposal.participants)}
     for rating in ratings:
         if rating.person in hands and len(hands[rating.person]) < _MAX_RATINGS:
-            hands[rating.person].append(rating)
+            hands[rating.person].add(rating.target)
     return [_build_card(person, hand, inputs.opinions, submissions) for person, hand in hands.items() if hand]
 
 
-def _build_card(person: str, hand: Sequence[UsefulRating], opinions: Opinions, submissions: Submissions) -> Question:
+def _build_card(person: str, hand: Collection[Target], opinions: Opinions, submissions: Submissions) -> Question:
     """The rows are in the ballot's order, which says nothing about the count.
 
     Each cites the constraints that are in doubt for it, so that a yes needs no second question.
     """
     proposal = opinions.proposal
-    wanted, parts = {(each.issue.name, each.candidate.id) for each in hand}, list[QuestionPart]()
+    parts = [_build_mediated_part(id, ()) for issue, id in hand if issue == MEDIATED]
+    may_veto, is_no_a_veto = bool(parts), False
     for issue in proposal.issues:
         for id, shown in issue.list_ballot_rows(person, proposal.participants).items():
-            if (issue.name, id) in wanted:
+            if (issue.name, id) in hand:
+                may_veto |= issue.goal == "take"
+                is_no_a_veto |= issue.subject_kind == "task" or issue.is_time(shown)
                 label = _label_row(issue, shown, proposal)
                 rating = opinions.find_rating(person, issue.name, id)
                 doubts = rating.unknown_constraints if rating else ()
                 parts.append(QuestionPart(issue=issue.name, candidate=id, label=label, evidence=doubts))
-    listed = join_phrases([f"“{part.label}”" for part in parts])
+    listed = join_phrases(list(map(_name_part, parts)))
     text = f"How would you rate {listed}?\nYour twin is not sure, and your answer could change the result."
-    if any(each.issue.goal == "take" for each in hand):
+    if may_veto:
         text += " “Cannot” rules an option out: use it only for what is impossible for you."
-    if any(each.issue.subject_kind == "task" or each.issue.is_time(each.candidate) for each in hand):
+    if is_no_a_veto:
         text += " “No” to a time or a task means the same."
     moment = f"{submissions.version}:{len(submissions.list_votes(person))}"
     id = _derive_question_id(person, moment, *(part.model_dump_json() for part in parts))
@@ -347,8 +372,7 @@ def _ask_opinions(inputs: TallyInput, issues: Sequence[Issue], people: Sequence[
     for turn in range(len(issues)):
         for place, person in enumerate(people):
             issue = issues[(turn + place) % len(issues)]
-            if issue.concerns(person):
-                yield _build_opinion_question(person, issue, inputs.config.proposal)
+            yield _build_opinion_question(person, issue, inputs.config.proposal)
 
 
 def _build_opinion_question(person: str, issue: Issue, asked: Proposal) -> Question:
@@ -364,31 +388,28 @@ def _build_opinion_question(person: str, issue: Issue, asked: Proposal) -> Quest
 
 def _ask_unknowns(inputs: TallyInput, winner: Option) -> Iterator[Question]:
     """Ask those whose twins cannot tell whether they are free: one "no" would rule the winner out."""
+    whole = inputs.collect_ratings(winner)
     for issue, candidate in inputs.proposal.list_parts(winner):
-        for person in inputs.opinions.list_attendees(issue):
+        for person in inputs.opinions.people:
             rating = inputs.opinions.find_rating(person, issue.name, candidate.id)
-            if rating is not None and rating.unknowns:
-                yield _build_unknown_question(person, issue, candidate, rating)
+            if rating is not None and rating.unknowns and not (winner.wording and whole[person].is_own):
+                yield _build_unknown_question(person, issue, candidate)
 
 
-def _build_unknown_question(person: str, issue: Issue, candidate: Candidate, rating: Rating) -> Question:
-    subject = candidate.label if issue.judges_candidates or candidate.text else issue.name
-    hint = (
-        "" if issue.subject_kind == "time" or not rating.unknowns else f" Your twin does not know {rating.unknowns[0]}."
-    )
+def _build_unknown_question(person: str, issue: Issue, candidate: Candidate) -> Question:
+    subject = candidate.label if issue.judges_candidates else issue.name
     return Question(
         id=_derive_question_id(person, issue.name, candidate.id),
         person=person,
         kind="unknown",
-        text=f"Is “{subject}” possible for you?{hint}",
+        text=f"Is “{subject}” possible for you?",
         answers=(YES, NO),
         issue=issue.name,
         candidate=candidate.id,
     )
 
 
-CardAnswer = Literal[BallotAnswer, "cannot"]
-"""A "no" can be outvoted. "cannot" is a veto."""
+# Answers to cards
 
 
 def parse_ratings(history: RoomHistory, card: Question, ratings: Mapping[str, CardAnswer | float]) -> Vote:
@@ -408,6 +429,9 @@ def parse_ratings(history: RoomHistory, card: Question, ratings: Mapping[str, Ca
     marks: list[Mark] = []
     for name, rating in ratings.items():
         part = _find_part(card, name)
+        if part.issue == MEDIATED:
+            marks += mark_mediated(part.candidate, rating)
+            continue
         if part.issue not in issues:  # its options were withdrawn or erased
             raise RequestError(f"{name!r} is no longer on the ballot.", 409, "Fetch your questions again.")
         marks += _mark_part(issues[part.issue], part, rating)

@@ -1,9 +1,18 @@
-"""Build the verdict of a round from its parts."""
+"""Count a room. The result is a pure function of the twins' ballots and people's own votes.
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+ballots and own votes -> listed options -> voting rule -> the mediator's proposal against the leader -> questions
+"""
 
-from negotiation.options.solvers import build_solver
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime
+from statistics import fmean
+
+from negotiation.deadline import is_closing
+from negotiation.options.candidates import remove_mediated
+from negotiation.options.opinions import Opinions, Target, index_targets
+from negotiation.options.pool import build_pool
+from negotiation.options.subsets import select_members
 from negotiation.outcomes.attendance import (
     confirm_acceptance,
     excuse_absences,
@@ -11,167 +20,462 @@ from negotiation.outcomes.attendance import (
     list_missed_times,
     list_not_attending,
 )
+from negotiation.outcomes.mediated import Challenge, admit_mediated
 from negotiation.outcomes.regret import UsefulRating, list_useful_ratings, rests_on_disputed_veto
-from negotiation.outcomes.remedies import find_remedy
-from negotiation.outcomes.terms import SettledTerms
-from negotiation.outcomes.winner import (
-    Ending,
-    TallyInput,
-    build_certificate,
-    classify_tally,
-    list_blockers,
-    tally_ballots,
-)
-from negotiation.people.approvals import Approvals
-from negotiation.people.submissions import Submissions
-from negotiation.questions import Confirmations, select_questions
-from negotiation.state import RoundRecord
-from negotiation.tally.explanation import explain_verdict
-from parley.ballots import ProposalVersion
+from negotiation.outcomes.turnout import count_turnout, find_unrated
+from negotiation.outcomes.winner import Ending, TallyInput, check_quorum, find_winner, list_blockers, list_silent
+from negotiation.people.counted import apply_own_vote, count_ballot
+from negotiation.people.own_vote import OwnVote
+from negotiation.questions import Confirmations, deal_cards, select_questions
+from negotiation.state import RoomHistory
+from negotiation.validation import recall_ballot
+from parley.ballots import Ballot, CountedBallot, Rating
 from parley.context import UNCHECKED_DECISIONS, ContextCheck
-from parley.context_checks import check_choices, list_joint_violations
-from parley.errors import LlmFailure
-from parley.options import Option
-from parley.outcomes import Attendance, Member
-from parley.proposals import Proposal, format_option
-from parley.results import Result, RoundResult
-from parley.rooms.submissions import Vote
+from parley.context_checks import apply_context, check_choices, list_joint_violations, list_violations
+from parley.options import MEDIATED, REFUSED_BELOW, Option
+from parley.outcomes import Attendance, Member, Outcome
+from parley.proposals import Proposal
+from parley.questions.subset import SubsetIssue
+from parley.results import Result, Tally, VetoedPart, VetoRecord
+from parley.rooms.pool import Pool
+from parley.rooms.submissions import CardSkipped
+
+_AGAINST_BELOW = 2.25
+"""The score under which a person is against something. A smaller distance from neutral may be only caution."""
+
+_LUKEWARM_BELOW = 3.25
+"""Halfway between no opinion and "I like it"."""
 
 _UNREAD_CONTEXT = "The LLM could not read the notes and standing decisions."
 
 
 @dataclass(frozen=True)
-class RoundReport:
-    """How a round went, apart from what is counted.
+class Count:
+    """One count of a room, and what the mediator may know of it.
 
     Attributes:
-        listed: The proposal with every candidate that it has had.
-        versions: How the debate changed it.
-        llm_failure: Why it lacks an answer of the LLM.
-        accepted: The best attended option that the organiser has accepted, as they saw it.
-        records: Every ballot that the room has held.
+        proposal: The question with every candidate that was counted.
+        pool: The listed options, and last the mediator's proposal if it keeps the terms of the question.
+        counted: Each person's ratings on those.
+        leader: What would win if the room did not wait for people.
+        is_disputed: Somebody is clearly against the leader or a part of it, or a set has a contested item.
+        is_deadlocked: Each listed option is ruled out, has somebody against it, or leaves most people cold.
+        ruled_out: The labels of what cannot win.
+        mediated_failure: Why the mediator's proposal does not lead, without names. Empty if it does, or there is none.
+        is_mediated_possible: It keeps the terms of the question, and nobody vetoes it.
     """
 
-    listed: Proposal
-    versions: Sequence[ProposalVersion] = ()
-    llm_failure: LlmFailure | None = None
-    accepted: Attendance | None = None
-    records: Sequence[RoundRecord] = ()
+    proposal: Proposal
+    pool: Pool
+    counted: dict[str, CountedBallot]
+    result: Result
+    leader: Option | None
+    is_disputed: bool
+    is_deadlocked: bool
+    ruled_out: list[str]
+    mediated_failure: str
+    is_mediated_possible: bool
 
 
-def build_verdict(inputs: TallyInput, submissions: Submissions, report: RoundReport) -> Result:
-    """Tally a round and add its outcome, remedy, provisional status and follow-up questions.
+def count_room(
+    history: RoomHistory,
+    now: datetime,
+    members: Collection[str],
+    draft: Option | None = None,
+    known: Sequence[Pool] = (),
+) -> Count:
+    """Count the current round. With tasks, this may block for seconds.
 
     Args:
-        inputs: The round's options and final ballots.
-        submissions: The submissions that it includes, by journal ID.
-        report: How it went.
+        now: Earlier times cannot win.
+        members: Who has access to the room. Only they are awaited.
+        draft: An unchecked proposal of the mediator, to count in place of the one that stands.
+        known: Pools that are not journalled yet, whose task plans need not be solved again.
     """
-    tally, accepted = tally_ballots(inputs), None
-    if tally.outcome == "all_vetoed" and report.accepted:
-        accepted = confirm_acceptance(inputs, report.accepted)
-    if accepted:
-        inputs = excuse_absences(inputs, accepted)
-        tally = tally_ballots(inputs)
-    ending = classify_tally(inputs, tally)
-    is_blocked = ending.outcome == tally.outcome == "all_vetoed"
-    members, missed, not_attending = (), (), ()
-    if ending.winner:
-        members = _list_members(inputs, ending.winner)
-        missed = list_missed_times(inputs, ending.winner)
-        not_attending = list_not_attending(inputs, ending.winner, accepted)
-    chosen = [ending.winner] if ending.winner else []
-    terms = SettledTerms(inputs, chosen, Approvals(submissions.values()), report.records)
-    context = _cite_context(inputs, chosen)
-    confirmations = Confirmations(inputs, ending, submissions, members, not_attending)
-    pending = (*terms.list_pending(), *confirmations.list_pending(context))
-    before_debate = _find_first_leader(report, ending.winner)
-    ratings = [] if accepted else _list_missing_ratings(inputs, ending, submissions)
-    questions = select_questions(inputs, ending, confirmations.list_questions(), ratings, submissions)
-    questions += terms.list_questions(report.listed, changed_result=before_debate is not None)
-    is_blind = ending.outcome == "decided_by_few" and len(ending.without_opinion) == len(inputs.ballots)
-    unheard = {
-        person for person, position in inputs.positions.items() if position.gaps and position.scored_by == "twin"
-    }
-    is_incomplete = _is_incomplete(inputs, ending, has_gaps=bool(report.llm_failure or unheard))
-    result = RoundResult(
-        outcome="incomplete" if is_incomplete else ending.outcome,
-        winner=ending.winner,
-        certificate=build_certificate(inputs, tally, has_winner=ending.winner is not None),
-        provisional=bool(chosen and (pending or report.llm_failure == "unavailable")),
-        is_best_guess=bool(ending.winner and (ratings or is_blind or rests_on_disputed_veto(inputs, ending.winner))),
-        pending=pending,
-        without_opinion=tuple(each for each in ending.without_opinion if each not in unheard),
-        questions=tuple(questions),
-        blind_questions=confirmations.list_blind_questions() if inputs.config.is_secret else None,
-        members=members,
-        blockers=tuple(list_blockers(inputs)) if ending.winner else (),
-        ineligible=tuple(inputs.eligibility.ineligible),
-        best_attended=list_best_attended(inputs) if is_blocked else (),
-        accepted=accepted if ending.winner else None,
-        not_attending=not_attending,
-        missed=missed,
-        remedy=find_remedy(inputs) if is_blocked and not is_incomplete else None,
-        context=context,
-        claims=terms.claims,
-        disputed=tuple(each.key for each in terms.doubted),
-        commitments=terms.commitments,
-        before_debate=before_debate,
-        llm_failure=report.llm_failure,
+    teller = _Teller(history, now, draft)
+    free = teller.hold_contest(known)
+    unrated = find_unrated(free.whole, teller.votes) if teller.waits else {}
+    contest = teller.bar_unrated(free, unrated)
+    result = teller.build_result(contest, teller.list_awaited(free.ending.winner, unrated))
+    pool, counted = contest.whole.pool, {each.person: each for each in contest.counted}
+    if teller.config.wait_for_people:
+        turnout = count_turnout(history, replace(history.current, pool=pool, counted=counted), result, members)
+        result = result.replace(turnout=turnout)
+        if not turnout.answered and teller.awaits_first_answer:
+            result = _withhold_winner(result)
+    return Count(
+        proposal=teller.proposal,
+        pool=pool,
+        counted=counted,
+        result=result,
+        leader=free.ending.winner,
+        is_disputed=_is_disputed(free),
+        is_deadlocked=_is_deadlocked(free.listed),
+        ruled_out=_list_ruled_out(free.listed),
+        mediated_failure=free.challenge.find_failure() if free.challenge else teller.breach,
+        is_mediated_possible=free.challenge is not None and free.challenge.is_possible,
     )
-    return Result(**dict(result), explanation=explain_verdict(inputs, result, ending.reason))
+
+
+def build_blank_result(history: RoomHistory, outcome: Outcome) -> Result:
+    """Build the result of a round that ends without a count, because it was cancelled or has failed."""
+    record = history.current
+    config = history.get_config(record)
+    inputs = TallyInput(config, Opinions(config.proposal, {}), Pool(options=()), (), list(record.absences.values()))
+    return Result(outcome=outcome, winner=None, certificate=_build_tally(inputs, Ending(outcome)))
+
+
+@dataclass(frozen=True)
+class _Contest:
+    """Who wins.
+
+    Attributes:
+        listed: The listed options alone.
+        whole: Those and the mediator's proposal.
+        counted: The ballots of `whole`, still with the vetoes against an option that the organiser has `accepted`.
+    """
+
+    listed: TallyInput
+    whole: TallyInput
+    counted: Sequence[CountedBallot]
+    ending: Ending
+    challenge: Challenge | None = None
+    accepted: Attendance | None = None
+
+    @property
+    def deciding(self) -> TallyInput:
+        """The inputs that the winner is from."""
+        return self.whole if self.ending.winner and self.ending.winner.wording else self.listed
+
+
+class _Teller:
+    """Gathers the ballots of the current round, and takes them through the steps of a count."""
+
+    def __init__(self, history: RoomHistory, now: datetime, draft: Option | None) -> None:
+        self._history, self._record, self._now = history, history.current, now
+        self._submissions = history.get_submissions(self._record)
+        self.config = history.get_config(self._record)
+        merged = history.merge_candidates(self._record, draft)
+        listed = remove_mediated(merged)
+        self.proposal, self._listed = apply_context(merged), apply_context(listed)
+        self._excluded = list_violations(listed) if listed.project_context.rules else []
+        self.votes = {person: OwnVote(person, self._submissions) for person in sorted(self.config.veto_holders)}
+        self._ballots = {ballot.person: ballot for ballot in self._gather_ballots()}
+        self._mediated, self.breach = None, ""
+        if draft or merged.mediated:
+            self._mediated, self.breach = admit_mediated(Opinions(self.proposal, self._ballots, now))
+
+    @property
+    def waits(self) -> bool:
+        """Whether the room waits for people's ratings. A plan is reviewed, not rated."""
+        return self.config.wait_for_people and self.proposal.plan is None
+
+    @property
+    def awaits_first_answer(self) -> bool:
+        """Whether the room goes on waiting, and has had neither a decision nor anybody's own word."""
+        has_input = any(self.votes[person].is_given for person in self.proposal.participants)
+        return self.waits and not (has_input or self._history.has_result or is_closing(self._history))
+
+    def _gather_ballots(self) -> Iterator[Ballot]:
+        """An absent twin keeps its last ballot. Somebody who was removed and has no veto leaves no trace."""
+        for person, own in self.votes.items():
+            cast = self._record.ballots.get(person) or recall_ballot(person, self._submissions, self.proposal)
+            if cast is None and not own.is_given:
+                continue
+            cast, is_removed = cast or Ballot(person=person), person in self.config.removed
+            if cast.mediated and not self.proposal.mediated:  # it has checked a draft that was dropped
+                cast = _forget_draft(cast, self.proposal)
+            ballot = apply_own_vote(cast, own, self.proposal, is_removed=is_removed)
+            if not is_removed or _may_veto(ballot, own):
+                yield ballot
+
+    def hold_contest(self, known: Sequence[Pool], unrated: Collection[Target] = ()) -> _Contest:
+        """Apply the voting rule to the listed options, and put the mediator's proposal against their leader."""
+        listed = self._count_listed(known, unrated)
+        whole, ending = self._add_mediated(listed), find_winner(listed)
+        offer = self._history.find_accepted(self._record) if ending.outcome == "all_vetoed" else None
+        if accepted := offer and confirm_acceptance(listed, offer):
+            listed = excuse_absences(listed, accepted)
+            return _Contest(
+                listed, excuse_absences(whole, accepted), whole.counted, find_winner(listed), None, accepted
+            )
+        if self._mediated is None:
+            return _Contest(listed, whole, whole.counted, ending)
+        challenge = Challenge(whole, self._mediated, ending.winner)
+        if not challenge.find_failure() and (MEDIATED, self._mediated.id) not in unrated:
+            ending = check_quorum(whole, self._mediated)
+        elif ending.outcome == "no_candidates" and not challenge.is_possible:
+            ending = Ending("all_vetoed")
+        elif ending.outcome == "no_candidates":
+            ending = Ending("none_acceptable" if whole.opinions.voters else "no_opinion")
+        return _Contest(listed, whole, whole.counted, ending, challenge)
+
+    def _count_listed(self, known: Sequence[Pool], unrated: Collection[Target]) -> TallyInput:
+        opinions = Opinions(self._listed, self._ballots, self._now, unrated)
+        last_filled = next((each.pool for each in reversed(self._history.rounds) if each.options), None)
+        earlier = list(filter(None, (self._record.pool, last_filled, *known)))
+        pool = build_pool(opinions, self.config.make_rng("pool"), earlier)
+        counted = self._count_ballots(opinions, pool.options)
+        return TallyInput(self.config, opinions, pool, counted, list(self._record.absences.values()), self._excluded)
+
+    def _add_mediated(self, listed: TallyInput) -> TallyInput:
+        if self._mediated is None:
+            return listed
+        opinions = Opinions(self.proposal, self._ballots, self._now)
+        before = {each.person: each.ratings for each in listed.counted}
+        counted = []
+        for ballot in self._count_ballots(opinions, [self._mediated]):
+            ratings = (*before.get(ballot.person, ()), *ballot.ratings)
+            counted.append(ballot.replace(ratings=ratings))
+        pool = listed.pool.replace(options=(*listed.options, self._mediated))
+        return replace(listed, opinions=opinions, pool=pool, counted=counted)
+
+    def _count_ballots(self, opinions: Opinions, options: Sequence[Option]) -> list[CountedBallot]:
+        return [count_ballot(person, self.votes[person], opinions, options) for person in self._ballots if options]
+
+    def bar_unrated(self, free: _Contest, unrated: Collection[Target]) -> _Contest:
+        """Count again without what too few have rated, if any of that would win."""
+        if free.accepted or _list_targets(free.ending.winner).isdisjoint(unrated):
+            return free
+        contest = self.hold_contest([free.listed.pool], unrated)
+        return contest if contest.ending.winner else replace(contest, ending=Ending("no_opinion"))
+
+    def list_awaited(self, leader: Option | None, unrated: Mapping[Target, Sequence[str]]) -> list[UsefulRating]:
+        """Return the missing ratings of what would win, and of what was added after a person's vote.
+
+        A secret poll must not show what would win. Whoever skips a card leaves it to the others.
+        """
+        leading = _list_targets(None if self.config.is_secret else leader)
+        skipped = {each.person for each in self._submissions.select(CardSkipped)}
+        issues, awaited = {issue.name: issue for issue in self.proposal.issues}, []
+        for (name, id), people in unrated.items():
+            for person in (each for each in people if each not in skipped):
+                is_late = name != MEDIATED and issues[name].takes_ideas and self.votes[person].has_missed((name, id))
+                if is_late or (name, id) in leading:
+                    rows = [id] if name == MEDIATED else list(issues[name].list_ballot_rows(person, ()))
+                    awaited.append(UsefulRating(person, (name, id if id in rows else rows[0])))  # "no" has no row
+        return awaited
+
+    def build_result(self, contest: _Contest, awaited: Sequence[UsefulRating]) -> Result:
+        """Add who attends, what is still in doubt, and what people are asked."""
+        inputs, whole, ending, winner = contest.deciding, contest.whole, contest.ending, contest.ending.winner
+        members = _list_members(inputs, winner) if winner else ()
+        not_attending = list_not_attending(inputs, winner, contest.accepted) if winner else ()
+        context = _cite_context(inputs, winner)
+        confirmations = Confirmations(whole, ending, self._submissions, self.votes, members, not_attending)
+        pending = tuple(confirmations.list_pending(context))
+        guesses = self._list_decisive_guesses(contest)
+        questions = select_questions(
+            whole, ending, confirmations.list_questions(), [*awaited, *guesses], self._submissions
+        )
+        blind_questions = None
+        if self.config.is_secret:
+            blind_questions = (*confirmations.list_blind_questions(), *deal_cards(whole, awaited, self._submissions))
+
+        llm_failure, silent, shortfall = (
+            self._history.find_llm_failure(),
+            list_silent(whole),
+            whole.pool.tasks.shortfall,
+        )
+        unheard = {person for person, each in self._ballots.items() if each.gaps and each.scored_by == "twin"}
+        is_blind = ending.outcome == "decided_by_few" and len(silent) == whole.present
+        is_incomplete = _is_incomplete(inputs, ending, has_gaps=bool(llm_failure or unheard))
+        return Result(
+            outcome="incomplete" if is_incomplete else ending.outcome,
+            winner=winner,
+            certificate=_build_tally(whole, ending),
+            provisional=bool(winner and (pending or llm_failure == "unavailable")),
+            is_best_guess=bool(winner and (guesses or is_blind or rests_on_disputed_veto(whole, winner))),
+            pending=pending,
+            without_opinion=tuple(each for each in silent if each not in unheard),
+            questions=tuple(questions),
+            blind_questions=blind_questions,
+            members=members,
+            blockers=tuple(list_blockers(inputs)) if winner else (),
+            ineligible=tuple(contest.listed.eligibility.ineligible),
+            best_attended=list_best_attended(inputs) if ending.outcome == "all_vetoed" else (),
+            accepted=contest.accepted if winner else None,
+            not_attending=not_attending,
+            missed=list_missed_times(inputs, winner) if winner else (),
+            remedy=shortfall.remedy if shortfall and not (winner or is_incomplete) else "",
+            awaited=tuple(sorted({each.person for each in awaited})),
+            context=context,
+            llm_failure=llm_failure,
+        )
+
+    def _list_decisive_guesses(self, contest: _Contest) -> list[UsefulRating]:
+        """Whoever has scored whole options is not asked about their parts."""
+        ending, challenge, guesses = contest.ending, contest.challenge, list[UsefulRating]()
+        if challenge:
+            guesses += (
+                UsefulRating(each, (MEDIATED, challenge.option.id)) for each in challenge.list_decisive_guesses()
+            )
+        if self.proposal.plan or contest.accepted or (ending.winner and ending.winner.wording):
+            return guesses
+        if ending.winner or ending.outcome in ("no_opinion", "none_acceptable"):
+            scorers = {person for person, own in self.votes.items() if own.scores}
+            guesses += (
+                each for each in list_useful_ratings(contest.listed, ending.winner) if each.person not in scorers
+            )
+        return guesses
+
+
+def _forget_draft(ballot: Ballot, proposal: Proposal) -> Ballot:
+    issues = []
+    for issue in ballot.ratings:
+        kept = [each for each in issue.ratings if proposal.find_candidate(issue.issue, each.option)]
+        issues.append(issue.replace(ratings=kept))
+    return ballot.replace(ratings=issues, mediated=None)
+
+
+def _may_veto(ballot: Ballot, own: OwnVote) -> bool:
+    has_veto = any(each.veto or each.avoidable_veto for each in index_targets(ballot).values())
+    return has_veto or bool(ballot.clashes) or any(each.score < REFUSED_BELOW for each in own.scores.values())
+
+
+def _list_targets(option: Option | None) -> set[Target]:
+    """Return what people rate of an option."""
+    if option is None:
+        return set()
+    return {(MEDIATED, option.id)} if option.wording else set(option.parts)
+
+
+# Parts of the result
+
+
+def _withhold_winner(result: Result) -> Result:
+    """Nothing leads until somebody has answered. The questions stay, since they bring those answers."""
+    if result.winner is None:
+        return result
+    return result.replace(
+        outcome="no_opinion",
+        winner=None,
+        certificate=result.certificate.replace(tied=()),
+        provisional=False,
+        is_best_guess=False,
+        pending=[each for each in result.pending if each.kind in ("import", "unrated")],
+        members=(),
+        not_attending=(),
+        missed=(),
+        context=[each for each in result.context if each.status == "violated"],
+    )
 
 
 def _is_incomplete(inputs: TallyInput, ending: Ending, *, has_gaps: bool) -> bool:
     """Whether the lack of a winner may be the server's doing. A veto on a listed option holds whatever is missing."""
     if ending.winner:
         return False
-    if ending.outcome == "no_candidates" and not inputs.exact:
+    if ending.outcome == "no_candidates" and not inputs.pool.exact:
         return True
     if ending.outcome in ("all_vetoed", "none_acceptable"):
         return has_gaps and any(each.takes_ideas for each in inputs.config.proposal.open_issues)
     return has_gaps
 
 
-def _list_missing_ratings(inputs: TallyInput, ending: Ending, submissions: Submissions) -> list[UsefulRating]:
-    """A plan is reviewed, not rated. Whoever has scored whole options is not asked about their parts."""
-    if inputs.proposal.plan or not (ending.winner or ending.outcome in ("no_opinion", "none_acceptable")):
-        return []
-    scorers = {vote.person for vote in submissions.select(Vote) if vote.scores}
-    return [each for each in list_useful_ratings(inputs, ending.winner) if each.person not in scorers]
-
-
-def _find_first_leader(report: RoundReport, winner: Option | None) -> str | None:
-    """Return the label of the first ballot's winner, "" if it had none, or None if the result is still the same."""
-    if not report.versions:
-        return None
-    first, last = report.versions[0].previous_leader, winner and format_option(winner, report.listed.issues)
-    return None if first == last else first or ""
-
-
-def _cite_context(inputs: TallyInput, chosen: Sequence[Option]) -> tuple[ContextCheck, ...]:
+def _cite_context(inputs: TallyInput, winner: Option | None) -> tuple[ContextCheck, ...]:
     """Return what the project's context ruled out, and what it says about the result."""
     checks = [*inputs.excluded, *list_joint_violations(inputs.proposal)]
     if inputs.proposal.plan and inputs.proposal.project_context.lacks_decisions:
         checks.append(ContextCheck.cite(UNCHECKED_DECISIONS, "unknown", "the plan"))
-    if inputs.proposal.project_context.llm_failure and chosen:
+    if inputs.proposal.project_context.llm_failure and winner:
         label = "the plan" if inputs.proposal.plan else "the result"
         checks.append(ContextCheck(source="", origin="entry", quote=_UNREAD_CONTEXT, status="unknown", label=label))
-    for choices in [option.choices for option in chosen] or [()]:
-        checks += check_choices(inputs.proposal, choices)
+    checks += check_choices(inputs.proposal, winner.choices if winner else ())
     return tuple(dict.fromkeys(checks))
 
 
 def _list_members(inputs: TallyInput, winner: Option) -> tuple[Member, ...]:
-    members: tuple[Member, ...] = ()
+    """A set that the mediator has proposed has exactly its own items."""
+    sets = (issue for issue in inputs.proposal.issues if isinstance(issue, SubsetIssue))
+    members = tuple(member for issue in sets for member in select_members(issue, inputs.opinions))
+    if not winner.wording:
+        return members
+    return tuple(each.replace(status="in" if (each.issue, each.id) in winner.parts else "out") for each in members)
+
+
+def _build_tally(inputs: TallyInput, ending: Ending) -> Tally:
+    config, struck = inputs.config, []
+    for ballot in inputs.counted:
+        for each in ballot.ratings:
+            if each.struck:
+                label = inputs.labels[each.option]
+                struck.append(VetoRecord(person=ballot.person, option=each.option, veto=each.struck, label=label))
+    return Tally(
+        rule=config.rule,
+        vetoes=tuple(_list_vetoes(inputs)),
+        absences=tuple(sorted(inputs.absences, key=lambda each: each.person)),
+        quorum=config.quorum,
+        present=inputs.present,
+        seed=config.seed,
+        tied=ending.drawn,
+        config_hash=config.hash,
+        predicted_share=fmean([each.predicted for each in inputs.counted] or [0.0]),
+        struck=tuple(struck),
+    )
+
+
+def _list_vetoes(inputs: TallyInput) -> Iterator[VetoRecord]:
+    """Yield the vetoes against options, then those against candidates that are in no option."""
+    options = {option.id: option for option in inputs.options}
+    for ballot in inputs.counted:
+        for rating in ballot.ratings:
+            if rating.veto:
+                person, id = ballot.person, rating.option
+                parts = _list_vetoed_parts(inputs, person, options[id])
+                yield VetoRecord(person=person, option=id, veto=rating.veto, label=inputs.labels[id], parts=parts)
+    offered = {part for option in inputs.options for part in option.parts}
     for issue in inputs.proposal.issues:
-        members += build_solver(issue, inputs.opinions).list_members()
-    if any(move.package == winner.id for move in inputs.moves):  # a drafted set won
-        return tuple(_set_status(each, is_in=(each.issue, each.id) in winner.parts) for each in members)
-    return members
+        for each in issue.candidates:
+            if (issue.name, each.id) not in offered:
+                parts = (VetoedPart(issue=issue.name, candidate=each.id),)
+                for person, veto in inputs.opinions.collect_vetoes(issue, each.id).items():
+                    yield VetoRecord(person=person, option=each.id, veto=veto, label=each.label, parts=parts)
 
 
-def _set_status(member: Member, *, is_in: bool) -> Member:
-    if is_in == (member.status == "in"):
-        return member
-    return member.replace(status="in" if is_in else "out")
+def _list_vetoed_parts(inputs: TallyInput, person: str, option: Option) -> tuple[VetoedPart, ...]:
+    parts = sorted(option.parts)
+    if len(parts) > 1 or option.wording:
+        parts = [part for part in parts if inputs.opinions.get_rating(person, *part).veto]
+    return tuple(VetoedPart(issue=issue, candidate=candidate) for issue, candidate in parts)
+
+
+# What the mediator is told
+
+
+def _is_against(rating: Rating) -> bool:
+    return rating.is_clear and rating.score < _AGAINST_BELOW
+
+
+def _is_disputed(contest: _Contest) -> bool:
+    """The conditions of a proposal may have answered what people hold against its parts."""
+    inputs, leader = contest.deciding, contest.ending.winner
+    if leader is None:
+        return False
+    ratings = list(inputs.collect_ratings(leader).values())
+    if leader.wording:
+        return any(map(_is_against, ratings))
+    for issue, candidate in inputs.proposal.list_parts(leader):
+        people = [candidate.id] if issue.subject_kind == "task" else inputs.opinions.people
+        ratings += (inputs.opinions.get_rating(person, issue.name, candidate.id) for person in people)
+    return any(map(_is_against, ratings)) or any(each.contested for each in _list_members(inputs, leader))
+
+
+def _is_deadlocked(inputs: TallyInput) -> bool:
+    for option in inputs.eligibility.options:
+        clear = [each for each in inputs.collect_ratings(option).values() if each.is_clear]
+        is_lukewarm = 2 * len(clear) > inputs.present and fmean(each.score for each in clear) < _LUKEWARM_BELOW
+        if option.id in inputs.viable and not (is_lukewarm or any(map(_is_against, clear))):
+            return False
+    return True
+
+
+def _list_ruled_out(inputs: TallyInput) -> list[str]:
+    """They are sorted, so that the order gives away no cause. A vetoed task would name its person."""
+    labels = {each.label for each in (*inputs.excluded, *inputs.config.proposal.list_over_budget())}
+    labels.update(each.label for each in inputs.eligibility.ineligible if each.reason == "past")
+    labels.update(each.label for each in _list_vetoes(inputs) if not each.parts)
+    for issue in inputs.proposal.shared_issues:
+        for each in issue.candidates:
+            if inputs.opinions.list_vetoers(issue, each.id):
+                labels.add(each.label if issue.judges_candidates else f"{issue.name}: {each.label}")
+    return sorted(filter(None, labels))

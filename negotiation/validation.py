@@ -1,84 +1,57 @@
-"""Build what a room stores from what twins send.
+"""Build what a room stores from a twin's ballot, and recall it when the twin is gone.
 
-Nothing is repaired in anybody's favour: an invalid ballot is an absence. The room stores no quotations, and a
-secret poll no reasons.
+Nothing is repaired in anybody's favour: an invalid ballot is an absence. No veto is lost to a timeout, a correction or
+its person's removal.
 """
 
-import re
-from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Mapping
 
-from negotiation.people.consent import Target
+from negotiation.options.opinions import Target, index_targets, make_unknown_rating
 from negotiation.people.submissions import Submissions
-from parley.ballots import Ballot, CountedBallot, IssueRatings, Rating, SealedCandidates, Veto
-from parley.disclosure import UNNAMED_REASON
+from parley.ballots import Ballot, Clash, IssueRatings, Rating, Veto
 from parley.errors import VoteError
-from parley.options import Candidate, Option
+from parley.options import MEDIATED
 from parley.proposals import Proposal
-from parley.questions import Issue
-from parley.text.words import WORD
 
-MAX_LINE_LENGTH = 120
-_QUOTED = re.compile(r"[\"“”„«»]([^\"“”„«»]*)[\"“”„«»]")
-_GENERIC_VETO = {"dealbreaker": UNNAMED_REASON, "calendar": "not free then"}
 _GENERIC_UNKNOWN = ("whether it is possible",)  # enough for the room to ask the person
 
 
-def admit_position(position: Ballot, person: str, proposal: Proposal, labels: Collection[str]) -> Ballot:
-    """Return the position to store, without ratings on unknown candidates or with malformed evidence IDs.
+def admit_ballot(ballot: Ballot, person: str, proposal: Proposal) -> Ballot:
+    """Return the ballot to store: without words, ratings on unknown candidates, or anything that only the room may set.
 
     Args:
-        position: What the twin sent.
+        ballot: What the twin sent.
         person: Whose twin was asked.
         proposal: What it was asked.
-        labels: The texts that may be quoted.
 
     Raises:
-        VoteError: The position is not `person`'s.
+        VoteError: The ballot is not `person`'s, or cites evidence by anything but an ID.
     """
-    if position.person != person:
-        raise VoteError(f"{person} answered in the name of {position.person}")
-    issues = {issue.name: issue for issue in proposal.issues if issue.concerns(person)}
-    admitted: dict[str, IssueRatings] = {}
-    for sent in position.ratings:
-        if sent.issue in issues:
-            known = _keep_known_ratings(sent.ratings, issues[sent.issue])
-            ratings = tuple(admit_rating(each, labels, is_secret=proposal.is_secret) for each in known)
-            admitted[sent.issue] = IssueRatings(issue=sent.issue, ratings=ratings)
-    return Ballot(
+    if ballot.person != person:
+        raise VoteError(f"{person} voted in the name of {ballot.person}")
+    _check_evidence([*ballot.sum_limits, *(id for clash in ballot.clashes for id in clash.constraints)])
+    ratings = {target: _admit_rating(rating) for target, rating in index_targets(ballot).items()}
+    admitted = Ballot(
         person=person,
-        ratings=tuple(admitted.values()),
-        proposals=position.proposals,
-        importance=position.importance,
-        hours=position.hours,
-        working_hours=position.working_hours,
-        coarse_hours=position.coarse_hours,
-        needs_period=position.needs_period,
-        named_limits=tuple(filter(is_evidence_id, position.named_limits)),
-        objections=position.objections,
-        quotes=() if proposal.is_secret else position.quotes,
-        changes=tuple(each for each in position.changes if all(map(is_evidence_id, each.terms + each.reasons))),
-        max_tasks=position.max_tasks,
-        importing=position.importing,
-        has_unread=position.has_unread,
-        llm_failure=position.llm_failure,
-        terms_digest=position.terms_digest,
-        has_news=position.has_news,
-        has_argument=position.has_argument,
-        booking_version=position.booking_version,
-        vetoed_since=position.vetoed_since,
-        limits_digest=position.limits_digest,
-        secret=position.secret,
+        struck_lines=ballot.struck_lines,
+        clashes=tuple(each.replace(veto=_admit_veto(each.veto)) for each in ballot.clashes if each.parts),
+        sum_limits=ballot.sum_limits,
+        importance=ballot.importance,
+        hours=ballot.hours,
+        working_hours=ballot.working_hours,
+        coarse_hours=ballot.coarse_hours,
+        needs_period=ballot.needs_period,
+        objections=ballot.objections,
+        quotes=ballot.quotes if proposal.plan and not proposal.is_secret else (),
+        max_tasks=ballot.max_tasks,
+        importing=ballot.importing,
+        has_unread=ballot.has_unread,
+        llm_failure=ballot.llm_failure,
+        booking_version=ballot.booking_version,
+        vetoed_since=ballot.vetoed_since,
+        limits_digest=ballot.limits_digest,
     )
-
-
-def _keep_known_ratings(ratings: Iterable[Rating], issue: Issue) -> Iterable[Rating]:
-    known = {candidate.id for candidate in issue.candidates}
-    valid = (each for each in ratings if each.option in known and all(map(is_evidence_id, _list_cited(each))))
-    return {rating.option: rating for rating in valid}.values()
-
-
-def _list_cited(rating: Rating) -> tuple[str, ...]:
-    return (*rating.evidence, *rating.unknown_constraints, *rating.joint_constraints)
+    return _set_ratings(admitted, ratings, proposal)
 
 
 def is_evidence_id(text: str) -> bool:
@@ -86,170 +59,73 @@ def is_evidence_id(text: str) -> bool:
     return 0 < len(text) <= 128 and text.split() == [text]
 
 
-def validate_candidates(
-    position: SealedCandidates, person: str, proposal: Proposal
-) -> dict[str, tuple[Candidate, ...]]:
-    """Return the candidates proposed for open issues that concern the person, by issue name.
-
-    Raises:
-        VoteError: The position is not `person`'s.
-    """
-    if position.person != person:
-        raise VoteError(f"{person} answered in the name of {position.person}")
-    asked = {issue.name for issue in proposal.open_issues if issue.concerns(person)}
-    admitted: dict[str, tuple[Candidate, ...]] = {}
-    for name in sorted(asked & position.candidates.keys()):
-        admitted[name] = tuple(x for x in position.candidates[name] if not (x.text and names_participant(x, proposal)))
-    return {name: added for name, added in admitted.items() if added}
+def _check_evidence(ids: Iterable[str]) -> None:
+    if not all(map(is_evidence_id, ids)):
+        raise VoteError("evidence that is not an id")
 
 
-def names_participant(candidate: Candidate, proposal: Proposal) -> bool:
-    """Return whether a candidate has the name of a participant whom the question is not about.
-
-    An LLM's "Ana will pay" would pass for her promise.
-    """
-    listed = (each.label for issue in proposal.issues for each in issue.candidates)
-    known = set(WORD.findall(" ".join([proposal.question, *listed])))
-    names = (WORD.findall(proposal.get_name(person)) for person in proposal.participants)
-    first_names = {words[0] for words in names if words} - known
-    return not first_names.isdisjoint(WORD.findall(candidate.description.replace("'", " ")))
-
-
-def validate_ballot(ballot: CountedBallot, person: str, options: Sequence[Option]) -> CountedBallot:
-    """Check a ballot, and return the fields that a twin may set, with its ratings sorted by option ID.
-
-    Raises:
-        VoteError: It has the wrong person, lacks exactly one rating per option, or has a malformed evidence ID.
-    """
-    shown = {option.id for option in options}
-    given = [rating.option for rating in ballot.ratings]
-    if ballot.person != person:
-        raise VoteError(f"{person} voted in the name of {ballot.person}")
-    if unknown := sorted(set(given) - shown):
-        raise VoteError(f"a rating on {unknown[0]}, which is not an option of this room")
-    if missing := sorted(shown - set(given)):
-        raise VoteError(f"no rating on {len(missing)} of {len(shown)} options")
-    if len(given) != len(shown):
-        raise VoteError("two ratings on one option")
-    for rating in ballot.ratings:
-        if rating.veto is not None and not is_evidence_id(rating.veto.evidence_id):
-            raise VoteError("a veto that cites no evidence")
-        if not all(map(is_evidence_id, _list_cited(rating))):
-            raise VoteError("evidence that is not an id")
-    ordered = tuple(sorted(ballot.ratings, key=lambda rating: rating.option))
-    return CountedBallot(person=person, ratings=ordered, predicted=ballot.predicted, secret=ballot.secret)
-
-
-def sanitize_line(text: str, names: Collection[str] = ()) -> str | None:
-    """Normalise whitespace. Return None for empty, long or multi-line text, or a quote not in `names`."""
-    line = " ".join(text.split())
-    if not line or "\n" in text.strip() or len(line) > MAX_LINE_LENGTH or _has_quotation(line, names):
-        return None
-    return line
-
-
-def admit_rating(rating: Rating, labels: Collection[str] = (), *, is_secret: bool = False) -> Rating:
-    """Return a rating with only the text that the room may store. A veto without an evidence ID is dropped.
-
-    Args:
-        rating: The rating as the twin sent it.
-        labels: The texts that may be quoted.
-        is_secret: A secret poll keeps only generic text. Any other room keeps short lines without quotations.
-    """
-    reasons, unknowns = (), _GENERIC_UNKNOWN[: len(rating.unknowns)]
-    if not is_secret:
-        reasons, unknowns = _keep_lines(rating.reasons, labels), _keep_lines(rating.unknowns, labels)
-    veto = rating.veto if rating.veto and is_evidence_id(rating.veto.evidence_id) else None
+def _admit_rating(rating: Rating) -> Rating:
+    _check_evidence([*rating.evidence, *rating.unknown_constraints])
     return Rating(
         option=rating.option,
         score=rating.score,
         confidence=rating.confidence,
         basis=rating.basis,
-        reasons=reasons,
-        grounds=tuple(each for each in rating.grounds if each.text in reasons),
+        has_stated_part=rating.has_stated_part,
         evidence=rating.evidence,
-        unknowns=unknowns,
-        veto=veto and _admit_veto(veto, labels, is_secret=is_secret),
+        unknowns=_GENERIC_UNKNOWN if rating.unknowns else (),
+        veto=_admit_veto(rating.veto),
         predicted=rating.predicted,
         unknown_constraints=rating.unknown_constraints,
-        joint_constraints=rating.joint_constraints,
-        has_stated_part=rating.has_stated_part,
-        has_clash=rating.has_clash,
         refuses=rating.refuses,
-        struck=rating.struck and _admit_veto(rating.struck, labels, is_secret=is_secret),
+        struck=_admit_veto(rating.struck),
+        avoidable_veto=_admit_veto(rating.avoidable_veto),
     )
 
 
-def _admit_veto(veto: Veto, labels: Collection[str], *, is_secret: bool) -> Veto:
-    line = None if is_secret else sanitize_line(veto.reason, labels)
-    reason = line or _GENERIC_VETO[veto.kind]
-    return Veto(
-        kind=veto.kind,
-        evidence_id=veto.evidence_id,
-        reason=reason,
-        late=veto.late,
-        booked=veto.booked,
-        skippable=veto.skippable,
-    )
-
-
-def _keep_lines(texts: Iterable[str], labels: Collection[str]) -> tuple[str, ...]:
-    return tuple(filter(None, (sanitize_line(text, labels) for text in texts)))
-
-
-def _has_quotation(text: str, names: Collection[str]) -> bool:
-    """Return whether the text quotes two or more words that are not one of `names`."""
-    known = {name.casefold() for name in names}
-    return any(len(quote.split()) > 1 and quote.strip().casefold() not in known for quote in _QUOTED.findall(text))
-
-
-def list_labels(proposal: Proposal, options: Sequence[Option] = ()) -> frozenset[str]:
-    """Return the labels of candidates and options: the only text that twins may quote."""
-    return frozenset(
-        [each.label for issue in proposal.issues for each in issue.candidates]
-        + [option.label for option in options]
-        + [choice.label for option in options for choice in option.choices if len(choice.candidates) > 1]
-    )
-
-
-def recall_position(person: str, submissions: Submissions, proposal: Proposal) -> Ballot | None:
-    """Return the position of a twin that has not answered this time, or None if it never has.
-
-    It is secret, because its person may no longer be able to change what they allow.
-    """
-    positions = submissions.log.positions.get(person)
-    if not positions:
+def _admit_veto(veto: Veto | None) -> Veto | None:
+    if veto is None:
         return None
-    _, last = positions[-1]
-    ratings = _recall_ratings(person, submissions)
-    last = last.replace(proposals=(), booking_version=None, importing=False, secret=True)
-    return _set_ratings(last, ratings, proposal)
+    _check_evidence([veto.evidence_id])
+    return Veto(
+        kind=veto.kind, evidence_id=veto.evidence_id, late=veto.late, booked=veto.booked, skippable=veto.skippable
+    )
 
 
-def uphold_vetoes(position: Ballot, submissions: Submissions, proposal: Proposal) -> Ballot:
-    """Return a new position with the earlier vetoes that the twin is no longer sure of. Their person is asked.
+def recall_ballot(person: str, submissions: Submissions, proposal: Proposal) -> Ballot | None:
+    """Return the ballot of a twin that has not answered this time, or None if it never has."""
+    ballots = submissions.log.ballots.get(person)
+    if not ballots:
+        return None
+    _, last = ballots[-1]
+    last = last.replace(clashes=_recall_clashes(person, submissions), booking_version=None, importing=False)
+    return _set_ratings(last, _recall_ratings(person, submissions), proposal)
+
+
+def uphold_vetoes(ballot: Ballot, submissions: Submissions, proposal: Proposal) -> Ballot:
+    """Return a new ballot with the earlier vetoes that the twin is no longer sure of. Their person is asked.
 
     This happens when the LLM fails, or when a dish is added again without its ingredients.
     """
-    ratings = position.index_ratings()
+    ratings = index_targets(ballot)
     doubtful = [target for target, each in ratings.items() if each.status == "unknown"]
     if not doubtful:
-        return position
-    earlier = _recall_ratings(position.person, submissions)
+        return ballot
+    earlier = _recall_ratings(ballot.person, submissions)
     for target in earlier.keys() & doubtful:
         veto, unknown = earlier[target].veto, ratings[target].unknown_constraints
         if veto and veto.evidence_id in unknown:
-            ratings[target] = ratings[target].replace(veto=veto, score=0, evidence=(veto.evidence_id,), reasons=())
-    return _set_ratings(position, ratings, proposal)
+            ratings[target] = ratings[target].replace(veto=veto, score=0, evidence=(veto.evidence_id,))
+    return _set_ratings(ballot, ratings, proposal)
 
 
 def _recall_ratings(person: str, submissions: Submissions) -> dict[Target, Rating]:
     """Return the twin's latest rating on each current candidate, or else a veto that the candidate inherits."""
     ratings: dict[Target, Rating] = {}
     vetoes: dict[Hashable, dict[Target, Rating]] = {}
-    for version, position in submissions.log.positions.get(person, ()):
+    for version, ballot in submissions.log.ballots.get(person, ()):
         diff = submissions.log.compare(version, submissions.version)
-        for target, rating in sorted(position.index_ratings().items(), key=lambda each: each[1].veto is not None):
+        for target, rating in sorted(index_targets(ballot).items(), key=lambda each: each[1].veto is not None):
             if target not in diff.removed:
                 ratings[target] = rating
             vetoes[diff.identify(target)] = dict.fromkeys(diff.list_heirs(target), rating) if rating.veto else {}
@@ -258,11 +134,24 @@ def _recall_ratings(person: str, submissions: Submissions) -> dict[Target, Ratin
     return ratings
 
 
-def _set_ratings(position: Ballot, ratings: Mapping[Target, Rating], proposal: Proposal) -> Ballot:
+def _recall_clashes(person: str, submissions: Submissions) -> list[Clash]:
+    """Return what the twin last found about each combination of current candidates."""
+    clashes: list[Clash] = []
+    for version, ballot in submissions.log.ballots[person]:
+        rated = ballot.index_ratings().keys() - submissions.log.compare(version, submissions.version).removed.keys()
+        clashes = [each for each in clashes if not rated.issuperset(each.parts)]
+        clashes += [each for each in ballot.clashes if rated.issuperset(each.parts)]
+    return clashes
+
+
+def _set_ratings(ballot: Ballot, ratings: Mapping[Target, Rating], proposal: Proposal) -> Ballot:
     issues = []
     for issue in proposal.issues:
         known = [each.id for each in issue.candidates if (issue.name, each.id) in ratings]
         if known:
             own = tuple(ratings[issue.name, id].replace(option=id) for id in known)
             issues.append(IssueRatings(issue=issue.name, ratings=own))
-    return position.replace(ratings=issues)
+    mediated = None
+    if proposal.mediated:
+        mediated = ratings.get((MEDIATED, proposal.mediated.id)) or make_unknown_rating(proposal.mediated.id)
+    return ballot.replace(ratings=issues, mediated=mediated)

@@ -15,7 +15,7 @@ from negotiation.context.guests import hide_citations, hide_context
 from negotiation.debate import Contribution
 from negotiation.options.tasks.planning import sum_hours
 from negotiation.people.ballot_form import find_answer, list_ballot_issues
-from negotiation.people.own_vote import OwnInput
+from negotiation.people.own_vote import OwnVote
 from negotiation.state import RoomHistory, RoundRecord
 from parley.context import ContextRule
 from parley.context_checks import fill_shortlists
@@ -329,7 +329,7 @@ class HandVotes:
         self._visibility, self._asked = visibility, visibility.history.get_config(record).proposal
         submissions = visibility.history.get_submissions(record)
         self.voters = tuple(filter(submissions.list_votes, self._asked.participants)) if visibility.shows_votes else ()
-        self._inputs = {person: OwnInput(person, submissions) for person in self.voters}
+        self._inputs = {person: OwnVote(person, submissions) for person in self.voters}
 
     def collect_scores(self, issue: Issue, candidate: Candidate) -> dict[str, float]:
         """Return the scores of one candidate, by person ID."""

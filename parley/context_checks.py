@@ -64,7 +64,8 @@ def apply_context(proposal: Proposal) -> Proposal:
     for issue in add_facts(proposal).issues:
         allowed = (each for each in issue.candidates if not _is_violated(_check_candidate(proposal, issue, each)))
         issues.append(_limit_set(proposal, issue.with_candidates(allowed)))
-    return proposal.close(issues if all(each.candidates for each in issues) else ())
+    listed = {each.name for each in proposal.issues if each.without_mediated().candidates}
+    return proposal.close(issues if all(each.candidates for each in issues if each.name in listed) else ())
 
 
 def _check_candidate(proposal: Proposal, issue: Issue, candidate: Candidate) -> list[ContextCheck]:

@@ -23,6 +23,9 @@ REFUSED_BELOW = 1.0
 
 MAX_PROPOSAL_LENGTH = 1200
 
+MEDIATED = ""
+"""In place of an issue's name: a mark, a rating or a question is about the mediator's proposal as a whole."""
+
 MAX_SHIFT = timedelta(days=4)
 """The owner of work that is dated for no longer than this has to be free then. Longer work only has to fit."""
 
@@ -37,7 +40,7 @@ class Candidate(Value):
     """One possible answer to an issue.
 
     Attributes:
-        text: The full wording, if the `label` is only a title.
+        text: The full wording of a plan's item, if the `label` is only a title.
         is_mediated: The mediator added it. It can win only as a part of its proposal.
         start: The start of its time range [start, end), if it has one.
         facts: Details beyond the label, such as "outdoors" or "from €55".

@@ -1,4 +1,4 @@
-"""The outcomes of a room, and the parts of a verdict other than the winner."""
+"""The outcomes of a room, and the parts of a result other than the winner."""
 
 from collections.abc import Mapping
 from typing import Literal
@@ -42,18 +42,15 @@ class Turnout(Value):
         return f"{share} {'has' if self.answered == 1 else 'have'} answered"
 
 
-PendingReason = Literal[
-    "constraint", "import", "absent", "unrated", "claim", "commitment", "unused", "context", "unchecked", "unread"
-]
+PendingReason = Literal["constraint", "import", "absent", "unrated", "unused", "context", "unchecked", "unread"]
 
 
 class PendingCheck(Value):
-    """Why a verdict is provisional.
+    """Why a result is provisional.
 
     `constraint`: the winner may violate a hard constraint of `person`. `import`: their text is still being read.
     `absent`: their twin did not answer. `unused`: a part of the question was not understood; it has no `person`.
     `context`: the project's context may rule out the winner; see `Result.context`.
-    `claim`: a report about the winner is not settled. `commitment`: help that it needs has not been approved.
     `unchecked`: their twin could not judge all of a plan. `unread`: they have unread sentences to check.
     `unrated`: their twin got no answer from the LLM, and has only checked typed limits.
     """
@@ -70,7 +67,7 @@ QuestionKind = Literal[
 
 
 class QuestionPart(Value):
-    """A candidate that a person is asked to confirm or to rate.
+    """A candidate that a person is asked to confirm or to rate. Without an `issue`, it is the mediator's proposal.
 
     `evidence` holds constraint IDs, or a `PendingReason`.
     """
@@ -87,7 +84,6 @@ class Question(Value):
     `rating`: a card, on which they rate up to three `parts`, or which they skip.
     `opinion`: which candidate of `issue` they want. `unknown`: whether `candidate` is all right for them, or
     all of `parts` if there are any. If their twin is unsure of a veto, `disputed_evidence` is the ID that it cites.
-    `claim`: whether a twin's report is true. `commitment`: whether they will give some help.
 
     Attributes:
         title: The question of its `room`, or the name of its file.
@@ -110,7 +106,7 @@ class Question(Value):
     @property
     def is_binding(self) -> bool:
         """Whether the answer settles what is possible, rather than what is liked."""
-        return self.kind in ("claim", "commitment") or (self.kind == "unknown" and bool(self.parts))
+        return self.kind == "unknown" and bool(self.parts)
 
 
 class Member(Value):
@@ -131,16 +127,8 @@ class Member(Value):
     vetoed_by: tuple[PersonId, ...] = ()
 
 
-class Remedy(Value):
-    """The smallest change that makes an option feasible: `label` works if `people` relax a constraint."""
-
-    label: str
-    people: tuple[PersonId, ...]
-    text: str
-
-
-IneligibleReason = Literal["past", "refused"]
-"""Its time has passed, or most people refuse it."""
+IneligibleReason = Literal["past", "refused", "unrated"]
+"""Its time has passed, most people refuse it, or the room waits for people and most who answered have not rated it."""
 
 
 class Ineligible(Value):

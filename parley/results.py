@@ -1,4 +1,4 @@
-"""The result of a round, and the certificate with which it can be verified."""
+"""The result of a round, and the tally with which it can be verified."""
 
 from parley.ballots import Absence, Veto
 from parley.context import ContextCheck
@@ -14,7 +14,6 @@ from parley.outcomes import (
     Outcome,
     PendingCheck,
     Question,
-    Remedy,
     Turnout,
 )
 from parley.plan_findings import Blocker
@@ -32,7 +31,7 @@ class VetoedPart(Value):
 
 
 class VetoRecord(Value):
-    """A veto in a certificate. `option` is an option ID, or the ID of a candidate that is in no option.
+    """A veto in a tally. `option` is an option ID, or the ID of a candidate that is in no option.
 
     `parts` are the candidates that the person vetoes by themselves. Without any, they veto only the combination.
     """
@@ -45,7 +44,7 @@ class VetoRecord(Value):
 
 
 class Tally(Value):
-    """The figures with which anybody can verify a verdict.
+    """The figures with which anybody can verify a result.
 
     Attributes:
         quorum: The number of ballots required.
@@ -76,7 +75,7 @@ class Result(Value):
         turnout: Set if the room waits for people.
         provisional: The winner may be impossible for somebody who has not confirmed it, or the LLM was unavailable.
         is_best_guess: Plausible errors in the twins' guesses would change the winner.
-        pending: Why the verdict is provisional or incomplete.
+        pending: Why the result is provisional or incomplete.
         blind_questions: In a secret poll, those to ask while it is open. They do not depend on other people's votes.
         members: The result for each item of a `subset` issue.
         blockers: The items of a plan that people's objections block.
@@ -85,6 +84,8 @@ class Result(Value):
         accepted: Set if the winner is such an option.
         not_attending: Who vetoed the winner or refused its time, and is therefore not booked.
         missed: The same for each of its times, since somebody may miss only one of several meetings.
+        remedy: What would make tasks fit. It points to nobody.
+        awaited: Who has answered, but has yet to rate an option that cannot win without them.
         llm_failure: Why the count lacks an answer of the LLM.
         context: The project context that ruled out options, or bears on the winner.
     """
@@ -106,7 +107,8 @@ class Result(Value):
     accepted: Attendance | None = None
     not_attending: tuple[PersonId, ...] = ()
     missed: tuple[MissedTime, ...] = ()
-    remedy: Remedy | None = None
+    remedy: str = ""
+    awaited: tuple[PersonId, ...] = ()
     llm_failure: LlmFailure | None = None
     context: tuple[ContextCheck, ...] = ()
 

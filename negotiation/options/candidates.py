@@ -1,33 +1,122 @@
-"""Merge proposed candidates into the open issues of a proposal."""
+"""Add what twins, people and the mediator have proposed to the issues of a question."""
 
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from itertools import chain
 
-from parley.options import Candidate
+from parley.options import Candidate, Option
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.base import ListIssue
+from parley.schedule import Interval
 
 
-def fill_open_issues(proposal: Proposal, added: Iterable[Mapping[str, tuple[Candidate, ...]]]) -> Proposal:
-    """Return the proposal with proposed candidates merged into its open issues.
+def fill_issues(
+    asked: Proposal, added: Iterable[Mapping[str, tuple[Candidate, ...]]], mediated: Option | None = None
+) -> Proposal:
+    """Return the question with every candidate that is put to the vote.
 
-    If there are too many, those with the most proposers are kept, then the highest ranked. Candidates over the budget
-    and issues without candidates are dropped.
+    If too many are added, those with the most proposers are kept, then the highest ranked. Listed candidates over the
+    budget and issues without candidates are dropped.
 
     Args:
-        proposal: The original proposal.
+        asked: The question as its organiser put it.
         added: For each proposer, in any order, their candidates by issue name, best first.
+        mediated: The mediator's proposal. It lapses if an issue has come or gone, or a listed part of it has gone.
     """
     by_proposer, issues = list(added), list[Issue]()
-    for issue in proposal.issues:
+    for issue in asked.issues:
         if isinstance(issue, ListIssue):
-            if issue.is_open(proposal.rules):
-                issue = issue.extend(_merge_candidates(issue, proposal.timezone, by_proposer))
+            if _takes_additions(issue, asked):
+                issue = issue.extend(_merge_candidates(issue, asked.timezone, by_proposer))
             issue = issue.with_candidates(filter(issue.is_affordable, issue.candidates))
         issues.append(issue)
-    return proposal.close(issues)
+    if mediated is None or _has_lapsed(mediated, issues):
+        return asked.close(issues)
+    filled = asked.close(_add_mediated(issue, mediated) for issue in issues)
+    return filled.replace(mediated=resolve_option(mediated, filled))
+
+
+def remove_mediated(proposal: Proposal) -> Proposal:
+    """Return the question without the mediator's proposal, and without the issues that only it has filled."""
+    if proposal.mediated is None:
+        return proposal
+    return proposal.close(issue.without_mediated() for issue in proposal.issues).replace(mediated=None)
+
+
+def resolve_option(option: Option, proposal: Proposal) -> Option | None:
+    """Return an option with its parts as the question has them now, or None if one is missing."""
+    choices = []
+    for choice in option.choices:
+        candidates = [proposal.find_candidate(choice.issue, each.id) for each in choice.candidates]
+        if not all(candidates):
+            return None
+        choices.append(choice.replace(candidates=candidates))
+    return option.replace(choices=choices)
+
+
+def _takes_additions(issue: ListIssue, asked: Proposal) -> bool:
+    """In a deadlock, twins may also add to a listed choice, unless it is the choice of a budget."""
+    if issue.is_open(asked.rules):
+        return True
+    sets_budget = any(each.ceiling is not None for each in issue.candidates)
+    return issue.takes_ideas and issue.is_swappable and not (asked.rules.options_closed or sets_budget)
+
+
+def _has_lapsed(mediated: Option, issues: Iterable[Issue]) -> bool:
+    by_name = {issue.name: issue for issue in issues}
+    if by_name.keys() != {choice.issue for choice in mediated.choices}:
+        return True
+    return not all(_is_offered(part, by_name[each.issue]) for each in mediated.choices for part in each.candidates)
+
+
+def _is_offered(part: Candidate, issue: Issue) -> bool:
+    if part.is_mediated:
+        return isinstance(issue, ListIssue) and issue.goal == "take"
+    same = (each for each in issue.candidates if each.id == part.id)
+    return any(each.timing == part.timing or not each.is_dated for each in same)
+
+
+def _add_mediated(issue: Issue, mediated: Option) -> Issue:
+    if not isinstance(issue, ListIssue):
+        return issue
+    [choice] = (each for each in mediated.choices if each.issue == issue.name)
+    new = (_set_price(_set_time(each, issue), issue) for each in choice.candidates if each.is_mediated)
+    return issue.with_candidates([*issue.candidates, *new])
+
+
+def _set_time(new: Candidate, issue: ListIssue) -> Candidate:
+    """Without the time of the occasion, it would escape everybody's calendar."""
+    if new.is_dated:
+        return new
+    if isinstance(issue.occasion, Interval):
+        return new.replace(start=issue.occasion.start, end=issue.occasion.end)
+    if issue.occasion:
+        return new.with_attributes(recurrence=issue.occasion)
+    listed = next((each for each in issue.candidates if each.is_dated), None)
+    if listed and not issue.decides_time:
+        return new.replace(start=listed.start, end=listed.end).with_attributes(recurrence=listed.series)
+    return new
+
+
+def _set_price(new: Candidate, issue: ListIssue) -> Candidate:
+    """A budget has no unit, so convert as for a listed price in the same unit. Failing that, the price is unknown."""
+    if not new.attributes.prices:
+        return new
+    price = new.attributes.prices[0]
+    if any(each.ceiling is not None for each in issue.candidates):
+        return new.replace(ceiling=float(price.amount))
+    priced = [
+        (each.price, each.attributes.prices[0]) for each in issue.candidates if each.price and each.attributes.prices
+    ]
+    for counted, listed in priced:
+        is_alike = listed.per in (None, price.per or listed.per) and listed.currency in (
+            None,
+            price.currency or listed.currency,
+        )
+        if is_alike and listed.amount:
+            return new.replace(price=round(counted * float(price.amount / listed.amount), 2))
+    return new if priced else new.replace(price=float(price.amount))
 
 
 def _merge_candidates(

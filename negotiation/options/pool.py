@@ -1,167 +1,103 @@
-"""The pool of options that a room votes on: the twins' proposals and composed compromises."""
+"""The listed options that a room counts: every combination of one choice per issue, or the best 16.
 
-from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+Combinations are scored for each person. The best compromises are selected first, then in turn the best sum, the best
+minimum, the best Nash product and each person's favourite.
+"""
+
+from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import datetime
 from itertools import combinations, product
 from math import prod
 from random import Random
 
 import numpy as np
 from numpy.typing import NDArray
-from parley.moves import rules_out
 
-from negotiation.options.amendments import is_available
-from negotiation.options.compromises import keep_compromises
-from negotiation.options.opinions import Opinions, exceeds_ceiling, overlaps, share_attendee
-from negotiation.options.solvers import build_solver
-from negotiation.options.tasks.planning import admits_split, plan_tasks
-from parley.ballots import Ballot
+from negotiation.options.opinions import Opinions, list_acceptable
+from negotiation.options.subsets import select_members
+from negotiation.options.tasks.planning import plan_tasks
 from parley.context_checks import has_joint_rules, keeps_context
-from parley.options import Choice, Option, make_option
-from parley.proposals import Proposal
+from parley.options import NO_OPINION, Choice, Option, make_option
 from parley.questions import Issue
+from parley.questions.subset import SubsetIssue
 from parley.rooms.pool import Pool
 
 _MAX_ASSIGNMENTS = 8
-_MAX_PROPOSALS = 24
-
-
-def build_pool(
-    proposal: Proposal,
-    positions: Mapping[str, Ballot],
-    rng: Random,
-    packages: Sequence[Option] = (),
-    now: datetime | None = None,
-    previous: Pool | None = None,
-) -> Pool:
-    """Build the options for a vote: up to 24 that twins proposed, and up to 16 composed ones.
-
-    If there are at most 16 combinations, all are included. Otherwise composed options avoid vetoes. A twin's proposal
-    stays even if vetoed, so that the verdict can say why it lost. No option breaks a limit on hours or
-    tasks. A solver may block for seconds.
-
-    Args:
-        proposal: The issues, all with candidates.
-        positions: Positions by person ID. Their order does not affect the result.
-        rng: Shuffles the display order.
-        packages: Options that were put forward in the debate.
-        now: Composed options avoid the times that have passed by then.
-        previous: The last pool that had options, whose task plan is kept where possible.
-    """
-    proposal = keep_compromises(Opinions(proposal, positions, now))
-    opinions = Opinions(proposal, positions, now)
-    composed = _compose_with_tasks(opinions, positions, previous) if proposal.tasks else _compose(opinions)
-    allowed = (option for option in _collect_proposals(proposal, positions) if admits_split(opinions, option.choices))
-    proposed = _adapt_proposals(allowed, opinions)
-    drafted = filter(None, (resolve_package(each, opinions) for each in packages))
-    available = {each.id: each for each in [*drafted, *proposed, *composed.options] if is_available(each, proposal)}
-    options = sorted(available.values(), key=lambda each: each.id)
-    rng.shuffle(options)
-    return composed.replace(options=options)
-
-
-def resolve_package(option: Option, opinions: Opinions) -> Option | None:
-    """Rebuild an option from the room's candidates, or return None if it is incomplete or breaks a rule."""
-    proposal = keep_compromises(opinions)
-    issues = {issue.name: issue for issue in proposal.issues}
-    choices = _resolve_choices(option, issues)
-    if choices is None or not (_is_feasible(choices, issues, proposal) and admits_split(opinions, choices)):
-        return None
-    admitted: list[Choice] = []
-    for drafted, issue in zip(choices, proposal.issues, strict=True):
-        choice = build_solver(issue, opinions).admit(drafted)
-        if choice is None:
-            return None
-        admitted.append(choice)
-    resolved = make_option(admitted)
-    return resolved if is_available(resolved, proposal) else None
-
-
-def _compose_with_tasks(opinions: Opinions, positions: Mapping[str, Ballot], previous: Pool | None) -> Pool:
-    """Combine the best task assignments with the options for the other issues."""
-    issues = opinions.proposal.issues
-    rests = Pool(options=(make_option(()),))
-    others = opinions.proposal.shared_issues
-    if others:
-        rests = _compose(Opinions(opinions.proposal.with_issues(others), positions, opinions.now))
-    splits = plan_tasks(opinions, min(_MAX_ASSIGNMENTS, MAX_COMPOSED // max(1, len(rests.options))), previous)
-    place = {issue.name: at for at, issue in enumerate(issues)}
-    resolved = ((*split, *rest.choices) for split in splits.found for rest in rests.options)
-    options = tuple(make_option(sorted(each, key=lambda choice: place[choice.issue])) for each in resolved)
-    return Pool(options=options, exact=splits.exact, tasks=splits.report)
-
-
-def _compose(opinions: Opinions) -> Pool:
-    solvers = [build_solver(issue, opinions) for issue in opinions.proposal.issues]
-    all_choices = [solver.list_votable() for solver in solvers]
-    if prod(len(issue_choices) for issue_choices in all_choices) <= MAX_COMPOSED:
-        combined = combine_choices(opinions, all_choices)
-        return Pool(options=tuple(map(combined.build_option, range(len(combined)))))
-    if not opinions.people:  # no positions to compose from
-        return Pool(options=())
-    choices = [solver.solve() for solver in solvers]
-    shortlisted = combine_choices(opinions, shortlist_choices(opinions, choices))
-    return Pool(options=tuple(compose_options(opinions, shortlisted)))
-
-
-def _collect_proposals(proposal: Proposal, positions: Mapping[str, Ballot]) -> list[Option]:
-    """Return the twins' feasible proposals, rebuilt from the room's own candidates.
-
-    Only the most frequent ones are taken, so that the ballot does not grow with the room.
-    """
-    proposed = [option for person in sorted(positions) for option in positions[person].proposals]
-    counts = dict(Counter(option.parts for option in proposed).most_common(_MAX_PROPOSALS))
-    frequent = [option for option in proposed if option.parts in counts]
-    issues = {issue.name: issue for issue in proposal.issues}
-    return [
-        make_option(resolved)
-        for option in frequent
-        if (resolved := _resolve_choices(option, issues)) is not None and _is_feasible(resolved, issues, proposal)
-    ]
-
-
-def _resolve_choices(option: Option, issues: Mapping[str, Issue]) -> tuple[Choice, ...] | None:
-    """Look up an option's candidates by ID. Return None if an issue or a candidate does not match."""
-    named = {choice.issue: [candidate.id for candidate in choice.candidates] for choice in option.choices}
-    if set(named) != set(issues):
-        return None
-    resolved: list[Choice] = []
-    for name in issues:
-        given = {candidate.id: candidate for candidate in issues[name].candidates}
-        if not named[name] or not set(named[name]) <= set(given):
-            return None
-        resolved.append(Choice(issue=name, candidates=tuple(given[each] for each in sorted(set(named[name])))))
-    return tuple(resolved)
-
-
-def _is_feasible(resolved: tuple[Choice, ...], issues: Mapping[str, Issue], proposal: Proposal) -> bool:
-    return not any(
-        exceeds_ceiling(one, other)
-        or (overlaps(one, other) and share_attendee(issues[one.issue], issues[other.issue], proposal.participants))
-        for one, other in combinations(resolved, 2)
-    )
-
-
-def _adapt_proposals(proposals: Iterable[Option], opinions: Opinions) -> list[Option]:
-    """Keep twins' proposals from competing with a decisive solver. Only those stay that lose to a veto anyway."""
-    solvers = [build_solver(issue, opinions) for issue in opinions.proposal.issues]
-    adapted: list[Option] = []
-    for option in proposals:
-        parts = list(zip(solvers, option.choices, strict=True))
-        decided = [(solver, choice) for solver, choice in parts if solver.is_decisive]
-        if not decided or any(solver.list_vetoed(choice) for solver, choice in decided):
-            adapted.append(make_option(solver.adapt(choice) for solver, choice in parts))
-    return adapted
-
-
 MAX_COMPOSED = 16
 MAX_COMBINATIONS = 20_000
 _MAX_COMPROMISES = 12
 _INEQUALITY_AVERSION = 1.5
 
 FloatArray = NDArray[np.float64]
+
+
+def build_pool(opinions: Opinions, rng: Random, earlier: Sequence[Pool] = ()) -> Pool:
+    """Build the listed options of a count. None breaks a budget, a rule of the project or a limit on work.
+
+    If there are at most 16 combinations, all are included, so that a result can say why one lost. Otherwise they avoid
+    vetoes and past times. A solver may block for seconds.
+
+    Args:
+        opinions: On a question without the mediator's candidates.
+        rng: Shuffles the display order.
+        earlier: Pools whose task plan is kept where possible, the preferred one first.
+    """
+    proposal = opinions.proposal
+    if not proposal.issues:
+        return Pool(options=())
+    pool = _compose_with_tasks(opinions, earlier) if proposal.tasks else Pool(options=tuple(_compose(opinions)))
+    options = sorted((each for each in pool.options if keeps_context(proposal, each.choices)), key=lambda each: each.id)
+    rng.shuffle(options)
+    return pool.replace(options=options)
+
+
+def overlaps(one: Choice, other: Choice) -> bool:
+    """Return whether two choices overlap in time. Ranges that only touch do not."""
+    pairs = product(one.candidates, other.candidates)
+    return any(a.start < b.end and b.start < a.end for a, b in pairs if a.start and a.end and b.start and b.end)
+
+
+def exceeds_ceiling(one: Choice, other: Choice) -> bool:
+    """Return whether one of the choices sets a budget that a price in them exceeds."""
+    both = (*one.candidates, *other.candidates)
+    return any((each.price or 0) > limit.ceiling for limit in both if limit.ceiling is not None for each in both)
+
+
+def _compose_with_tasks(opinions: Opinions, earlier: Sequence[Pool]) -> Pool:
+    """Combine the best task assignments with the options for the other issues."""
+    proposal, rests = opinions.proposal, [make_option(())]
+    if proposal.shared_issues:
+        shared = proposal.with_issues(proposal.shared_issues)
+        rests = _compose(Opinions(shared, opinions.ballots, opinions.now, opinions.unrated))
+    splits = plan_tasks(opinions, min(_MAX_ASSIGNMENTS, MAX_COMPOSED // max(1, len(rests))), earlier)
+    place = {issue.name: at for at, issue in enumerate(proposal.issues)}
+    resolved = ((*split, *rest.choices) for split in splits.found for rest in rests)
+    options = tuple(make_option(sorted(each, key=lambda choice: place[choice.issue])) for each in resolved)
+    return Pool(options=options, exact=splits.exact, tasks=splits.report)
+
+
+def _compose(opinions: Opinions) -> list[Option]:
+    issues = opinions.proposal.issues
+    choices = [_list_choices(issue, opinions, with_losers=True) for issue in issues]
+    if prod(map(len, choices)) <= MAX_COMPOSED:
+        combined = combine_choices(opinions, choices)
+        return list(map(combined.build_option, range(len(combined))))
+    if not opinions.people:
+        return []
+    choices = shortlist_choices(opinions, [_list_choices(issue, opinions, with_losers=False) for issue in issues])
+    return compose_options(opinions, _avoid_clashes(opinions, combine_choices(opinions, choices)))
+
+
+def _list_choices(issue: Issue, opinions: Opinions, *, with_losers: bool) -> list[Choice]:
+    """A set has one choice, which no other may beat by a mere majority."""
+    if isinstance(issue, SubsetIssue):
+        candidates = {each.id: each for each in issue.candidates}
+        selected = [candidates[each.id] for each in select_members(issue, opinions) if each.status == "in"]
+        if selected:
+            return [issue.choose(*selected)]
+    elif with_losers:
+        return [issue.choose(each) for each in sorted(issue.candidates, key=lambda each: each.id)]
+    return [issue.choose(each) for each in list_acceptable(issue, opinions)]
 
 
 @dataclass(frozen=True)
@@ -182,32 +118,39 @@ class Combinations:
 
 
 def combine_choices(opinions: Opinions, choices: Sequence[Sequence[Choice]]) -> Combinations:
-    """Enumerate the combinations of one choice per issue that no time conflict, fact or budget rules out."""
+    """Enumerate the combinations of one choice per issue that no time conflict, budget or project rule rules out."""
     sizes = [len(issue_choices) for issue_choices in choices]
     grid = np.indices(sizes).reshape(len(sizes), -1).T
     possible = np.ones(len(grid), dtype=bool)
     issues = opinions.proposal.issues
-    timed = [at for at, issue in enumerate(issues) if any(each.start for each in issue.candidates)]
-    for i, j in combinations(timed, 2):
-        if not share_attendee(issues[i], issues[j], opinions.proposal.participants):
-            continue
-        clash = np.array([[overlaps(one, other) for other in choices[j]] for one in choices[i]], dtype=bool)
-        possible &= ~clash[grid[:, i], grid[:, j]]
-    limits = [at for at, issue in enumerate(issues) if any(each.ceiling is not None for each in issue.candidates)]
-    for i, j in product(limits, range(len(issues))):
-        clash = np.array(
-            [[i != j and exceeds_ceiling(one, other) for other in choices[j]] for one in choices[i]], dtype=bool
-        )
-        possible &= ~clash[grid[:, i], grid[:, j]]
-    for claim, i, j in product(opinions.proposal.claims, range(len(issues)), range(len(issues))):
-        if issues[i].name == claim.issue and i != j:
-            named = np.array([any(x.id == claim.candidate for x in each.candidates) for each in choices[i]], dtype=bool)
-            closed = np.array([rules_out(claim.fact, x.candidates, opinions.proposal) for x in choices[j]], dtype=bool)
-            possible &= ~(named[grid[:, i]] & closed[grid[:, j]])
+    is_timed = [any(each.start for each in issue.candidates) for issue in issues]
+    is_budget = [any(each.ceiling is not None for each in issue.candidates) for issue in issues]
+    for i, j in combinations(range(len(issues)), 2):
+        if (is_timed[i] and is_timed[j]) or is_budget[i] or is_budget[j]:
+            clash = np.array([[overlaps(a, b) or exceeds_ceiling(a, b) for b in choices[j]] for a in choices[i]])
+            possible &= ~clash[grid[:, i], grid[:, j]]
     if has_joint_rules(opinions.proposal):
         for row in np.flatnonzero(possible):
             possible[row] = keeps_context(opinions.proposal, [choices[i][at] for i, at in enumerate(grid[row])])
     return Combinations(tuple(tuple(issue_choices) for issue_choices in choices), grid[possible])
+
+
+def _avoid_clashes(opinions: Opinions, combined: Combinations) -> Combinations:
+    """Drop the combinations that somebody vetoes as such and has not voted for, unless that leaves none."""
+    vetoed = set[tuple[tuple[str, str], ...]]()
+    for person, ballot in opinions.ballots.items():
+        for clash in ballot.clashes:
+            ratings = (opinions.get_rating(person, *part) for part in clash.parts)
+            if clash.veto and not all(each.is_own and each.score > NO_OPINION for each in ratings):
+                vetoed.add(clash.parts)
+    possible = np.ones(len(combined), dtype=bool)
+    for parts in vetoed:
+        found = np.zeros(len(combined))
+        for at, choices in enumerate(combined.choices):
+            counts = [sum((choice.issue, each.id) in parts for each in choice.candidates) for choice in choices]
+            found += np.array(counts)[combined.picks[:, at]]
+        possible &= found < len(parts)
+    return Combinations(combined.choices, combined.picks[possible]) if possible.any() else combined
 
 
 def shortlist_choices(opinions: Opinions, choices: Sequence[Sequence[Choice]]) -> list[tuple[Choice, ...]]:

@@ -7,11 +7,9 @@ group its part. Sequential proportional approval (Thiele, 1895) then spends what
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from math import inf
-from typing import override
 
 from negotiation.options.opinions import Opinions, judge_candidate
-from negotiation.options.solver import Solver
-from parley.options import NO_OPINION, Candidate, Choice
+from parley.options import NO_OPINION, Candidate
 from parley.outcomes import IneligibleReason, Member
 from parley.questions.subset import SubsetIssue
 
@@ -19,34 +17,6 @@ DEFAULT_SEATS = 10
 
 _EPSILON = 1e-9
 _OPINION_MARGIN = 0.25  # Scores closer than this to neutral are neither support nor opposition.
-
-
-class SubsetSolver(Solver[SubsetIssue]):
-    """Offers the one set that `select_members` finds."""
-
-    is_decisive = True
-
-    @override
-    def solve(self) -> list[Choice]:
-        candidates = {each.id: each for each in self.issue.candidates}
-        selected = [candidates[member.id] for member in self.list_members() if member.status == "in"]
-        return [self.issue.choose(*selected)] if selected else super().solve()
-
-    @override
-    def admit(self, drafted: Choice) -> Choice | None:
-        """Seats and money are shared out proportionally, so only a set without such limits can be redrafted."""
-        return super().admit(drafted) if self.issue.is_limited else drafted
-
-    @override
-    def adapt(self, proposed: Choice) -> Choice:
-        """Add the first vetoed item to the selected set, so that its proposer hears why it loses."""
-        vetoed = self.list_vetoed(proposed)[:1]
-        selected = [each for each in self.solve()[0].candidates if each not in vetoed]
-        return self.issue.choose(*vetoed, *selected)
-
-    @override
-    def list_members(self) -> tuple[Member, ...]:
-        return select_members(self.issue, self.opinions)
 
 
 def select_members(issue: SubsetIssue, opinions: Opinions) -> tuple[Member, ...]:
@@ -61,7 +31,7 @@ def select_members(issue: SubsetIssue, opinions: Opinions) -> tuple[Member, ...]
     if issue.goal == "give_up":
         dropped = _select_unwanted(allowed, issue.seats)
         return tuple(each.replace(status="in" if each in dropped else "out") for each in members)
-    selected = _select_supported(allowed, issue, opinions.list_attendees(issue))
+    selected = _select_supported(allowed, issue, opinions.people)
     if issue.seats is None and not issue.personal:
         selected = _add_acceptable_items(selected, allowed, issue)
     unselected = {"in": "optional", "optional": "optional"} if issue.seats is None else {}
@@ -95,9 +65,7 @@ def _select_supported(allowed: Sequence[Member], issue: SubsetIssue, voters: Seq
 def _assess_member(
     issue: SubsetIssue, candidate: Candidate, opinions: Opinions, barred: IneligibleReason | None
 ) -> Member:
-    ratings = {
-        person: opinions.find_rating(person, issue.name, candidate.id) for person in opinions.list_attendees(issue)
-    }
+    ratings = {person: opinions.find_rating(person, issue.name, candidate.id) for person in opinions.people}
     held = {person: each for person, each in ratings.items() if each and each.is_opinion}
     clear = {person: each for person, each in held.items() if each.is_clear}  # faint guesses never outvote these
     scores = {person: 0.0 if each.veto else each.score for person, each in (clear or held).items()}
@@ -202,14 +170,12 @@ def _complete(selected: set[str], allowed: Sequence[Member], liked: Sequence[Mem
     return selected
 
 
-_TOLERANCE = 1e-9
-
-
 def select_by_equal_shares(
     voters: Collection[str], utilities: Mapping[str, Mapping[str, float]], costs: Mapping[str, float]
 ) -> list[str]:
     """Split a budget equally among the voters, and let each item's supporters pay for it.
 
+    This is the method of equal shares for additive utilities (Peters, Pierczyński and Skowron, 2021).
     The item with the lowest payment per unit of utility is bought next, until no item's supporters can afford it. That
     usually leaves part of the budget, so the caller has to complete the result.
 
@@ -239,7 +205,7 @@ def _find_rate(cost: float, utilities: Mapping[str, float], balances: Mapping[st
     """Return the lowest payment per unit of utility that covers the cost. Whoever has less pays all they have."""
     total = sum(utilities.values())
     for voter in sorted(utilities, key=lambda voter: balances[voter] / utilities[voter]):
-        if cost / total * utilities[voter] <= balances[voter] + _TOLERANCE:
+        if cost / total * utilities[voter] <= balances[voter] + _EPSILON:
             return cost / total
         cost, total = cost - balances[voter], total - utilities[voter]
     return None

@@ -7,7 +7,7 @@ from negotiation.outcomes.winner import TallyInput
 from negotiation.rules.methods import TieBreaker, build_matrix
 from negotiation.rules.registry import select_winner
 from parley.ballots import CountedBallot
-from parley.options import REFUSED_BELOW, Candidate, Option
+from parley.options import NO_OPINION, REFUSED_BELOW, Candidate, Option
 from parley.outcomes import Attendance, MissedTime
 from parley.questions import Issue
 
@@ -19,7 +19,7 @@ def list_best_attended(inputs: TallyInput) -> tuple[Attendance, ...]:
     possible = list(filter(None, (_count_attendance(inputs, option) for option in inputs.eligibility.options)))
     fewest = min((len(each.cannot_come) for each in possible), default=0)
     left = {each.option: each for each in possible if len(each.cannot_come) == fewest}
-    ballots = [_excuse(ballot, left) for ballot in inputs.ballots]
+    ballots = [_excuse(ballot, left) for ballot in inputs.counted]
     tie_breaker = TieBreaker([option.id for option in inputs.options], inputs.config.make_rng("lot"))
     ranked = []
     for _ in range(MAX_BEST_ATTENDED):
@@ -40,7 +40,7 @@ def confirm_acceptance(inputs: TallyInput, accepted: Attendance) -> Attendance |
 
 def excuse_absences(inputs: TallyInput, accepted: Attendance) -> TallyInput:
     """Return the inputs without the vetoes against an accepted option."""
-    return replace(inputs, ballots=[_excuse(ballot, [accepted.option]) for ballot in inputs.ballots])
+    return replace(inputs, counted=[_excuse(ballot, [accepted.option]) for ballot in inputs.counted])
 
 
 def list_missed_times(inputs: TallyInput, winner: Option) -> tuple[MissedTime, ...]:
@@ -54,9 +54,11 @@ def list_missed_times(inputs: TallyInput, winner: Option) -> tuple[MissedTime, .
         from_all.update(inputs.opinions.list_vetoers(issue, candidate.id))
         if issue.is_time(candidate):
             from_all |= _list_absent(inputs, issue, candidate)
+    ratings = inputs.collect_ratings(winner) if winner.wording else {}
+    won_over = {person for person, each in ratings.items() if each.is_own and each.score > NO_OPINION}
     missed = []
     for issue, candidate in dated:
-        people = from_all | _list_absent(inputs, issue, candidate)
+        people = (from_all | _list_absent(inputs, issue, candidate)) - won_over
         missed.append(MissedTime(issue=issue.name, candidate=candidate.id, people=tuple(sorted(people))))
     return tuple(missed)
 
@@ -83,7 +85,7 @@ def _count_attendance(inputs: TallyInput, option: Option) -> Attendance | None:
     """None unless only its time is in the way, for at most half of the required people, and none of them has a task."""
     opinions, parts = inputs.opinions, inputs.proposal.list_parts(option)
     absent = set[str]()
-    for ballot in inputs.ballots:
+    for ballot in inputs.counted:
         rating = ballot.find_rating(option.id)
         if rating and rating.veto:
             if not rating.veto.skippable:
@@ -108,7 +110,7 @@ def _list_absent(inputs: TallyInput, issue: Issue, candidate: Candidate) -> set[
     if issue.decides_time:
         alternatives = [candidate]
     absent = set(opinions.list_vetoers(issue, candidate.id))
-    for person in opinions.list_attendees(issue):
+    for person in opinions.people:
         is_against = opinions.get_score(person, issue.name, candidate.id) < REFUSED_BELOW
         refuses_all = all(opinions.refuses(person, issue.name, each.id) for each in alternatives)
         if refuses_all or (is_against and inputs.proposal.may_miss(person, issue)):
@@ -121,7 +123,7 @@ def _list_absent_from_whole(inputs: TallyInput, option: Option) -> set[str]:
     if not any(issue.decides_time for issue in inputs.proposal.issues):
         return set()
     absent = set[str]()
-    for ballot in inputs.ballots:
+    for ballot in inputs.counted:
         rating = ballot.find_rating(option.id)
         if rating is None:
             continue

@@ -15,15 +15,15 @@ from parley.results import Result
 from parley.rooms.submissions import Left, Removed
 
 
-def book_verdict(history: RoomHistory, verdict: Result, members: Collection[str]) -> list[Draft]:
-    """Build a booking event for each person whose times the current round's verdict reserves, changes or releases.
+def book_verdict(history: RoomHistory, result: Result, members: Collection[str]) -> list[Draft]:
+    """Build a booking event for each person whose times the current round's result reserves, changes or releases.
 
-    Append them with the verdict that closes the room. Only `members`, who have access to the room, are booked.
+    Append them with the result that closes the room. Only `members`, who have access to the room, are booked.
     An unchanged booking keeps its ID, because answers cite it.
     """
     before = _list_held(history)
     wanted = {person: each.replace(slots=()) for person, each in before.items()}
-    decided = _Decision(history, history.current, verdict).book()
+    decided = _Decision(history, history.current, result).book()
     wanted |= {person: each for person, each in decided.items() if person in members}
     drafts = []
     for person, booking in wanted.items():
@@ -56,10 +56,10 @@ def _build_draft(history: RoomHistory, person: str, booking: Booking) -> Draft:
 
 
 class _Decision:
-    """The verdict with which one round closes its room."""
+    """The result with which one round closes its room."""
 
-    def __init__(self, history: RoomHistory, record: RoundRecord, verdict: Result) -> None:
-        self._history, self._record, self._verdict = history, record, verdict
+    def __init__(self, history: RoomHistory, record: RoundRecord, result: Result) -> None:
+        self._history, self._record, self._result = history, record, result
         self._config = history.get_config(record)
         self._proposal = self._config.proposal
 
@@ -68,28 +68,26 @@ class _Decision:
 
         An event that takes none of a person's time still has its UID booked, so that a copy is no appointment.
         """
-        proposal, winner = self._proposal, self._verdict.winner
+        proposal, winner = self._proposal, self._result.winner
         if winner is None or self._history.awaits_acceptance(self._record):
             return {}
         if not (parts := list(self._list_timed_parts(winner))):
             return {}
-        positions, bookings = self._record.positions, dict[str, Booking]()
-        absent = {uid: self._verdict.list_absent(issue.name, candidate.id) for uid, issue, candidate, _ in parts}
+        ballots, bookings = self._record.ballots, dict[str, Booking]()
+        absent = {uid: self._result.list_absent(issue.name, candidate.id) for uid, issue, candidate, _ in parts}
         for person in (each for each in proposal.participants if not is_pseudonym(each)):
             own = {
                 uid: slots if issue.commits(person, candidate) and person not in absent[uid] else []
                 for uid, issue, candidate, slots in parts
-                if issue.concerns(person)
             }
-            if own:
-                bookings[person] = Booking(
-                    room=proposal.room,
-                    project=proposal.project,
-                    title=sanitize_title(self._config.title or proposal.question, "Decision"),
-                    slots=tuple(dict.fromkeys(slot for slots in own.values() for slot in slots)),
-                    uids=tuple(own),
-                    checked_version=positions[person].booking_version if person in positions else None,
-                )
+            bookings[person] = Booking(
+                room=proposal.room,
+                project=proposal.project,
+                title=sanitize_title(self._config.title or proposal.question, "Decision"),
+                slots=tuple(dict.fromkeys(slot for slots in own.values() for slot in slots)),
+                uids=tuple(own),
+                checked_version=ballots[person].booking_version if person in ballots else None,
+            )
         return bookings
 
     def _list_timed_parts(self, winner: Option) -> Iterator[tuple[str, Issue, Candidate, list[Slot]]]:

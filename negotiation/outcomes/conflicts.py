@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from negotiation.people.own_vote import OwnInput
+from negotiation.people.own_vote import OwnVote
 from negotiation.state import RoomHistory, RoundRecord
 from parley.conflicts import ConflictCause, ConflictQuery
 from parley.identity import derive_id, sanitize_title
@@ -86,7 +86,7 @@ async def find_conflict(history: RoomHistory, person: str, ask_twin: AskTwin, no
     """
     if history.status not in ("open", "closed") or person not in history.get_config().proposal.participants:
         return None
-    own = OwnInput(person, history.get_submissions())
+    own = OwnVote(person, history.get_submissions())
     query = _build_query(history, person, own, now)
     if not query.choices:
         return None
@@ -155,7 +155,7 @@ def _list_keys(cause: ConflictCause) -> set[str]:
     return {derive_id("conflict", id, cause.issue, cause.candidate).hex for id in cause.ids}
 
 
-def _build_query(history: RoomHistory, person: str, own: OwnInput, now: datetime) -> ConflictQuery:
+def _build_query(history: RoomHistory, person: str, own: OwnVote, now: datetime) -> ConflictQuery:
     if history.status == "closed":
         return build_decision_query(
             describe_closing(history, history.current), history.get_config().proposal, person, now
@@ -173,7 +173,7 @@ def _find_vote_time(history: RoomHistory, person: str) -> datetime:
     return history.get_config().proposal.asked_at
 
 
-def _list_favoured(own: OwnInput, proposal: Proposal, record: RoundRecord) -> list[Choice]:
+def _list_favoured(own: OwnVote, proposal: Proposal, record: RoundRecord) -> list[Choice]:
     favoured = set(filter(own.favours, own.marks))
     for option in record.options:
         if option.id in own.scores and own.scores[option.id].score > NO_OPINION:
@@ -208,7 +208,7 @@ def _find_end(choices: Sequence[Choice], proposal: Proposal, now: datetime) -> d
     return max(ends, default=None)
 
 
-def _is_accepted(cause: ConflictCause, own: OwnInput, history: RoomHistory) -> bool:
+def _is_accepted(cause: ConflictCause, own: OwnVote, history: RoomHistory) -> bool:
     """Somebody who voted against the winner needs no reminder that they dislike it."""
     target = cause.issue, cause.candidate
     if cause.kind == "soft" and target in own.marks and own.marks[target].mark.score < NO_OPINION:

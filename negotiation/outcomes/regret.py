@@ -11,11 +11,11 @@ from typing import NamedTuple
 
 import numpy as np
 
-from negotiation.options.compromises import keeps_supporters
+from negotiation.options.opinions import Target
 from negotiation.outcomes.winner import TallyInput
 from negotiation.rules.methods import APPROVAL_THRESHOLD, FloatArray, form_beliefs
 from parley.ballots import Rating
-from parley.options import EVEN_ODDS, NO_OPINION, Candidate, Option
+from parley.options import NO_OPINION, Candidate, Option
 from parley.questions import Issue
 from parley.questions.subset import SubsetIssue
 
@@ -31,9 +31,8 @@ class UsefulRating(NamedTuple):
     """A rating that could change the result. Its `value` serves only to compare it with others."""
 
     person: str
-    issue: Issue
-    candidate: Candidate
-    value: float
+    target: Target
+    value: float = 0.0
 
 
 def list_useful_ratings(inputs: TallyInput, winner: Option | None) -> list[UsefulRating]:
@@ -55,7 +54,7 @@ def list_useful_ratings(inputs: TallyInput, winner: Option | None) -> list[Usefu
 def rests_on_disputed_veto(inputs: TallyInput, winner: Option) -> bool:
     """Return whether most voters may prefer an option that is out only by vetoes of which their twins are unsure."""
     opponents, disputed, certain = Counter[str](), set[str](), set[str]()
-    for ballot in inputs.ballots:
+    for ballot in inputs.counted:
         won = ballot.find_rating(winner.id)
         for rating in ballot.ratings:
             if rating.is_disputed and not rating.refuses:
@@ -78,8 +77,7 @@ class _Contest:
 
     def list_useful_ratings(self) -> Iterator[UsefulRating]:
         """Value each guess by the regret that its candidate is part of, times its own variance."""
-        positions, attendees = self.inputs.positions, self.inputs.opinions.list_attendees(self.issue)
-        voters = [person for person in attendees if positions[person].scored_by != "nobody"]
+        voters = [person for person, each in sorted(self.inputs.ballots.items()) if each.scored_by != "nobody"]
         candidates = [each for each in self.issue.candidates if self._could_win(each, voters)]
         if self.issue.subject_kind == "task":  # everybody rates only doing it themselves
             raters = [[each.id for each in candidates]]
@@ -93,30 +91,16 @@ class _Contest:
         count = min(_MAX_DRAWS, max(_MIN_DRAWS, _MAX_DRAWN_SCORES // beliefs.scores.size))
         duels = self._list_duels(candidates, beliefs.scores.mean(axis=0))
         guessed = set(np.flatnonzero(beliefs.spreads.any(axis=0)).tolist())
-        absorbed = self._find_absorbed(candidates, voters)
-        open_duels = [duel for duel in duels if guessed.intersection(duel) and not absorbed.issuperset(duel)]
+        open_duels = [duel for duel in duels if guessed.intersection(duel)]
         regrets = self._measure_regrets(beliefs.draw_scores(count, rng), open_duels)
         values = regrets * beliefs.spreads**2
         for row, column in np.argwhere(values).tolist():
-            yield UsefulRating(raters[row][column], self.issue, candidates[column], float(values[row, column]))
+            yield UsefulRating(
+                raters[row][column], (self.issue.name, candidates[column].id), float(values[row, column])
+            )
 
     def _get_rating(self, person: str, candidate: Candidate) -> Rating:
-        rating = self.inputs.opinions.find_rating(person, self.issue.name, candidate.id)
-        return rating or Rating(option=candidate.id, score=NO_OPINION, confidence=EVEN_ODDS, basis="unknown")
-
-    def _find_absorbed(self, candidates: Sequence[Candidate], voters: Sequence[str]) -> set[int]:
-        """Return the column of a chosen written proposal, and those of the rivals whose supporters all favour it too.
-
-        It is written from those rivals, so their errors go together, and a card's few answers would not separate them.
-        """
-        chosen = next((each for each in candidates if each.text and each.id in self.chosen), None)
-        if chosen is None or self.issue.picks_several:
-            return set()
-        own, columns = [self._get_rating(person, chosen) for person in voters], set[int]()
-        for column, rival in enumerate(candidates):
-            if keeps_supporters(own, [self._get_rating(person, rival) for person in voters]):
-                columns.add(column)
-        return columns
+        return self.inputs.opinions.get_rating(person, self.issue.name, candidate.id)
 
     def _could_win(self, candidate: Candidate, voters: Sequence[str]) -> bool:
         """What the first to answer refuse can still win, until they are most of all voters."""
@@ -130,8 +114,6 @@ class _Contest:
         if issue.picks_several:
             return True
         offered = {option.id for option in self.inputs.options if part in option.parts}
-        if not offered and opinions.proposal.added and any(each.text for each in issue.candidates):
-            return not all(self._get_rating(x, candidate).is_opinion for x in voters)  # `keep_compromises` left it out
         if not offered:  # a solver weighed workloads, which no rating changes
             return issue.is_swappable
         return not offered.isdisjoint(self.inputs.viable)
@@ -142,8 +124,6 @@ class _Contest:
         ranked: list[int] = np.argsort(-means, kind="stable").tolist()
         inside = [column for column in ranked if candidates[column].id in self.chosen]
         is_open_set = isinstance(issue, SubsetIssue) and not issue.is_limited
-        if inside and len(ranked) > 1 and any(map(issue.declines, issue.candidates)):  # a motion with compromises
-            return [(inside[0], rival) for rival in (*ranked, _NOTHING) if rival not in inside]
         if is_open_set or any(map(issue.declines, issue.candidates)) or (len(ranked) == 1 and not self.chosen):
             left_out = [(_NOTHING, column) for column in ranked if column not in inside]
             return [(column, _NOTHING) for column in inside] + left_out

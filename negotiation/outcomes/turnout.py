@@ -1,12 +1,16 @@
 """Who has answered a room, in person or through a twin that knows enough, and how many it expects."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 
-from negotiation.people.own_vote import OwnInput
+from negotiation.options.opinions import Target
+from negotiation.outcomes.mediated import is_known
+from negotiation.outcomes.winner import TallyInput
+from negotiation.people.own_vote import OwnVote
 from negotiation.state import RoomHistory, RoundRecord
-from parley.options import make_option
+from parley.options import MEDIATED, Candidate
 from parley.outcomes import Turnout
 from parley.proposals import Proposal
+from parley.questions import Issue
 from parley.results import Result
 from parley.rooms.submissions import CardSkipped, GroupSizeChanged, Left, Removed, Reopened
 
@@ -20,15 +24,14 @@ def get_turnout(history: RoomHistory) -> Turnout | None:
     return Turnout(answered=0, expected=config.expected) if config.wait_for_people else None
 
 
-def count_turnout(history: RoomHistory, verdict: Result, members: Collection[str]) -> Turnout:
-    """Count the answers behind `verdict`, the result of the current round. Only `members` with access are awaited.
+def count_turnout(history: RoomHistory, record: RoundRecord, result: Result, members: Collection[str]) -> Turnout:
+    """Count the answers behind the `result` of the current round, `record`. Only `members` with access are awaited.
 
     A vote counts even while its twin doubts it: beside the grid, a drop would point to a private constraint.
     """
-    record = history.current
     config = history.get_config(record)
     present = set(config.proposal.participants).intersection(members)
-    answered = len((list_answered(history, record, verdict) | _list_voted(history)) & present)
+    answered = len((list_answered(history, record, result) | _list_voted(history, result)) & present)
     if config.expected is None or any(each.stays_open for each in history.list_since_closing(Reopened)):
         return Turnout(answered=answered, expected=None)
     gone = (_list_departed(history, record) | set(config.proposal.participants)) - present
@@ -36,49 +39,32 @@ def count_turnout(history: RoomHistory, verdict: Result, members: Collection[str
     return Turnout(answered=answered, expected=max(config.expected - len(gone), seated, answered, 1))
 
 
-def has_doubted_vote(history: RoomHistory, verdict: Result, members: Collection[str]) -> bool:
+def has_doubted_vote(history: RoomHistory, result: Result, members: Collection[str]) -> bool:
     """Return whether the turnout of the current round includes a vote that one of `members` has yet to confirm."""
-    doubted = _list_voted(history) - list_answered(history, history.current, verdict)
+    doubted = _list_voted(history, result) - list_answered(history, history.current, result)
     return not doubted.isdisjoint(members)
 
 
-def _list_voted(history: RoomHistory) -> set[str]:
+def _list_voted(history: RoomHistory, result: Result) -> set[str]:
     """Return who has answered the current options in person."""
     submissions, voted = history.get_submissions(history.current), set[str]()
     for person in history.get_config(history.current).proposal.participants:
-        own = OwnInput(person, submissions)
+        own = OwnVote(person, submissions)
         if not own.is_outdated and own.has_voted:
             voted.add(person)
-    return voted - _list_stranded(history, history.current)
+    return voted.difference(result.awaited)
 
 
-def _list_stranded(history: RoomHistory, record: RoundRecord) -> set[str]:
-    """Return who voted by hand for a proposal that a fresh debate has dropped. In a secret poll that must not show."""
-    config, rounds = history.get_config(record), history.rounds[: record.number]
-    if config.is_secret or not any(each.is_afresh for each in rounds):
-        return set()
-    dropped, proposal = set[tuple[str, str]](), history.merge_candidates(record)
-    for earlier in rounds:
-        for move in earlier.changes:
-            dropped.update(part for part in make_option(move.choices).parts if not proposal.find_candidate(*part))
-    stranded = set[str]()
-    for person in config.proposal.participants:
-        votes = [each for each in history.get_submissions(record).list_votes(person) if not each.card]
-        if votes and any(mark.is_in_favour and mark.target in dropped for mark in votes[-1].marks):
-            stranded.add(person)
-    return stranded
-
-
-def list_answered(history: RoomHistory, record: RoundRecord, verdict: Result) -> set[str]:
-    """Return the voters for whom a round, whose result is `verdict`, has no reason to wait. Never publish it."""
+def list_answered(history: RoomHistory, record: RoundRecord, result: Result) -> set[str]:
+    """Return the voters for whom a round with this `result` has no reason to wait. Never publish it."""
     config, submissions = history.get_config(record), history.get_submissions(record)
-    in_doubt = {question.person: question.parts for question in verdict.interim_questions if question.is_binding}
-    possible = _list_possible_options(record, verdict)
-    with_card = {question.person for question in verdict.interim_questions if question.kind == "rating"}
+    in_doubt = {question.person: question.parts for question in result.interim_questions if question.is_binding}
+    possible = _list_possible_options(record, result)
+    with_card = {question.person for question in result.interim_questions if question.kind == "rating"}
     skipped = {each.person for each in submissions.select(CardSkipped)}
     answered = set[str]()
     for person in config.proposal.participants:
-        own = OwnInput(person, submissions)
+        own = OwnVote(person, submissions)
         if own.is_outdated:
             continue
         if own.has_voted:
@@ -88,28 +74,66 @@ def list_answered(history: RoomHistory, record: RoundRecord, verdict: Result) ->
             has_answered = person not in in_doubt and (knows_enough or person in skipped)
         if has_answered:
             answered.add(person)
-    return answered - _list_stranded(history, record)
+    return answered.difference(result.awaited)
 
 
-def _list_possible_options(record: RoundRecord, verdict: Result) -> set[str]:
+def _list_possible_options(record: RoundRecord, result: Result) -> set[str]:
     """Return the IDs of the options that are not vetoed or past. If there are none, all matter for the way out."""
-    listed = {option.id for option in record.options if option.is_choice}
-    past = {(each.issue, each.id) for each in verdict.ineligible if each.reason == "past"}
+    listed = {
+        option.id for option in record.options if option.is_choice and (not option.wording or option == result.winner)
+    }
+    past = {(each.issue, each.id) for each in result.ineligible if each.reason == "past"}
     vetoed = {option.id for option in record.options if option.parts & past}
     for ballot in record.counted.values():
         vetoed.update(rating.option for rating in ballot.ratings if rating.veto)
-    return (listed - vetoed) or listed
+    return (listed - vetoed) or listed or {option.id for option in record.options}
 
 
 def _knows_enough(record: RoundRecord, person: str, options: Collection[str], asked: Proposal) -> bool:
     """An open secret poll has no cards, which would show what leads. So it waits wherever a twin has to guess."""
-    position, ballot = record.positions.get(person), record.counted.get(person)
-    if position is None or ballot is None or position.gaps:
+    cast, ballot = record.ballots.get(person), record.counted.get(person)
+    if cast is None or ballot is None or cast.gaps:
         return False
     ratings = [rating for rating in ballot.ratings if rating.option in options]
     if asked.is_secret and any(rating.basis != "stated" for rating in ratings):
         return False
     return all(rating.is_opinion for rating in ratings)
+
+
+def find_unrated(inputs: TallyInput, votes: Mapping[str, OwnVote]) -> dict[Target, list[str]]:
+    """Return what is not vetoed, and most of those who answered have not rated, with who they are.
+
+    A twin has answered if it knows all that the organiser listed. A task is rated only by whoever would do it.
+    """
+    raters: dict[Target, set[str]] = {}
+    for issue in inputs.proposal.shared_issues:
+        for each in issue.without_mediated().candidates:
+            if each.is_choice and not inputs.opinions.list_vetoers(issue, each.id):
+                alike = [each] if issue.judges_candidates else issue.candidates
+                raters[issue.name, each.id] = {
+                    person for one in alike for person in _list_raters(inputs, issue, one, votes)
+                }
+    for option in inputs.options:
+        if option.wording and option.id in inputs.viable:
+            raters[MEDIATED, option.id] = {
+                person for person, each in inputs.collect_ratings(option).items() if is_known(each)
+            }
+    listed = [people for target, people in raters.items() if inputs.config.proposal.find_candidate(*target)]
+    knowing = set[str]().union(*raters.values()).intersection(*listed)
+    answered = {person for person in inputs.opinions.voters if votes[person].has_voted or person in knowing}
+    missing = {target: sorted(answered - people) for target, people in raters.items()}
+    return {target: people for target, people in missing.items() if 2 * len(people) > len(answered)}
+
+
+def _list_raters(inputs: TallyInput, issue: Issue, candidate: Candidate, votes: Mapping[str, OwnVote]) -> list[str]:
+    """Choosing a favourite rates its rivals, but only those that were on the ballot."""
+    target, raters = (issue.name, candidate.id), []
+    for person in inputs.opinions.voters:
+        own, rating = votes[person], inputs.opinions.get_rating(person, *target)
+        is_assumed = not (rating.is_own or rating.is_clear) and own.has_missed(target)
+        if (is_known(rating) and not is_assumed) or target in own.vote:
+            raters.append(person)
+    return raters
 
 
 def _list_departed(history: RoomHistory, record: RoundRecord) -> set[str]:

@@ -1,18 +1,15 @@
-"""The input of a tally: everything a verdict and its certificate are computed from."""
+"""Find the winner among the listed options: eligibility and vetoes, the voting rule, then the quorum and ties."""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, field, replace
-from datetime import datetime
+from dataclasses import dataclass, replace
 from functools import cached_property
 from math import ceil
 
-from negotiation.options.compromises import keeps_supporters
 from negotiation.options.opinions import Eligibility, Opinions, has_passed
 from negotiation.rules.methods import BallotMatrix, RuleResult, TieBreaker, build_matrix
 from negotiation.rules.registry import select_winner
-from negotiation.tally.explanation import HEADLINES
-from parley.ballots import Absence, Ballot, CountedBallot, Move, Objection, Rating
+from parley.ballots import Absence, Ballot, CountedBallot, Objection, Rating
 from parley.context import ContextCheck
 from parley.context_checks import list_joint_violations
 from parley.options import NO_OPINION, Candidate, Option
@@ -20,50 +17,56 @@ from parley.outcomes import Outcome
 from parley.plan_findings import Blocker
 from parley.proposals import Proposal, format_option
 from parley.questions import Issue
-from parley.results import Tally, VetoedPart, VetoRecord
 from parley.rooms.config import RoomConfig
-from parley.rooms.pool import TaskReport
+from parley.rooms.pool import Pool
 
 
 @dataclass(frozen=True)
 class TallyInput:
-    """Everything that a round has collected.
+    """Everything that is counted.
 
     Attributes:
-        proposal: The proposal with its open issues filled or dropped.
-        ballots: Each voter's final ballot.
-        exact: The search for options finished within its limit.
+        opinions: The question with its open issues filled or dropped, and the ballots with people's own votes applied.
+        counted: Each person's ratings on the options of the `pool`.
         excluded: Why the project's context removed candidates before the vote.
-        now: The moment of the count. By default, when the question was asked.
-        tasks: What the search for a task plan assumed, or why there is none.
     """
 
     config: RoomConfig
-    proposal: Proposal
-    positions: Mapping[str, Ballot]
-    options: Sequence[Option]
-    ballots: Sequence[CountedBallot]
+    opinions: Opinions
+    pool: Pool
+    counted: Sequence[CountedBallot]
     absences: Sequence[Absence] = ()
-    exact: bool = True
-    moves: Sequence[Move] = ()
     excluded: Sequence[ContextCheck] = ()
-    now: datetime | None = None
-    tasks: TaskReport = field(default_factory=TaskReport)
 
-    @cached_property
-    def opinions(self) -> Opinions:
-        """An index of the positions."""
-        return Opinions(self.proposal, self.positions, self.now)
+    @property
+    def proposal(self) -> Proposal:
+        """The question with its candidates."""
+        return self.opinions.proposal
+
+    @property
+    def ballots(self) -> Mapping[str, Ballot]:
+        """The ratings on candidates, by person."""
+        return self.opinions.ballots
+
+    @property
+    def options(self) -> Sequence[Option]:
+        """What may be chosen."""
+        return self.pool.options
+
+    def collect_ratings(self, option: Option) -> dict[str, Rating]:
+        """Return the ratings on a whole option, by person."""
+        ratings = {ballot.person: ballot.find_rating(option.id) for ballot in self.counted}
+        return {person: rating for person, rating in ratings.items() if rating}
 
     @cached_property
     def eligibility(self) -> Eligibility:
         """Which of the options may win."""
-        return Eligibility(self.opinions, self.options, self.ballots)
+        return Eligibility(self.opinions, self.options, self.counted)
 
     @cached_property
     def viable(self) -> set[str]:
         """The IDs of the options that other scores could make win: not past and not vetoed."""
-        vetoed = {rating.option for ballot in self.ballots for rating in ballot.ratings if rating.veto}
+        vetoed = {rating.option for ballot in self.counted for rating in ballot.ratings if rating.veto}
         return {option.id for option in self.options if not has_passed(option, self.opinions)} - vetoed
 
     @cached_property
@@ -74,56 +77,61 @@ class TallyInput:
     @property
     def present(self) -> int:
         """The number of ballots, without those that only keep a removed person's vetoes."""
-        return sum(ballot.person not in self.config.removed for ballot in self.ballots)
+        return sum(ballot.person not in self.config.removed for ballot in self.counted)
 
     @property
     def unfilled_issues(self) -> list[Issue]:
-        """The issues that were dropped because nobody proposed a candidate."""
-        filled = {issue.name for issue in self.proposal.issues}
-        filled.update(choice.issue for option in self.options for choice in option.choices)  # by an erased shortlist
+        """The issues for which nobody but the mediator has proposed a candidate."""
+        filled = {issue.name for issue in self.proposal.issues if issue.without_mediated().candidates}
         return [issue for issue in self.config.proposal.issues if issue.name not in filled and not issue.candidates]
-
-    def get_name(self, person: str) -> str:
-        """Return the display name for a person ID, or the ID if there is none."""
-        return self.config.names.get(person, person)
 
 
 @dataclass(frozen=True)
-class RuleOutcome:
-    """What the voting rule says, before turnout and ties are considered. `result` is None unless it is `decided`."""
+class Ending:
+    """How a count ends. `drawn` has the IDs of the options in a random tie-break, if there was one."""
 
     outcome: Outcome
-    result: RuleResult | None
+    winner: Option | None = None
+    drawn: tuple[str, ...] = ()
 
 
-def tally_ballots(inputs: TallyInput) -> RuleOutcome:
+def find_winner(inputs: TallyInput) -> Ending:
     """Apply the room's voting rule to the eligible options. The order of the ballots does not matter."""
-    ids = [option.id for option in inputs.options]
-    matrix = build_matrix(list_contenders(inputs), inputs.ballots)
-    tie_breaker = TieBreaker(ids, inputs.config.make_rng("lot"))
-    outcome = _determine_outcome(inputs, matrix)
-    result = _apply_rule(inputs, matrix, tie_breaker) if outcome == "decided" else None
-    return RuleOutcome(outcome, result)
-
-
-def _apply_rule(inputs: TallyInput, matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
-    """Requires a ballot and an option without a veto."""
+    matrix = build_matrix(list_contenders(inputs), inputs.counted)
+    if obstacle := _find_obstacle(inputs, matrix):
+        return Ending(obstacle)
+    options = {option.id: option for option in inputs.options}
+    tie_breaker = TieBreaker(list(options), inputs.config.make_rng("lot"))
     result = select_winner(matrix, inputs.config.rule, tie_breaker)
     assert result is not None
-    return _prefer_revision(inputs, _fail_tied_motions(inputs, result, tie_breaker))
+    result = _fail_tied_motions(inputs, result, tie_breaker)
+    if inputs.excluded and len(options) == 1:  # the project's context has left no choice
+        return Ending("decided", options[result.winner])
+    return check_quorum(inputs, options[result.winner], result.drawn)
 
 
-def _prefer_revision(inputs: TallyInput, result: RuleResult) -> RuleResult:
-    """A draw among written proposals is no dispute if the latest keeps the others' supporters: then it wins."""
-    drawn = [option for option in inputs.options if option.id in result.drawn]
-    if not drawn or not all(option.text for option in drawn):
-        return result
-    ballots = [ballot for ballot in inputs.ballots if any(each.is_opinion for each in ballot.ratings)]
-    ratings = {x.id: list(filter(None, (ballot.find_rating(x.id) for ballot in ballots))) for x in drawn}
-    latest = max(drawn, key=lambda option: [x.candidates.index(each) for x, each in inputs.proposal.list_parts(option)])
-    if not all(keeps_supporters(ratings[latest.id], each) for each in ratings.values()):
-        return result
-    return replace(result, winner=latest.id, drawn=())
+def check_quorum(inputs: TallyInput, winner: Option, drawn: tuple[str, ...] = ()) -> Ending:
+    """Return whether a winner stands, and how. Voters without an opinion lower the quorum; absent ones do not."""
+    config, proposal, silent = inputs.config, inputs.proposal, len(list_silent(inputs))
+    answered = inputs.present - silent
+    if not answered and silent >= config.quorum:
+        is_timeline = proposal.period and not proposal.shared_issues  # which is of use even as a guess
+        return Ending("decided_by_few", winner, drawn) if is_timeline else Ending("no_opinion")
+    if not winner.wording and any(_do_all_abstain(issue, inputs.opinions) for issue in proposal.issues):
+        return Ending("no_opinion")
+    if inputs.present < config.quorum or answered < _count_needed_opinions(config, silent):
+        return Ending("no_quorum")
+    if _is_unrated_set(inputs, winner.id):
+        return Ending("no_opinion")
+    if _is_tied(inputs, drawn):
+        return Ending("tied", winner, drawn)
+    return Ending("decided_by_few" if 2 * answered < _count_required(config) else "decided", winner, drawn)
+
+
+def list_silent(inputs: TallyInput) -> list[str]:
+    """Return the participants who have a ballot, but no opinion."""
+    ballots = (each for each in inputs.counted if each.person not in inputs.config.removed)
+    return sorted(each.person for each in ballots if not _has_opinion(each, inputs))
 
 
 def _fail_tied_motions(inputs: TallyInput, result: RuleResult, tie_breaker: TieBreaker) -> RuleResult:
@@ -140,131 +148,26 @@ def _fail_tied_motions(inputs: TallyInput, result: RuleResult, tie_breaker: TieB
     return replace(result, winner=tie_breaker.choose(left), drawn=left if len(left) > 1 else ())
 
 
-def build_blank_certificate(config: RoomConfig, absences: Sequence[Absence], present: int) -> Tally:
-    """Build the certificate of a round that ended without a tally after `present` ballots."""
-    return Tally(
-        rule=config.rule,
-        vetoes=(),
-        absences=tuple(absences),
-        quorum=config.quorum,
-        present=present,
-        seed=config.seed,
-        tied=(),
-        config_hash=config.hash,
-        predicted_share=0.0,
-    )
-
-
-def _determine_outcome(inputs: TallyInput, matrix: BallotMatrix) -> Outcome:
-    if inputs.tasks.shortfall:
+def _find_obstacle(inputs: TallyInput, matrix: BallotMatrix) -> Outcome | None:
+    """Return why there is nothing to apply the rule to, if that is so."""
+    if inputs.pool.tasks.shortfall:
         return "all_vetoed"
     if not inputs.options:
-        return "no_quorum" if inputs.absences and len(inputs.positions) < inputs.config.quorum else "no_candidates"
+        if inputs.absences and len(inputs.ballots) < inputs.config.quorum:
+            return "no_quorum"
+        is_excluded = inputs.pool.exact and (inputs.excluded or list_joint_violations(inputs.proposal))
+        return "all_vetoed" if is_excluded and not inputs.unfilled_issues else "no_candidates"
     if inputs.present < inputs.config.quorum:
         return "no_quorum"
     if not inputs.eligibility.options:
         return "none_acceptable"
-    return "decided" if matrix.options else "all_vetoed"
-
-
-def build_certificate(inputs: TallyInput, tally: RuleOutcome, *, has_winner: bool) -> Tally:
-    """Build a tally's certificate. Unless the round `has_winner`, it says nothing about the option that led."""
-    ballots, result = inputs.ballots, tally.result if has_winner else None
-    return Tally(
-        rule=inputs.config.rule,
-        vetoes=_list_vetoes(inputs),
-        absences=tuple(sorted(inputs.absences, key=lambda each: (each.phase, each.person))),
-        quorum=inputs.config.quorum,
-        present=inputs.present,
-        seed=inputs.config.seed,
-        tied=() if result is None else result.drawn,
-        config_hash=inputs.config.hash,
-        predicted_share=sum(ballot.predicted for ballot in ballots) / len(ballots) if ballots else 0.0,
-        struck=_list_struck(inputs),
-    )
-
-
-def _list_struck(inputs: TallyInput) -> tuple[VetoRecord, ...]:
-    records = [
-        VetoRecord(person=ballot.person, option=rating.option, veto=veto, label=inputs.labels[rating.option])
-        for ballot in inputs.ballots
-        for rating in ballot.ratings
-        if (veto := rating.struck)
-    ]
-    return tuple(sorted(records, key=lambda each: (each.person, each.option)))
-
-
-def _list_vetoes(inputs: TallyInput) -> tuple[VetoRecord, ...]:
-    """List vetoes against options, then those against candidates that never reached the pool."""
-    options, records = {option.id: option for option in inputs.options}, []
-    for ballot in sorted(inputs.ballots, key=lambda each: each.person):
-        for rating in ballot.ratings:
-            if rating.veto is not None:
-                person, id = ballot.person, rating.option
-                label, parts = inputs.labels[id], _find_vetoed_parts(inputs, person, options[id])
-                records.append(VetoRecord(person=person, option=id, veto=rating.veto, label=label, parts=parts))
-    shown = {(c.issue, each.id) for option in inputs.options for c in option.choices for each in c.candidates}
-    opinions = inputs.opinions
-    for issue in inputs.proposal.issues:
-        for candidate in issue.candidates:
-            if (issue.name, candidate.id) in shown:
-                continue
-            for person in opinions.list_vetoers(issue, candidate.id):
-                rating = opinions.find_rating(person, issue.name, candidate.id)
-                if rating is not None and rating.veto is not None:
-                    id, label = candidate.id, candidate.label
-                    parts = (VetoedPart(issue=issue.name, candidate=id),)
-                    records.append(VetoRecord(person=person, option=id, veto=rating.veto, label=label, parts=parts))
-    return tuple(records)
-
-
-def _find_vetoed_parts(inputs: TallyInput, person: str, option: Option) -> tuple[VetoedPart, ...]:
-    parts = sorted(option.parts)
-    if len(parts) > 1:
-        parts = [part for part in parts if inputs.opinions.find_veto_reason(person, *part) is not None]
-    return tuple(VetoedPart(issue=issue, candidate=candidate) for issue, candidate in parts)
-
-
-_WITH_WINNER = ("decided", "decided_by_few", "tied")
-
-
-@dataclass(frozen=True)
-class Ending:
-    """How a round ends.
-
-    Attributes:
-        without_opinion: The participants who voted, but have no opinion.
-        reason: One sentence on why the outcome of the tally does not stand. Empty if it does.
-    """
-
-    outcome: Outcome
-    winner: Option | None
-    without_opinion: tuple[str, ...]
-    reason: str
-
-
-def classify_tally(inputs: TallyInput, tally: RuleOutcome) -> Ending:
-    """Apply the quorum and the project's context to a tally. Each step overrides those before."""
-    config = inputs.config
-    ballots = [ballot for ballot in inputs.ballots if ballot.person not in config.removed]
-    silent = tuple(sorted(ballot.person for ballot in ballots if not _has_opinion(ballot, inputs)))
-    answered = len(ballots) - len(silent)
-    outcome, reason = _check_opinions(inputs, tally, answered, len(silent))
-
-    if outcome == "no_candidates" and inputs.exact and (inputs.excluded or any(list_joint_violations(inputs.proposal))):
-        outcome = "no_candidates" if inputs.unfilled_issues else "all_vetoed"  # people can still propose something
-        reason = "Nothing was decided: no option is possible."
-
-    winner = None
-    if tally.result and outcome in _WITH_WINNER:
-        winner = next(option for option in inputs.options if option.id == tally.result.winner)
-    return Ending(outcome, winner, silent, reason)
+    return None if matrix.options else "all_vetoed"
 
 
 def _has_opinion(ballot: CountedBallot, inputs: TallyInput) -> bool:
     """A limit on work counts as an opinion on a split."""
-    position = inputs.positions.get(ballot.person)
-    if position is not None and (position.hours is not None or position.max_tasks is not None):
+    cast = inputs.ballots.get(ballot.person)
+    if cast is not None and (cast.hours is not None or cast.max_tasks is not None):
         return True
     ratings = [*ballot.ratings, *(rating for each in ballot.members for rating in each.ratings)]
     return any(each.is_opinion for each in ratings)
@@ -277,31 +180,6 @@ def _count_needed_opinions(config: RoomConfig, silent: int) -> int:
     return others // 2 + 1 if config.quorum == people // 2 + 1 else ceil(config.quorum * others / people)
 
 
-def _check_opinions(inputs: TallyInput, tally: RuleOutcome, answered: int, silent: int) -> tuple[Outcome, str]:
-    """Check the quorum and ties. Voters without an opinion lower the quorum; absent ones do not."""
-    config = inputs.config
-    context_left_no_choice = inputs.excluded and len(inputs.options) == 1
-    if tally.result is None or context_left_no_choice:
-        return tally.outcome, ""
-    if not answered and silent >= config.quorum:
-        if inputs.proposal.period and not inputs.proposal.shared_issues:  # A timeline is of use even as a guess.
-            return "decided_by_few", ""
-        return "no_opinion", f"{HEADLINES['no_opinion']}."
-    if any(_do_all_abstain(issue, inputs.opinions) for issue in inputs.proposal.issues):
-        return "no_opinion", "Nothing was decided: everybody who answered has abstained."
-    needed = _count_needed_opinions(config, silent)
-    if answered < needed:
-        voters = f"{answered} of the {len(config.proposal.participants) - silent} who may have an opinion"
-        return "no_quorum", f"Nothing was decided: {voters} voted, {needed} are needed."
-    if _is_unrated_set(inputs, tally.result.winner):
-        return "no_opinion", f"{HEADLINES['no_opinion']}."
-    if _is_tied(inputs, tally.result.drawn):
-        return "tied", ""
-    if 2 * answered < _count_required(config):
-        return "decided_by_few", ""
-    return "decided", ""
-
-
 def _is_unrated_set(inputs: TallyInput, winner: str) -> bool:
     """Whether the option with this ID is an arbitrary pick from a set's items on which nobody has an opinion."""
     unrated = set[tuple[str, str]]()
@@ -309,7 +187,7 @@ def _is_unrated_set(inputs: TallyInput, winner: str) -> bool:
         if issue.picks_several:
             unrated.update((issue.name, x.id) for x in issue.candidates if not _is_rated(issue, x, inputs.opinions))
     option = next(each for each in inputs.options if each.id == winner)
-    ratings = filter(None, (ballot.find_rating(winner) for ballot in inputs.ballots))
+    ratings = filter(None, (ballot.find_rating(winner) for ballot in inputs.counted))
     return option.parts < unrated and all(rating.score == NO_OPINION for rating in ratings)
 
 
@@ -331,7 +209,7 @@ def _do_all_abstain(issue: Issue, opinions: Opinions) -> bool:
 
 def _is_tied(inputs: TallyInput, drawn: Collection[str]) -> bool:
     """A tie-break among times or assignments that everybody scores equally is not reported as a tie."""
-    disputed = any(len({each.score for each in one.ratings if each.option in drawn}) > 1 for one in inputs.ballots)
+    disputed = any(len({each.score for each in one.ratings if each.option in drawn}) > 1 for one in inputs.counted)
     choice_issues = {issue.name for issue in inputs.proposal.issues if issue.reports_ties}
     tied = {
         (each.issue, each.label)
@@ -341,6 +219,9 @@ def _is_tied(inputs: TallyInput, drawn: Collection[str]) -> bool:
         if each.issue in choice_issues
     }
     return disputed or len(tied) > len(choice_issues)
+
+
+# A plan is counted item by item. See docs/how-to/plan-with-twins.md for the rule.
 
 
 def find_acceptance(ballot: CountedBallot, options: Sequence[Option]) -> Rating | None:
@@ -378,7 +259,7 @@ def list_blockers(inputs: TallyInput) -> list[Blocker]:
     if plan is None:
         return []
     objections = defaultdict[str, list[Objection]](list)
-    for ballot in inputs.ballots:
+    for ballot in inputs.counted:
         for objection in _list_standing(inputs, ballot):
             objections[objection.candidate].append(objection)
     opponents, blockers = _collect_opponents(inputs), list[Blocker]()
@@ -415,16 +296,16 @@ def _is_in_favour(ballot: CountedBallot, options: Sequence[Option]) -> bool:
 
 
 def _list_standing(inputs: TallyInput, ballot: CountedBallot) -> list[Objection]:
-    position = inputs.positions.get(ballot.person)
-    if position is None:
+    cast = inputs.ballots.get(ballot.person)
+    if cast is None:
         return []
-    return keep_standing(position.objections, ballot, inputs.options, has_voted=position.scored_by == "person")
+    return keep_standing(cast.objections, ballot, inputs.options, has_voted=cast.scored_by == "person")
 
 
 def _collect_opponents(inputs: TallyInput) -> defaultdict[str, set[str]]:
     """Return the voters who dislike each item, by its ID."""
     opponents = defaultdict[str, set[str]](set)
-    for ballot in inputs.ballots:
+    for ballot in inputs.counted:
         for objection in _list_standing(inputs, ballot):
             if objection.kind == "dislike" and ballot.person in inputs.opinions.voters:
                 opponents[objection.candidate].add(ballot.person)
@@ -433,5 +314,5 @@ def _collect_opponents(inputs: TallyInput) -> defaultdict[str, set[str]]:
 
 def _collect_rejecters(inputs: TallyInput) -> set[str]:
     """Return who has voted by hand, and not for the plan. Confirming that it is possible is no vote."""
-    by_hand = {each for each in inputs.opinions.voters if inputs.positions[each].scored_by == "person"}
-    return by_hand & {each.person for each in inputs.ballots if not _is_in_favour(each, inputs.options)}
+    by_hand = {each for each in inputs.opinions.voters if inputs.ballots[each].scored_by == "person"}
+    return by_hand & {each.person for each in inputs.counted if not _is_in_favour(each, inputs.options)}

@@ -5,12 +5,12 @@ from typing import Literal
 
 from pydantic import Field
 
-from negotiation.people.own_vote import OwnInput
+from negotiation.people.own_vote import OwnVote
 from negotiation.people.submissions import Submissions
 from parley.ballots import Rating
 from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
-from parley.options import NO_OPINION, REFUSED_BELOW, Candidate
+from parley.options import MEDIATED, NO_OPINION, REFUSED_BELOW, Candidate
 from parley.proposals import Proposal
 from parley.questions import Issue, IssueKind
 from parley.questions.time import TimeIssue
@@ -18,6 +18,8 @@ from parley.records import Value
 from parley.rooms.submissions import MAX_SCORE, Mark, Vote
 
 BallotAnswer = Literal["yes", "if_need_be", "no"]
+CardAnswer = Literal[BallotAnswer, "cannot"]
+"""A "no" can be outvoted. "cannot" is a veto."""
 type Ratings = Mapping[tuple[str, str], Rating]
 """A twin's ratings by issue name and candidate ID."""
 
@@ -36,12 +38,21 @@ class BallotRow(Value):
 
 
 class BallotSection(Value):
-    """The rows of one issue. A task and a yes/no question have a single row, plus one for each compromise."""
+    """The rows of one issue. A task and a yes/no question have a single row."""
 
     issue: str
     kind: IssueKind | Literal["plan"]
     rows: tuple[BallotRow, ...]
     accepts_ideas: bool
+
+
+class BallotProposal(Value):
+    """The mediator's proposal, which is answered as a whole."""
+
+    id: str
+    label: str
+    wording: str
+    answer: CardAnswer | None = Field(description="What the person answered.")
 
 
 class BallotForm:
@@ -53,13 +64,13 @@ class BallotForm:
         person: The voter's ID. They need not have joined yet.
 
     Attributes:
-        issues: The issues that concern the person. An open day lists every day of its window.
+        issues: What is to be answered. An open day lists every day of its window.
     """
 
     def __init__(self, asked: Proposal, filled: Sequence[Issue], person: str) -> None:
         self._asked, self._person = fill_shortlists(asked), person
         self._open = {each.name for each in self._asked.open_issues}
-        self.issues = [issue for issue in list_ballot_issues(asked, filled) if issue.concerns(person)]
+        self.issues = list_ballot_issues(asked, filled)
 
     def list_sections(self, marks: Sequence[Mark], ratings: Ratings) -> list[BallotSection]:
         """Return the form, filled in with the person's last vote and their twin's suggestions."""
@@ -123,7 +134,7 @@ def list_ballot_issues(asked: Proposal, filled: Sequence[Issue]) -> list[Issue]:
     asked, by_name = fill_shortlists(asked), {each.name: each for each in filled}
     issues = []
     for original in asked.issues:
-        issue = by_name.get(original.name, original)
+        issue = by_name.get(original.name, original).without_mediated()
         is_open = original in asked.open_issues
         issues.append(_add_days(issue, asked) if isinstance(issue, TimeIssue) and is_open else issue)
     return issues
@@ -140,7 +151,7 @@ def list_standing_marks(person: str, submissions: Submissions, ratings: Ratings)
 
     Sending the form unchanged must lift no constraint, so a yes is left out if there is one that it does not cover.
     """
-    own, marks = OwnInput(person, submissions), []
+    own, marks = OwnVote(person, submissions), []
     for target, each in own.marks.items():
         mark = each.mark
         is_obstructed = target in ratings and own.list_unaccepted(target, ratings[target])
@@ -154,10 +165,26 @@ def list_standing_marks(person: str, submissions: Submissions, ratings: Ratings)
 def mark_row(issue: Issue, candidate: str, score: float) -> Iterator[Mark]:
     """Yield the marks for a score (0-5) of the candidate with this ID. That of a "yes" implies that of its "no"."""
     yield Mark(issue=issue.name, candidate=candidate, says="scored", score=score)
-    if any(each.id == candidate and (each.text or not each.is_choice) for each in issue.candidates):
+    if any(each.id == candidate and not each.is_choice for each in issue.candidates):
         return
     for refusal in filter(issue.declines, issue.candidates):
         yield Mark(issue=issue.name, candidate=refusal.id, says="scored", score=MAX_SCORE - score)
+
+
+def mark_mediated(option: str, answer: CardAnswer | float) -> list[Mark]:
+    """Return the marks for an answer or a score (0-5) on the mediator's proposal with this ID."""
+    if answer == "cannot":
+        return [Mark(issue=MEDIATED, candidate=option, says="impossible"), *mark_mediated(option, "no")]
+    score = ANSWER_SCORES[answer] if isinstance(answer, str) else answer
+    return [Mark(issue=MEDIATED, candidate=option, says="scored", score=score)]
+
+
+def find_mediated_answer(own: OwnVote, counted: Rating) -> CardAnswer | None:
+    """Return a person's answer on the mediator's proposal. As in `list_standing_marks`, a yes in doubt is left out."""
+    target = MEDIATED, counted.option
+    if own.find_cannot(target):
+        return "cannot"
+    return None if own.favours(target) and counted.obstacles else find_answer(own.cast.get(target))
 
 
 def find_answer(score: float | None) -> BallotAnswer | None:

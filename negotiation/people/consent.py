@@ -1,4 +1,8 @@
-"""What a person's yes covers: the constraints that stood against that version of the option when they gave it."""
+"""What a person's yes covers: the constraints that stood against that version of the option when they gave it.
+
+An answer counts only for the very option that it was given for. A veto also holds against an added option with the same
+label, or at an overlapping time.
+"""
 
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Sequence
@@ -6,10 +10,10 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import NamedTuple, get_args
 
-from parley.ballots import Ballot, CountedBallot, Rating
+from negotiation.options.opinions import Target, index_targets
+from parley.ballots import Ballot, Rating
 from parley.events.room import (
     BallotCast,
-    BallotCounted,
     PoolBuilt,
     ResultReached,
     RoomOpened,
@@ -18,15 +22,12 @@ from parley.events.room import (
     TwinAbsent,
 )
 from parley.journal import Episode
-from parley.options import NO_OPINION, Candidate, Option
+from parley.options import MEDIATED, NO_OPINION, Candidate, Option
 from parley.outcomes import PendingReason
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
 from parley.rooms.submissions import CandidateAnswer, IssuesReviewed, Joined, ProfileChanged, Submission, Vote
 from parley.text.words import split_words
-
-type Target = tuple[str, str]
-"""An issue's name and the ID of one of its candidates."""
 
 
 class Listing(NamedTuple):
@@ -129,17 +130,19 @@ class Consent(NamedTuple):
     Attributes:
         doubts: The evidence IDs and `PendingReason`s that need no further question.
         violations: The evidence IDs among them that cast no veto either.
+        joint: The evidence IDs that are accepted only for a combination of parts that are each accepted.
     """
 
     doubts: frozenset[str] = frozenset()
     violations: frozenset[str] = frozenset()
+    joint: frozenset[str] = frozenset()
 
     @classmethod
     def join(cls, consents: Iterable["Consent"]) -> "Consent":
         """Return the consent to everything that one of these covers."""
         joined = cls()
         for each in consents:
-            joined = cls(joined.doubts | each.doubts, joined.violations | each.violations)
+            joined = cls(joined.doubts | each.doubts, joined.violations | each.violations, joined.joint | each.joint)
         return joined
 
     def settle(self, rating: Rating) -> Rating:
@@ -148,7 +151,7 @@ class Consent(NamedTuple):
             return rating
         unknown = tuple(id for id in rating.unknown_constraints if id not in self.doubts)
         if rating.veto:
-            return rating.replace(unknown_constraints=unknown, veto=None, score=NO_OPINION, reasons=())
+            return rating.replace(unknown_constraints=unknown, veto=None, score=NO_OPINION)
         return rating.replace(unknown_constraints=unknown)
 
 
@@ -156,8 +159,7 @@ class Consent(NamedTuple):
 class _Findings:
     """What a twin has told the room. If a vote comes first, it is filled in when the twin next answers."""
 
-    position: Ballot | None = None
-    ballot: CountedBallot | None = None
+    ballot: Ballot | None = None
 
 
 class _Basis(NamedTuple):
@@ -172,16 +174,18 @@ class ConsentLog:
 
     Attributes:
         options: Everything that was ever put to the vote, by ID.
-        positions: By person, each position of their twin with the version that it is about, oldest first.
+        ballots: By person, each ballot of their twin with the version that it is about, oldest first.
     """
 
     def __init__(self) -> None:
         self.options: dict[str, Option] = {}
-        self.positions = defaultdict[str, list[tuple[int, Ballot]]](list)
+        self.ballots = defaultdict[str, list[tuple[int, Ballot]]](list)
         self._issues: list[tuple[Issue, ...]] = []  # by version
         self._counted_version = 0
         self._findings = defaultdict[str, _Findings](_Findings)  # by person
         self._bases: dict[str, _Basis] = {}  # by the ID of a submission or a question
+        self._offered = frozenset[Target]()
+        self._shown: dict[str, frozenset[Target]] = {}  # by the ID of a submission
         self._revisions: dict[tuple[int, int], IssueDiff] = {}
 
     def record(self, episode: Episode) -> None:
@@ -193,22 +197,22 @@ class ConsentLog:
                 self._counted_version = len(self._issues) - 1
             case PoolBuilt(pool=pool):
                 self.options |= {option.id: option for option in pool.options}
-            case BallotCast(position=position):
-                self.positions[position.person].append((self._counted_version, position))
-                if self._findings[position.person].position:
-                    del self._findings[position.person]
-                self._findings[position.person].position = position
-            case BallotCounted(ballot=ballot):
+            case BallotCast(ballot=ballot):
+                self.ballots[ballot.person].append((self._counted_version, ballot))
+                if self._findings[ballot.person].ballot:
+                    del self._findings[ballot.person]
                 self._findings[ballot.person].ballot = ballot
-            case TwinAbsent(absence=absence) if self._findings[absence.person].position is None:
-                self._findings[absence.person].position = Ballot(person=absence.person)
-            case ResultReached(verdict=verdict):
-                for question in verdict.questions:
+                self._offered = self._offered.union(index_targets(ballot))
+            case TwinAbsent(absence=absence) if self._findings[absence.person].ballot is None:
+                self._findings[absence.person].ballot = Ballot(person=absence.person)
+            case ResultReached(verdict=result):
+                for question in result.questions:
                     findings = self._findings[question.person]
                     self._bases[question.id] = _Basis(
                         self._counted_version, findings, episode.recorded_at, is_question=True
                     )
             case Submitted(submission=submission):
+                self._shown[str(episode.id)] = self._offered
                 self._record_submission(str(episode.id), submission, episode.recorded_at)
             case _:
                 pass
@@ -223,38 +227,52 @@ class ConsentLog:
             self._revisions[before, after] = IssueDiff(self._issues[before], self._issues[after])
         return self._revisions[before, after]
 
+    def was_shown(self, id: str, target: Target) -> bool:
+        """Return whether something was on the ballot when the vote or answer with this journal ID was given."""
+        version = self.get_version(id)
+        return target in self._shown[id] or target in self.compare(version, version).after
+
     def find_vote_consent(self, id: str, target: Target) -> Consent:
-        """Return what a yes to a candidate covers in the vote with this journal ID. It never covers a booking."""
-        doubts, violations = {*get_args(PendingReason)}, set[str]()
-        findings = self._bases[id].findings
-        if findings.position and not findings.position.importing:
+        """Return what a yes covers in the vote with this journal ID. It never covers a booking."""
+        doubts, violations, joint = {*get_args(PendingReason)}, set[str](), set[str]()
+        cast = self._bases[id].findings.ballot
+        if cast and not cast.importing:
             doubts.remove("import")  # Text that waits now may be newer than the vote.
-        rating, ballot = self._find_rating(id, target), findings.ballot
-        if rating and not (rating.veto and rating.veto.booked):
-            doubts.update(rating.unknown_constraints)
-            violations.update(rating.violations)
-            if rating.score == 0:  # such as a dish against a diet, which vetoes only a menu with nothing else
-                violations.update(set(rating.evidence) - doubts)
-        for whole in ballot.ratings if ballot else ():
-            if whole.joint_constraints and target in self.options[whole.option].parts:
-                doubts.update(whole.joint_constraints)
-        return Consent(frozenset(doubts | violations), frozenset(violations))
+        for rating in self._list_ratings(id, target):
+            if not (rating.veto and rating.veto.booked):
+                doubts.update(rating.unknown_constraints)
+                violations.update(rating.violations)
+            if rating.avoidable_veto:
+                violations.add(rating.avoidable_veto.evidence_id)
+        if ballot := self._find_ballot(id):
+            clashes = (each for each in ballot.clashes if self._list_covered(target).intersection(each.parts))
+            joint.update(ballot.sum_limits, *(each.constraints for each in clashes))
+        return Consent(frozenset(doubts | violations), frozenset(violations), frozenset(joint))
 
     def find_answer_consent(self, id: str, target: Target, asked: Iterable[str]) -> Consent:
         """Return what the answer with this journal ID covers: the evidence that was `asked` about, as it was."""
-        rating, doubts = self._find_rating(id, target), frozenset(asked)
+        ratings, doubts = self._list_ratings(id, target), frozenset(asked)
         if not self._bases[id].is_question:
             return Consent(doubts)
-        if rating is None:  # the twin was absent, so the question came from what the room recalled
+        if not ratings:  # the twin was absent, so the question came from what the room recalled
             return Consent(doubts, doubts)
-        return Consent(doubts, doubts & rating.violations)
+        return Consent(doubts, doubts.intersection(cause for each in ratings for cause in each.violations))
 
-    def _find_rating(self, id: str, target: Target) -> Rating | None:
+    def _find_ballot(self, id: str) -> Ballot | None:
+        """Nobody accepts a veto whose evidence is newer than their yes."""
         basis = self._bases[id]
-        position = basis.findings.position
-        if position is None or (position.vetoed_since and position.vetoed_since > basis.at):
-            return None
-        return position.index_ratings().get(target)
+        ballot = basis.findings.ballot
+        return None if ballot and ballot.vetoed_since and ballot.vetoed_since > basis.at else ballot
+
+    def _list_covered(self, target: Target) -> set[Target]:
+        """A yes to the mediator's proposal is also about its parts."""
+        issue, id = target
+        return {target, *self.options[id].parts} if issue == MEDIATED and id in self.options else {target}
+
+    def _list_ratings(self, id: str, target: Target) -> list[Rating]:
+        ballot = self._find_ballot(id)
+        ratings = index_targets(ballot) if ballot else {}
+        return [ratings[each] for each in self._list_covered(target) if each in ratings]
 
     def _record_submission(self, id: str, submission: Submission, at: datetime) -> None:
         match submission:

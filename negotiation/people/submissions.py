@@ -6,14 +6,13 @@ from typing import override
 from negotiation.people.consent import ConsentLog
 from parley.errors import RequestError
 from parley.messages import Message, Withdrawal
-from parley.options import Candidate, Option
+from parley.options import MEDIATED, Candidate, Option
 from parley.outcomes import Question, QuestionPart
 from parley.proposals import format_option
 from parley.questions import Issue
 from parley.rooms.submissions import (
     CandidateAnswer,
     CardSkipped,
-    ConfirmationAnswer,
     ContextChanged,
     IssuesReviewed,
     Left,
@@ -70,7 +69,7 @@ class Submissions(Mapping[str, Submission]):
         return [each for each in self.get_own(person).values() if not isinstance(each, Message | Withdrawal)]
 
     def list_votes(self, person: str | None) -> list[Vote]:
-        """Return a person's own votes, oldest first. `OwnInput` says what still counts."""
+        """Return a person's own votes, oldest first. `OwnVote` says what still counts."""
         return [each for each in self.get_own(person).values() if isinstance(each, Vote)]
 
     def has_sent_position(self, person: str) -> bool:
@@ -102,7 +101,8 @@ class BallotPaper:
     """Converts votes and answers into submissions, resolving candidates and options by ID or label."""
 
     def __init__(self, issues: Sequence[Issue], options: Sequence[Option]) -> None:
-        self.issues, self.options = issues, options
+        self.issues, self.options = [issue.without_mediated() for issue in issues], options
+        self.mediated = next((each for each in options if each.wording), None)
 
     def parse_vote(self, person: str, chosen: str | None, scores: Mapping[str, float]) -> Vote:
         """Convert a person's own vote into a submission.
@@ -134,12 +134,10 @@ class BallotPaper:
         normalised = answer.strip().casefold()
         if question.answers and normalised not in {each.casefold() for each in question.answers}:
             raise RequestError(f"{answer!r} is not a valid answer.", 422, f"Use one of: {'; '.join(question.answers)}.")
-        person, id, is_yes = question.person, question.id, normalised == YES
+        person, id = question.person, question.id
         match question.kind:
             case "rating":
                 return CardSkipped(person=person, question=id)
-            case "claim" | "commitment":
-                return ConfirmationAnswer(person=person, question=id, confirms=is_yes)
             case "unknown":
                 return CandidateAnswer(person=person, question=id, marks=_mark_possibility(question, normalised))
             case "opinion":
@@ -157,11 +155,15 @@ class BallotPaper:
         return CandidateAnswer(person=person, question=id, marks=marks, proposed={question.issue: named})
 
     def _find_option(self, name: str) -> Option | None:
+        """The mediator's proposal is the last option, so a label that it shares names the listed one."""
         wanted = name.strip().casefold()
         return next((o for o in self.options if wanted in (o.id, format_option(o, self.issues).casefold())), None)
 
     def _resolve_marks(self, name: str) -> list[Mark]:
-        if (option := self._find_option(name)) is not None:
+        option = self._find_option(name)
+        if option and option.wording:
+            return [Mark(issue=MEDIATED, candidate=option.id, says="chosen")]
+        if option:
             return [
                 Mark(issue=c.issue, candidate=one.id, says="chosen") for c in option.choices for one in c.candidates
             ]

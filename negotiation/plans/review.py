@@ -11,7 +11,7 @@ from pydantic import Field
 
 from negotiation.context.guests import hide_citations
 from negotiation.outcomes.winner import keep_standing
-from negotiation.people.own_vote import OwnInput
+from negotiation.people.own_vote import OwnVote
 from negotiation.state import RoomHistory, RoundRecord
 from negotiation.tally import Count
 from negotiation.visibility import Reader, Visibility
@@ -237,7 +237,7 @@ class _Findings:
     def _list_standing(self) -> Iterator[tuple[str, Objection]]:
         for person in self._voters:
             cast, counted = self._record.ballots[person].objections, self._record.counted[person]
-            has_voted = OwnInput(person, self._submissions).has_voted
+            has_voted = OwnVote(person, self._submissions).has_voted
             for objection in keep_standing(cast, counted, self._record.options, has_voted=has_voted):
                 yield person, objection
 

@@ -2,6 +2,10 @@
 
 Only options without a veto are counted. Ties go to the higher total score, then to a seeded random order.
 A guess is a fraction of a vote: the less sure it is, the smaller.
+
+Guesses follow a one-way random effects model. A person's real score is the guess plus a normal error. A part of that
+error belongs to the option, and is the same for all twins, so equal guesses do not confirm each other (Gelman and Hill,
+"Data Analysis Using Regression and Multilevel/Hierarchical Models", 2007, chapter 12).
 """
 
 from collections.abc import Sequence

@@ -26,7 +26,6 @@ MAX_CANDIDATES = 64
 OWN_ROW = "me"
 """The ID of the only row that a `SubjectIssue` has on a person's ballot."""
 
-_MAX_FAVOURITES = 3
 _MAX_QUOTED_CHARS = 280
 
 
@@ -150,7 +149,7 @@ class BaseIssue(Value):
 
     def list_ballot_rows(self, person: str, participants: Collection[str]) -> dict[str, Candidate]:
         """Return what each row of the person's own ballot shows, by the ID of the candidate that it scores."""
-        return {candidate.id: candidate for candidate in self.candidates}
+        return {candidate.id: candidate for candidate in self.candidates if not candidate.is_mediated}
 
     @property
     def has_avoidable_items(self) -> bool:
@@ -172,15 +171,6 @@ class BaseIssue(Value):
     def combine_scores(self, scores: Sequence[float]) -> float:
         """Combine one person's scores (0-5) for the candidates of a choice, in its order, into one score (0-5)."""
         return fmean(scores) if scores else NO_OPINION
-
-    def group_favourites(self, ranked: Sequence[Candidate], liked: Sequence[Candidate]) -> list[Choice]:
-        """Return the choices that one person would put forward, best first.
-
-        Args:
-            ranked: The candidates that they do not veto, best first.
-            liked: Those of them that they score above neutral.
-        """
-        return [self.choose(candidate) for candidate in ranked[:_MAX_FAVOURITES]]
 
     def choose(self, *candidates: Candidate) -> Choice:
         """Return the choice of these candidates."""
@@ -221,6 +211,11 @@ class BaseIssue(Value):
     def with_candidates(self, candidates: Iterable[Candidate]) -> Self:
         """Return the issue with these candidates instead."""
         return self.replace(candidates=tuple(candidates))
+
+    def without_mediated(self) -> Self:
+        """Return the issue without the candidates that exist only as parts of the mediator's proposal."""
+        listed = [each for each in self.candidates if not each.is_mediated]
+        return self if len(listed) == len(self.candidates) else self.with_candidates(listed)
 
     def extend(self, proposed: Iterable[Candidate]) -> Self:
         """Add candidates after the listed ones, which none of them can replace, up to `MAX_CANDIDATES`."""

@@ -6,11 +6,9 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from parley.options import NO_OPINION, Candidate, Choice
+from parley.options import NO_OPINION, Choice
 from parley.questions.base import ListIssue
 from parley.questions.wording import describe_candidates
-
-_PROPOSED_SIZES = (4, 3, 2)
 
 
 class SubsetIssue(ListIssue):
@@ -61,13 +59,6 @@ class SubsetIssue(ListIssue):
             unmet *= 1.0 - max(0.0, deviation)
             unspoiled *= 1.0 - max(0.0, -deviation) / 2
         return NO_OPINION + NO_OPINION * (unspoiled - unmet)
-
-    @override
-    def group_favourites(self, ranked: Sequence[Candidate], liked: Sequence[Candidate]) -> list[Choice]:
-        if not ranked:
-            return []
-        favourites = liked or ranked[:1]
-        return [self.choose(*favourites[:size]) for size in _PROPOSED_SIZES]
 
     @override
     def list_decided(self, choice: Choice, zone: ZoneInfo) -> list[str]:

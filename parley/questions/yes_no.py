@@ -45,7 +45,7 @@ class Motion(SubjectIssue):
         rows = {
             each.id: shown for each in self.candidates if "yes" in (each.original.id, each.original.label.casefold())
         }
-        return rows | {each.id: each for each in self.candidates if each.text or not each.is_choice}
+        return rows | {each.id: each for each in self.candidates if not each.is_choice}
 
     @property
     @override
@@ -54,30 +54,14 @@ class Motion(SubjectIssue):
 
 
 class YesNoIssue(Motion):
-    """Whether to do one thing, which is its `subject`. A written proposal is a third answer, and its own subject."""
+    """Whether to do one thing, which is its `subject`."""
 
     kind: Literal["yes_no"] = "yes_no"
-
-    @override
-    def list_subjects(self) -> tuple[Candidate, ...]:
-        return (self.subject, *(each for each in self.candidates if each.text))
-
-    @override
-    def find_subject(self, candidate: Candidate) -> Candidate:
-        return candidate if candidate.text else self.subject
-
-    @override
-    def normalise(self, proposed: Candidate, timezone: str) -> Candidate | None:
-        return proposed if proposed.text else None
 
     @property
     @override
     def is_reversible(self) -> bool:
         return True
-
-    @override
-    def gives_up(self, candidate: Candidate) -> bool:
-        return super().gives_up(candidate) and not candidate.text
 
     @override
     def _give_up(self, candidate: Candidate) -> Candidate:

@@ -2,6 +2,7 @@
 
 from parley.identity import PersonId
 from parley.options import Option
+from parley.questions.assignment import PERIOD_QUESTION
 from parley.records import Value
 
 
@@ -12,15 +13,18 @@ class Shortfall(Value):
         bottleneck: A sentence without any person's name or limit.
         lacks_period: They might fit if the room knew over how many weeks they are spread.
         changes: Changes to the question, each of which follows "if": "the period ended 2 weeks later".
-        extra_hours: More hours that would do, or 0.
-        helpers: Who would need them: one person, or everybody.
     """
 
     bottleneck: str
     lacks_period: bool = False
     changes: tuple[str, ...] = ()
-    extra_hours: int = 0
-    helpers: tuple[PersonId, ...] = ()
+
+    @property
+    def remedy(self) -> str:
+        """What would make the tasks fit, or "" if no single change was found."""
+        if self.lacks_period:
+            return PERIOD_QUESTION
+        return f"The tasks would fit if {'; or if '.join(self.changes)}." if self.changes else ""
 
 
 class TaskReport(Value):

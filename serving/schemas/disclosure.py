@@ -5,7 +5,7 @@ from typing import Literal
 
 from pydantic import ConfigDict, Field
 
-from negotiation.people.ballot_form import BallotSection
+from negotiation.people.ballot_form import BallotProposal, BallotSection
 from parley.attributes import ConstraintStatus
 from parley.estimates import Basis
 from parley.identity import PersonId, ProjectId, RoomId
@@ -55,6 +55,7 @@ class OwnBallot(Schema):
     """One person's ballot. Nobody else can read it."""
 
     sections: list[BallotSection]
+    proposal: BallotProposal | None = Field(None, description="The mediator's proposal, if one stands.")
     version: int = Field(description="How often the options have been edited. Send it back with the vote.")
     secret: bool
     notice: str = Field(description="Who will see the vote. Always show it.")

@@ -6,8 +6,7 @@ from typing import Annotated, Literal, Self
 from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 
 from negotiation.parsing.given import MAX_ISSUES
-from negotiation.people.ballot_form import BallotAnswer
-from negotiation.questions import CardAnswer
+from negotiation.people.ballot_form import BallotAnswer, CardAnswer
 from negotiation.understanding import Understanding
 from parley.attributes import RoomRules, Topic
 from parley.cost import PricedCost
@@ -286,6 +285,8 @@ class VoteIn(Schema):
         {}, description="The ballot, by issue name and option ID. They score 5, 3 and 0."
     )
     ideas: dict[str, Annotated[Title, Field(max_length=100)]] = Field({}, description="A new option by issue name.")
+    proposal: CardAnswer | None = Field(None, description="On the mediator's proposal. `cannot` is a veto.")
+    proposal_id: str | None = Field(None, max_length=128, description="That of the ballot. If it was replaced: 409.")
     version: int | None = Field(None, description="That of the ballot. If the options have been edited since: 409.")
     why: FreeText | None = Field(None, max_length=2_000, description="For your twin only, unless you set `post_why`.")
     post_why: bool = Field(default=False, description="Also post `why` as a comment, with your name.")
@@ -293,8 +294,9 @@ class VoteIn(Schema):
 
     @model_validator(mode="after")
     def _require_one_form(self) -> Self:
-        if bool(self.answers or self.ideas) == bool(self.option is not None or self.scores):
-            raise ValueError("give an option or scores, or else a ballot's answers or ideas")
+        forms = bool(self.answers or self.ideas) + bool(self.option is not None or self.scores)
+        if forms > 1 or not (forms or self.proposal):
+            raise ValueError("give an option or scores, or else a ballot's answers, ideas or proposal")
         return self
 
 

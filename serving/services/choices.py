@@ -5,9 +5,10 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import get_args
 
-from actors.twin import Twin
 from actors.rating.recommendation import rate_option
+from actors.twin import Twin
 from ingestion.extraction.privacy import is_private
+from negotiation.people.ballot_form import Ratings
 from negotiation.state import RoomHistory
 from parley.ballots import Rating
 from parley.clock import next_timestamp
@@ -30,7 +31,12 @@ _RECENT_EVENTS = 100  # Searched for the latest message or choice.
 
 
 async def build_vote_drafts(
-    replica: Replica, submission: Vote | CandidateAnswer, proposal: Proposal, options: Sequence[Option], why: str = ""
+    replica: Replica,
+    submission: Vote | CandidateAnswer,
+    proposal: Proposal,
+    options: Sequence[Option],
+    expected: Ratings,
+    why: str = "",
 ) -> list[Draft]:
     """Build the events from which a twin learns its person's vote, one for each issue that the vote scores.
 
@@ -43,11 +49,11 @@ async def build_vote_drafts(
         proposal: The room's question, with the issues and their candidates.
         options: The complete answers on the ballot, each with one choice per issue. They map the option IDs in
             `submission.scores` to candidates.
+        expected: The twin's ratings.
         why: The person's reason, stored with the first event only.
     """
     uid, room = submission.person, room_address(proposal.room)
     scored = {issue: scores for issue in proposal.issues if (scores := _score_candidates(submission, issue, options))}
-    expected = await predict_ratings(replica, uid, proposal) if scored else {}
     drafts: list[Draft] = []
     for issue, scores in scored.items():
         task = f"{issue.name}: " if issue.subject_kind == "task" else ""
@@ -106,8 +112,8 @@ async def build_plan_answer_drafts(replica: Replica, answer: CandidateAnswer, hi
         )
         return [_build_withdrawal(each, replica) for each in given]
     cleared = {id for mark in answer.marks for id in mark.evidence}
-    positions = filter(None, (each.positions.get(uid) for each in history.rounds))
-    doubts = [each for position in positions for each in position.objections if each.evidence_id in cleared]
+    ballots = filter(None, (each.ballots.get(uid) for each in history.rounds))
+    doubts = [each for ballot in ballots for each in ballot.objections if each.evidence_id in cleared]
     drafts: list[Draft] = []
     for item in proposal.plan.items:
         if ids := sorted({each.evidence_id for each in doubts if each.candidate == item.id}):
@@ -192,10 +198,10 @@ async def predict_ratings(replica: Replica, uid: str, proposal: Proposal) -> dic
     """Return the twin's ratings by (issue, candidate); none if it is unavailable, so voting still works."""
     listed = proposal.close(proposal.issues)
     try:
-        position = await asyncio.wait_for(replica.twin(uid).call(Twin.preview_position, listed), _PREDICTION_TIMEOUT_S)
+        ballot = await asyncio.wait_for(replica.twin(uid).call(Twin.preview_ballot, listed), _PREDICTION_TIMEOUT_S)
     except (VoteError, TimeoutError):
         return {}
-    return position.index_ratings()
+    return ballot.index_ratings()
 
 
 async def build_decision_drafts(replica: Replica, uid: str, decision: Decision, own_words: str = "") -> list[Draft]:

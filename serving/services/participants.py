@@ -1,11 +1,20 @@
 """Operations to change who takes part in a room, and to show each of them their ballot."""
 
 from negotiation.context.supersession import write_ballot_notice
-from negotiation.people.ballot_form import BallotForm, BallotSection, Ratings, list_standing_marks
+from negotiation.people.ballot_form import (
+    BallotForm,
+    BallotProposal,
+    BallotSection,
+    Ratings,
+    find_mediated_answer,
+    list_standing_marks,
+)
+from negotiation.people.own_vote import OwnVote
 from negotiation.people.participation import check_can_remove
 from negotiation.state import RoomHistory
 from parley.ballots import Ballot
 from parley.errors import RequestError
+from parley.proposals import format_option
 from parley.rooms.submissions import AttendanceChanged, Left, Removed
 from serving.auth.access import Access
 from serving.auth.rules import in_room, is_self, manages_room
@@ -15,7 +24,7 @@ from serving.schemas.disclosure import OwnBallot
 from serving.services.choices import predict_ratings
 from serving.services.disclosure import list_own_ratings, list_own_vetoes
 from serving.services.operation import operation
-from serving.services.room_submissions import build_ballot_form, submit
+from serving.services.room_submissions import build_ballot_form, build_ballot_paper, submit
 from serving.services.rooms import load_history, load_own_room
 from serving.services.seats import give_seat, vacate_seat
 
@@ -79,6 +88,7 @@ async def get_ballot(replica: Replica, access: Access, id: Uid, uid: Uid, reason
     config, sections = view.history.get_config(), await fill_ballot(view.history, uid, replica)
     version = view.history.get_submissions().version
     ballot = OwnBallot(sections=sections, version=version, secret=config.is_secret, notice=write_ballot_notice(config))
+    ballot.proposal = fill_proposal(view.history, uid)
     if reasons:
         ballot.ratings = await list_own_ratings(view, uid, replica)
         ballot.vetoes = await list_own_vetoes(view, uid, replica)
@@ -86,7 +96,7 @@ async def get_ballot(replica: Replica, access: Access, id: Uid, uid: Uid, reason
 
 
 async def fill_ballot(history: RoomHistory, person: str | None, replica: Replica) -> list[BallotSection]:
-    """Return a person's ballot, or a blank one for None. `history` must come from a `RoomView`."""
+    """Return a person's ballot, or a blank one for None."""
     form = build_ballot_form(history, person or "")
     if not person:
         return form.list_sections((), {})
@@ -96,11 +106,23 @@ async def fill_ballot(history: RoomHistory, person: str | None, replica: Replica
     return form.list_sections(marks, ratings)
 
 
+def fill_proposal(history: RoomHistory, person: str | None) -> BallotProposal | None:
+    """Return the mediator's proposal with a person's answer, if one is on the ballot."""
+    paper, answer = build_ballot_paper(history), None
+    if (option := paper.mediated) is None:
+        return None
+    counted = history.last_count.counted.get(person or "")
+    if counted and (rating := counted.find_rating(option.id)):
+        answer = find_mediated_answer(OwnVote(counted.person, history.get_submissions()), rating)
+    return BallotProposal(
+        id=option.id, label=format_option(option, paper.issues), wording=option.wording, answer=answer
+    )
+
+
 async def _load_ratings(history: RoomHistory, form: BallotForm, person: str, replica: Replica) -> Ratings:
     """Ask the twin, which may cost an LLM call, only if the room itself does not."""
     proposal = history.get_config().proposal
     if person not in proposal.participants:
         return await predict_ratings(replica, person, proposal.with_issues(form.issues))
-    positions = (record.positions.get(person) for record in reversed(history.rounds))
-    latest = next(filter(None, positions), Ballot(person=person))
-    return {(each.issue, rating.option): rating for each in latest.ratings for rating in each.ratings}
+    ballots = (record.ballots.get(person) for record in reversed(history.rounds))
+    return next(filter(None, ballots), Ballot(person=person)).index_ratings()

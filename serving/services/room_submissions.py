@@ -7,8 +7,8 @@ from negotiation.goals import apply_goal
 from negotiation.journal import build_submission_drafts
 from negotiation.messages import build_message_drafts, write_comment
 from negotiation.parsing.offline.completion import complete_proposal
-from negotiation.people.ballot_form import BallotForm
-from negotiation.people.own_vote import OwnInput
+from negotiation.people.ballot_form import BallotForm, mark_mediated
+from negotiation.people.own_vote import OwnVote
 from negotiation.people.submissions import SKIP_CARD, BallotPaper
 from negotiation.questions import parse_ratings, read_ratings
 from negotiation.state import RoomHistory
@@ -53,6 +53,7 @@ from serving.services.choices import (
     build_reversal_drafts,
     build_vote_drafts,
     build_withdrawal_drafts,
+    predict_ratings,
 )
 from serving.services.operation import operation
 from serving.services.reopening import require_may_reopen
@@ -121,8 +122,14 @@ def parse_vote(history: RoomHistory, uid: str, body: VoteIn) -> tuple[Vote, Ball
         raise RequestError("The options have changed since you opened the ballot.", 409, "Reload it, and vote again.")
     if body.answers or body.ideas:
         form = build_ballot_form(history, uid)
-        return form.parse(body.answers, body.ideas).replace(version=version), BallotPaper(form.issues, paper.options)
-    return paper.parse_vote(uid, body.option, body.scores).replace(version=version), paper
+        vote, paper = form.parse(body.answers, body.ideas), BallotPaper(form.issues, paper.options)
+    else:
+        vote = paper.parse_vote(uid, body.option, body.scores)
+    if body.proposal:
+        if paper.mediated is None or body.proposal_id not in (None, paper.mediated.id):
+            raise RequestError("That proposal is not on the ballot.", 409, "Reload the ballot, and vote again.")
+        vote = vote.replace(marks=[*vote.marks, *mark_mediated(paper.mediated.id, body.proposal)])
+    return vote.replace(version=version), paper
 
 
 def parse_posted_reason(history: RoomHistory, uid: str, body: VoteIn) -> Message | None:
@@ -218,12 +225,14 @@ def _is_renewal(submission: Submission, history: RoomHistory) -> bool:
 
 
 def build_ballot_paper(history: RoomHistory) -> BallotPaper:
-    """Use the latest round with options for the current issues, or else the issues alone."""
+    """Use the latest count with options for the current issues, or else the issues alone."""
     proposal = history.get_config().proposal
-    for record in reversed(history.rounds):
+    for record in reversed(history.completed_rounds):
         if record.options and history.get_config(record).proposal.issues == proposal.issues:
             options = () if history.is_withheld(record) else record.options  # combinations follow from the votes
-            return BallotPaper(history.build_proposal(record).issues, options)
+            standing = history.debate.find_mediated(history.version, history.version)
+            shown = [each for each in options if not each.wording or (standing and standing.id == each.id)]
+            return BallotPaper(history.build_proposal(record).issues, shown)
     return BallotPaper(proposal.issues, ())
 
 
@@ -287,14 +296,16 @@ async def build_twin_drafts(
     """Build the events from which a twin learns its person's vote or answer."""
     proposal = history.get_config().proposal.replace(issues=paper.issues)
     submissions = history.get_submissions()
-    standing = tuple(each.mark for each in OwnInput(given.person, submissions).marks.values())
+    standing = tuple(each.mark for each in OwnVote(given.person, submissions).marks.values())
+    cast = history.current.ballots.get(given.person)  # a newcomer has none yet
+    expected = cast.index_ratings() if cast else await predict_ratings(replica, given.person, proposal)
     if isinstance(given, Vote) and given.card:
         if given.version != submissions.version:  # an ID may now stand for another option
             return []
         rated = {mark.issue for mark in given.marks}
         marks = [mark for mark in (*standing, *given.marks) if mark.issue in rated]
-        return await build_vote_drafts(replica, given.replace(marks=marks), proposal, paper.options)
-    drafts = await build_vote_drafts(replica, given, proposal, paper.options, why)
+        return await build_vote_drafts(replica, given.replace(marks=marks), proposal, paper.options, expected)
+    drafts = await build_vote_drafts(replica, given, proposal, paper.options, expected, why)
     if isinstance(given, CandidateAnswer):
         drafts += await build_answer_drafts(replica, given, proposal)
         drafts += await build_plan_answer_drafts(replica, given, history)

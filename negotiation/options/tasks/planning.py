@@ -17,7 +17,7 @@ from negotiation.options.tasks.problem import (
 from negotiation.options.tasks.search import Search
 from negotiation.options.tasks.shortfall import Diagnosis
 from parley.identity import derive_id
-from parley.options import Choice
+from parley.options import Choice, derive_option_id
 from parley.proposals import Proposal
 from parley.rooms.pool import Pool, TaskReport
 from parley.schedule import Period, load_zone
@@ -35,23 +35,25 @@ class Splits:
     report: TaskReport
 
 
-def plan_tasks(opinions: Opinions, keep: int, previous: Pool | None = None) -> Splits:
+def plan_tasks(opinions: Opinions, keep: int, earlier: Sequence[Pool] = ()) -> Splits:
     """Find the `keep` best splits, or say why there is none. With many tasks, this blocks for seconds.
 
     Args:
-        previous: The room's last pool. Where the solver decides, its plan is changed only for a reason.
+        earlier: A problem that one of these pools has solved is not solved again. Where the solver decides, the first
+            plan among them is changed only for a reason.
     """
     proposal = opinions.proposal
     problem = build_problem(opinions, proposal)
-    digest = derive_id("tasks", repr((problem, proposal.tasks))).hex
+    keep = 1 if proposal.is_left_to_solver else keep
+    digest = derive_id("tasks", repr((problem, proposal.tasks, keep))).hex
     report = TaskReport(digest=digest, assumed=_list_assumed(problem, opinions))
-    if proposal.is_left_to_solver:
-        keep = 1
-        if previous and previous.options:
-            standing = tuple(each for each in previous.options[0].choices if each.issue in problem.tasks)
-            if previous.tasks.digest == digest:
-                return Splits([standing], previous.exact, report)
-            problem = _favour(problem, _read_owners(standing))
+    known = [(pool, _list_splits(pool, problem)) for pool in earlier]
+    for pool, splits in known:
+        if pool.tasks.digest == digest and (splits or pool.tasks.shortfall):
+            return Splits(splits, pool.exact, report.replace(shortfall=pool.tasks.shortfall))
+    standing = next((splits[0] for _, splits in known if splits), None)
+    if standing and proposal.is_left_to_solver:
+        problem = _favour(problem, _read_owners(standing))
 
     search, plans = Search(problem), list[DatedSplit]()
     best = search.run()
@@ -64,15 +66,15 @@ def plan_tasks(opinions: Opinions, keep: int, previous: Pool | None = None) -> S
     return Splits([_build_choices(each, proposal) for each in plans], search.is_settled(best), report)
 
 
-def admits_split(opinions: Opinions, choices: Sequence[Choice]) -> bool:
-    """Return whether the tasks of a twin's or the mediator's option may be put to the vote."""
-    proposal = opinions.proposal
-    if not proposal.tasks:
-        return True
-    names = {task.name for task in proposal.tasks}
-    if proposal.is_left_to_solver or any(len(each.candidates) != 1 for each in choices if each.issue in names):
-        return False
-    return build_problem(opinions, proposal).allows(_read_owners(choices))
+def plan_split(opinions: Opinions, choices: Sequence[Choice]) -> tuple[Choice, ...] | None:
+    """Return the tasks among `choices` with dates for their owners, or None if they break a limit on work."""
+    problem, chosen = build_problem(opinions, opinions.proposal), _read_owners(choices)
+    owners = {name: chosen[name] for name in problem.tasks}
+    if not problem.allows(owners):
+        return None
+    fixed = {name: replace(task, fit={owners[name]: 0.0}) for name, task in problem.tasks.items()}
+    plan = _date_coarsely(owners, opinions) or Search(replace(problem, tasks=fixed), is_scored=False).run().plan
+    return _build_choices(plan, opinions.proposal) if plan else None
 
 
 def sum_hours(proposal: Proposal, choices: Iterable[Choice]) -> dict[str, float]:
@@ -82,6 +84,15 @@ def sum_hours(proposal: Proposal, choices: Iterable[Choice]) -> dict[str, float]
         if task.hours and task.name in owners:
             taken[owners[task.name]] = taken.get(owners[task.name], 0.0) + task.hours
     return dict(sorted(taken.items()))
+
+
+def _list_splits(pool: Pool, problem: Problem) -> list[tuple[Choice, ...]]:
+    splits = {}
+    for option in pool.options:
+        if not option.wording:
+            split = tuple(each for each in option.choices if each.issue in problem.tasks)
+            splits[derive_option_id(split)] = split
+    return list(splits.values())
 
 
 def _read_owners(choices: Iterable[Choice]) -> Owners:

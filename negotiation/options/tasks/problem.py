@@ -134,6 +134,8 @@ class Problem:
         return all(owners[one] != owners[other] for one, other in self.apart)
 
 
+# From a room to a problem
+
 _WHOLE_DAY = timedelta(hours=20)
 
 
@@ -142,7 +144,7 @@ def build_problem(opinions: Opinions, proposal: Proposal, *, is_coarse: bool = F
 
     Args:
         proposal: That of `opinions`, or a variation of it.
-        is_coarse: Round down the hours that people have not disclosed, so that a result may be published.
+        is_coarse: Round down people's hours, so that a result may be published.
     """
     issues, period = {issue.name: issue for issue in proposal.tasks}, opinions.proposal.period
     tasks, order = dict[str, Task](), list[tuple[str, str]]()
@@ -163,15 +165,15 @@ def build_problem(opinions: Opinions, proposal: Proposal, *, is_coarse: bool = F
 
 def find_working_hours(person: str, opinions: Opinions, period: Period, *, is_coarse: bool = False) -> WorkingHours:
     """Return the hours that the person's twin has sent for this period, or else those of an empty profile."""
-    position = opinions.get_position(person)
-    sent = position.coarse_hours if is_coarse else position.working_hours
+    ballot = opinions.get_ballot(person)
+    sent = ballot.coarse_hours if is_coarse else ballot.working_hours
     if sent and sent.period == period:
         return sent
     return compute_working_hours(Profile(person=person, name=person), period, 7 * MAX_EXTRA_WEEKS)
 
 
 def _rate_owners(issue: AssignmentIssue, opinions: Opinions) -> dict[str, float]:
-    voters, fit = opinions.list_attendees(issue), dict[str, float]()
+    voters, fit = opinions.people, dict[str, float]()
     for owner in list_acceptable(issue, opinions):
         fit[owner.id] = sum(opinions.get_score(each, issue.name, owner.id) - NO_OPINION for each in voters)
     return fit
@@ -191,18 +193,17 @@ def _find_window(issue: AssignmentIssue, proposal: Proposal, whole: Period) -> D
 
 
 def _build_worker(person: str, opinions: Opinions, proposal: Proposal, *, is_coarse: bool) -> Worker:
-    position, period = opinions.get_position(person), opinions.proposal.period
-    is_coarse = is_coarse and not position.named_limits
-    daily, limit = (), position.hours
+    ballot, period = opinions.get_ballot(person), opinions.proposal.period
+    daily, limit = (), ballot.hours
     if period and proposal.period:  # The total also covers tasks at a fixed time, which may be on a day off.
         hours = find_working_hours(person, opinions, period, is_coarse=is_coarse)
         daily, limit = hours.daily, hours.replace(period=period.replace(end=proposal.period.end)).total
-    elif is_coarse and position.hours:
-        limit = round_down_to_scale(position.hours)
+    elif is_coarse and ballot.hours:
+        limit = round_down_to_scale(ballot.hours)
     return Worker(
         daily,
         _find_lowest(proposal.hours.get(person), limit),
-        _find_lowest(proposal.rules.max_tasks_each, position.max_tasks),
+        _find_lowest(proposal.rules.max_tasks_each, ballot.max_tasks),
     )
 
 
@@ -232,6 +233,8 @@ def _measure_depth(problem: Problem) -> int:
         depths[name] = 1 + max((depths[each] for each in earlier), default=0)
     return max(depths.values())
 
+
+# Dates
 
 type Windows = Mapping[str, Days]
 

@@ -46,7 +46,10 @@ class Solution:
 
 
 class Program:
-    """A cost to minimise under linear constraints. Variables are numbered from 0, and are never negative."""
+    """A cost to minimise under linear constraints, with HiGHS (Huangfu and Hall 2018).
+
+    Variables are numbered from 0, and are never negative.
+    """
 
     def __init__(self) -> None:
         import highspy  # Few rooms need it, so no process loads it at the start.
@@ -227,7 +230,7 @@ _GAP_PER_TASK = 0.02
 
 
 @dataclass(frozen=True)
-class Result:
+class Found:
     """The best plan that was found, if any, and a `bound` on the score of all plans."""
 
     plan: DatedSplit | None
@@ -254,7 +257,7 @@ class Search:
     is_scored: bool = True
     seconds: float = MAX_SECONDS
 
-    def run(self) -> Result:
+    def run(self) -> Found:
         """Choose owners first. If they cannot be given dates, fix the handovers first, or else decide all at once."""
         windows = narrow_windows(self.problem)
         relaxed = self._solve(windows)
@@ -262,13 +265,13 @@ class Search:
             return relaxed
         restricted = self._solve(separate_windows(self.problem, windows))
         if restricted.plan and (self._gap or not self.is_scored):
-            return Result(restricted.plan, relaxed.bound)
+            return Found(restricted.plan, relaxed.bound)
         complete = self._solve(windows, by_day=True)
         plans = filter(None, (complete.plan, restricted.plan))
         best = max(plans, key=lambda plan: self.problem.score(plan.owners), default=None)
-        return Result(best, min(relaxed.bound, complete.bound))
+        return Found(best, min(relaxed.bound, complete.bound))
 
-    def is_settled(self, result: Result) -> bool:
+    def is_settled(self, result: Found) -> bool:
         """Return whether a result is proven to be the best, or there is no plan."""
         if result.plan is None:
             return result.is_impossible
@@ -279,10 +282,10 @@ class Search:
         size = len(self.problem.tasks)
         return _GAP_PER_TASK * size if size > MAX_EXACT_TASKS else 0.0
 
-    def _solve(self, windows: Windows, *, by_day: bool = False) -> Result:
+    def _solve(self, windows: Windows, *, by_day: bool = False) -> Found:
         problem = self.problem
         if any(last < first for first, last in windows.values()):
-            return Result(None, -inf)
+            return Found(None, -inf)
         model = TaskModel(problem, windows, is_scored=self.is_scored)
         for plan in self.excluded:
             model.exclude(plan.owners)
@@ -290,7 +293,7 @@ class Search:
             model.add_days()
         solution = model.program.solve(self._gap, self.seconds)
         if not solution.values:
-            return Result(None, -solution.bound)
+            return Found(None, -solution.bound)
         owners = model.read_owners(solution)
         plan = date_tasks(problem, owners, narrow_windows(problem, owners))
-        return Result(plan or date_tasks(problem, owners, model.read_windows(solution)), -solution.bound)
+        return Found(plan or date_tasks(problem, owners, model.read_windows(solution)), -solution.bound)

@@ -4,7 +4,7 @@ A change with a size is looked for with secret hours rounded down. It fits the t
 """
 
 from bisect import bisect_left
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from datetime import timedelta
 from math import inf
@@ -12,7 +12,7 @@ from time import monotonic
 
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.problem import Problem, Worker, build_problem
-from negotiation.options.tasks.search import Result, Search
+from negotiation.options.tasks.search import Found, Search
 from parley.profile.hours import FULL_DAY_HOURS
 from parley.proposals import Proposal
 from parley.questions.assignment import MAX_EXTRA_WEEKS, AssignmentIssue
@@ -34,25 +34,24 @@ class Diagnosis:
 
     def explain(self) -> Shortfall:
         """Return the bottleneck, and the smallest change of each kind."""
-        positions = {person: self._opinions.get_position(person) for person in self._problem.workers}
-        if self._fits(self._lift_hours(person for person in positions if positions[person].needs_period)):
+        ballots = {person: self._opinions.get_ballot(person) for person in self._problem.workers}
+        if self._fits(self._lift_hours(person for person in ballots if ballots[person].needs_period)):
             return Shortfall(
                 bottleneck="No period was given, so only one week's or month's hours count.", lacks_period=True
             )
         bottleneck = self._name_bottleneck()
         if self._is_cut_short:
             bottleneck = "No plan keeps every rule and limit. The search stopped before it found which is in the way."
-        changes = (self._find_later_end(), self._find_rule_to_lift(), self._find_task_to_drop())
-        hours, helpers = self._find_extra_hours()
-        return Shortfall(
-            bottleneck=bottleneck,
-            changes=tuple(filter(None, changes)),
-            extra_hours=hours,
-            helpers=helpers,
+        changes = (
+            self._find_extra_hours(),
+            self._find_later_end(),
+            self._find_rule_to_lift(),
+            self._find_task_to_drop(),
         )
+        return Shortfall(bottleneck=bottleneck, changes=tuple(filter(None, changes)))
 
     def _fits(self, problem: Problem) -> bool:
-        result = Result(None, inf)
+        result = Found(None, inf)
         if monotonic() <= self._deadline:
             result = Search(problem, is_scored=False, seconds=_SECONDS_PER_TRY).run()
         self._is_cut_short |= result.plan is None and not result.is_impossible
@@ -115,30 +114,17 @@ class Diagnosis:
                 return f"“{task.name}” were dropped"
         return ""
 
-    def _find_extra_hours(self) -> tuple[int, tuple[str, ...]]:
-        """Return the fewest hours that one person would have to add, or else everybody, and who that is."""
+    def _find_extra_hours(self) -> str:
+        """Everybody gets the same, so that the answer points to nobody."""
         problem = build_problem(self._opinions, self._proposal, is_coarse=True)
-        best: tuple[int, tuple[str, ...]] = (0, ())
-        amounts = _EXTRA_HOURS
-        for person in problem.workers:
-            hours = self._find_least(problem, [person], amounts)
-            if hours:
-                best, amounts = (hours, (person,)), amounts[: amounts.index(hours)]
-        if best[0]:
-            return best
-        hours = self._find_least(problem, [*problem.workers], amounts)
-        return (hours, tuple(problem.workers)) if hours else best
-
-    def _find_least(self, problem: Problem, people: Sequence[str], amounts: Sequence[int]) -> int:
         days = len(self._proposal.period.list_days()) if self._proposal.period else 0
 
         def fits(hours: int) -> bool:
-            longer = {person: _add_hours(problem.workers[person], hours, days) for person in people}
-            return self._fits(replace(problem, workers={**problem.workers, **longer}))
+            longer = {person: _add_hours(worker, hours, days) for person, worker in problem.workers.items()}
+            return self._fits(replace(problem, workers=longer))
 
-        if not (amounts and fits(amounts[-1])):
-            return 0
-        return amounts[bisect_left(amounts, True, hi=len(amounts) - 1, key=fits)]
+        index = bisect_left(_EXTRA_HOURS, True, key=fits)
+        return f"everybody had {_EXTRA_HOURS[index]} h more in all" if index < len(_EXTRA_HOURS) else ""
 
 
 def _add_hours(worker: Worker, hours: float, days: int) -> Worker:

@@ -26,7 +26,7 @@ def complete_proposal(proposal: Proposal, typed: Sequence[Issue]) -> Proposal:
     known = {(issue.name, each.id) for issue in typed for each in issue.candidates}
     issues: list[Issue] = []
     for issue in proposal.issues:
-        new = {each.id for each in issue.candidates if (issue.name, each.id) not in known}
+        new = {each.id for each in issue.without_mediated().candidates if (issue.name, each.id) not in known}
         if new and isinstance(issue, ListIssue):
             completed = issue.with_candidates(_complete_candidates(issue, issue.kind, new, proposal))
             issue = type_standard_answers(completed, proposal.question)
@@ -47,9 +47,6 @@ def _complete_candidates(issue: ListIssue, kind: IssueKind, new: set[str], propo
 
 
 def _complete_candidate(candidate: Candidate, parsed: Candidate, issue: ListIssue) -> Candidate:
-    """A date or an amount in the title of a written proposal is not its time or price."""
     at_occasion = make_candidate(parsed.label, (), issue.occasion, OptionAttributes())
-    stated = candidate if candidate.text else merge_candidate(candidate, parsed)
-    return merge_candidate(stated, at_occasion).replace(
-        text=candidate.text, facts=candidate.facts, ceiling=candidate.ceiling
-    )
+    stated = merge_candidate(candidate, parsed)
+    return merge_candidate(stated, at_occasion).replace(facts=candidate.facts, ceiling=candidate.ceiling)

@@ -1,0 +1,142 @@
+"""The rule by which the mediator's proposal wins. It stands outside the room's voting rule.
+
+It must keep the terms of the question and be possible for everybody, most must rate it 3 or more, and its product of
+(rating + 1) must beat that of the leading listed option. The product (Nash, 1950) favours what nobody rates low.
+The mediator reads the sentences here, so none says whose ballot or limit is in the way.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from itertools import combinations
+from math import log1p
+
+from negotiation.options.candidates import resolve_option
+from negotiation.options.opinions import Opinions, has_passed
+from negotiation.options.pool import exceeds_ceiling, overlaps
+from negotiation.options.tasks.planning import plan_split
+from negotiation.outcomes.winner import TallyInput
+from negotiation.rules.methods import APPROVAL_THRESHOLD
+from parley.ballots import Rating
+from parley.context_checks import keeps_context
+from parley.options import NO_OPINION, Candidate, Choice, Option
+from parley.proposals import Proposal
+from parley.questions import Issue
+from parley.questions.base import ListIssue
+from parley.questions.subset import SubsetIssue
+from parley.questions.time import TimeIssue
+from parley.schedule import Interval
+
+_PLAUSIBLE_SCORES = (1.0, 4.0)
+"""The lowest and the highest rating that is tried in place of a guess."""
+
+
+def is_known(rating: Rating) -> bool:
+    """Return whether a rating is a person's own, or that of a twin that knows."""
+    return rating.is_clear or (rating.basis == "stated" and not rating.predicted)
+
+
+def admit_mediated(opinions: Opinions) -> tuple[Option | None, str]:
+    """Return the mediator's proposal with dates for its tasks, or else None and the term that it breaks."""
+    proposal = opinions.proposal
+    if proposal.mediated is None:
+        return None, "It must answer every issue, with options that are still on offer."
+    option = resolve_option(proposal.mediated, proposal)
+    if option is None or not keeps_context(proposal, option.choices):
+        return None, "It breaks a rule or a budget of the project."
+    if has_passed(option, opinions):
+        return None, "Its time has passed."
+    if breach := _find_breach(option, proposal):
+        return None, breach
+    tasks = plan_split(opinions, option.choices) if proposal.tasks else ()
+    if tasks is None:
+        return None, "Its split of the tasks does not fit the rules, the hours or the dates."
+    dated = {each.issue: each for each in tasks}
+    return option.replace(choices=[dated.get(each.issue, each) for each in option.choices]), ""
+
+
+def _find_breach(option: Option, proposal: Proposal) -> str:
+    if not option.is_choice:
+        return "An abstention or “none of these” is no decision."
+    chosen = {choice.issue: choice for choice in option.choices}
+    has_ceiling = any(each.ceiling is not None for _, each in proposal.list_parts(option))
+    for issue in proposal.issues:
+        if breach := _check_choice(chosen[issue.name], issue, has_ceiling=has_ceiling):
+            return breach
+    for one, other in combinations(proposal.shared_issues, 2):
+        if exceeds_ceiling(chosen[one.name], chosen[other.name]):
+            return "It costs more than the budget that it chooses."
+        if one.offers_times and other.offers_times and overlaps(chosen[one.name], chosen[other.name]):
+            return f"Its times for “{one.name}” and “{other.name}” overlap."
+    return ""
+
+
+def _check_choice(choice: Choice, issue: Issue, *, has_ceiling: bool) -> str:
+    seats = issue.seats if isinstance(issue, SubsetIssue) else 1
+    if seats and not min(seats, len(issue.candidates)) <= len(choice.candidates) <= seats:
+        return f"It must choose exactly {seats} for “{issue.name}”."
+    if not isinstance(issue, ListIssue):
+        return ""
+    needs_price = issue.budget is not None or (has_ceiling and issue.without_mediated().is_priced)
+    for new in (each for each in choice.candidates if each.is_mediated):
+        if not _keeps_window(new, issue):
+            return f"“{new.label}” must be within the time that the question sets."
+        if needs_price and new.price is None and new.ceiling is None and issue.subject_kind != "time":
+            return f"“{new.label}” needs a price, in the unit of the other prices or of the budget."
+    if issue.budget is not None and round(sum(each.price or 0 for each in choice.candidates), 9) > issue.budget:
+        return f"It exceeds the budget for “{issue.name}”."
+    return ""
+
+
+def _keeps_window(new: Candidate, issue: ListIssue) -> bool:
+    first, last = None, None
+    if isinstance(issue, TimeIssue):
+        first, last = issue.not_before, issue.not_after
+    elif isinstance(issue.occasion, Interval):
+        first, last = issue.occasion.start, issue.occasion.end
+    if new.start is None or new.end is None:
+        return first is None and last is None
+    return (first is None or first <= new.start) and (last is None or new.start < last)
+
+
+@dataclass(frozen=True)
+class Challenge:
+    """The mediator's proposal, `option`, against the `leader` among the listed options. `inputs` has both."""
+
+    inputs: TallyInput
+    option: Option
+    leader: Option | None
+
+    @property
+    def is_possible(self) -> bool:
+        """Whether nobody vetoes it."""
+        return self.option.id in self.inputs.viable
+
+    def find_failure(self, supposed: Mapping[str, float] | None = None) -> str:
+        """Return why it does not win, or "" if it does. `supposed` scores replace those people's ratings of it."""
+        if not self.is_possible:
+            return "It is not possible for everybody."
+        scores = self._collect_scores(self.option) | dict(supposed or {})
+        voters = {*self.inputs.opinions.voters, *(supposed or ())}
+        if 2 * sum(score >= APPROVAL_THRESHOLD for score in scores.values()) <= len(voters):
+            return "Too few members support it."
+        if self.leader is None or len(self.leader.choices) < len(self.option.choices):  # it leaves an issue open
+            return ""
+        if _multiply(scores) <= _multiply(self._collect_scores(self.leader)):
+            return "The members do not prefer it to the leading option."
+        return ""
+
+    def list_decisive_guesses(self) -> list[str]:
+        """Return the people whose rating of it is a guess, if theirs could decide whether it wins."""
+        ratings = self.inputs.collect_ratings(self.option)
+        unsure = [person for person, rating in ratings.items() if not is_known(rating)]
+        failures = {bool(self.find_failure(dict.fromkeys(unsure, score))) for score in _PLAUSIBLE_SCORES}
+        return unsure if len(failures) > 1 else []
+
+    def _collect_scores(self, option: Option) -> dict[str, float]:
+        ratings = self.inputs.collect_ratings(option)
+        return {person: NO_OPINION if each.basis == "unknown" else each.score for person, each in ratings.items()}
+
+
+def _multiply(scores: Mapping[str, float]) -> float:
+    """Return the logarithm of the product of (score + 1), rounded so that the order cannot break a tie."""
+    return round(sum(map(log1p, scores.values())), 9)

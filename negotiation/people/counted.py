@@ -1,0 +1,393 @@
+"""How one person counts: their own vote overrides their twin's ballot, and whole options follow from their parts.
+
+Their "no" to a time means "I cannot come", and to a task of their own "I will not do it": both are vetoes. Anything
+else can still win, unless most people refuse it.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from math import ceil
+from statistics import fmean
+
+from negotiation.options.opinions import Opinions, Target, index_targets, make_unknown_rating
+from negotiation.people.consent import Consent, Listing
+from negotiation.people.own_vote import OwnMark, OwnVote
+from parley.attributes import NonChoice
+from parley.ballots import Ballot, Clash, CountedBallot, IssueRatings, Rating, Veto
+from parley.options import EVEN_ODDS, MEDIATED, NO_OPINION, REFUSED_BELOW, Candidate, Choice, Option
+from parley.profile.base import CheckContext
+from parley.proposals import Proposal
+from parley.questions import Issue
+from parley.questions.assignment import AssignmentIssue
+
+ACCEPTED_SCORE = 3.5
+"""The minimum score of a candidate that the person accepted: the same as free time in a calendar."""
+
+EXTRA_TASK_COST = 0.6
+"""Points that each task beyond an even share takes off an option."""
+
+
+def apply_own_vote(ballot: Ballot, own: OwnVote, proposal: Proposal, *, is_removed: bool = False) -> Ballot:
+    """Return a twin's ballot with its person's vote and answers applied. If they were removed, only vetoes remain."""
+    if not (own.is_given or is_removed or proposal.mediated):
+        return ballot
+    marker = _Marker(ballot.person, own, proposal, index_targets(ballot))
+    ratings = [IssueRatings(issue=issue.name, ratings=marker.rate_issue(issue)) for issue in proposal.issues]
+    mediated = marker.rate_mediated(proposal.mediated) if proposal.mediated else None
+    if not is_removed:
+        return ballot.replace(ratings=ratings, mediated=mediated, scored_by="person" if own.has_voted else "twin")
+    return Ballot(
+        person=ballot.person,
+        ratings=tuple(each.replace(ratings=list(map(_keep_veto, each.ratings))) for each in ratings),
+        mediated=mediated and _keep_veto(mediated),
+        clashes=tuple(each for each in ballot.clashes if each.veto),
+        scored_by="nobody",
+    )
+
+
+def count_ballot(person: str, own: OwnVote, opinions: Opinions, options: Sequence[Option]) -> CountedBallot:
+    """Derive a person's ratings on whole options. The ballots of `opinions` must come from `apply_own_vote`."""
+    ballot, combiner = opinions.get_ballot(person), _Combiner(person, own, opinions)
+    ratings = [combiner.rate(option) for option in sorted(options, key=lambda each: each.id)]
+    if ballot.scored_by == "nobody":
+        ratings = list(map(_keep_veto, ratings))
+    sets = {issue.name for issue in opinions.proposal.issues if issue.picks_several}
+    best = max((each for each in ratings if not each.veto), key=lambda each: each.score, default=None)
+    return CountedBallot(
+        person=person,
+        ratings=tuple(ratings),
+        predicted=bool(best and (best.predicted or best.unknowns)) and not own.is_given,
+        own=own.is_given,
+        members=tuple(each for each in ballot.ratings if each.issue in sets),
+    )
+
+
+# Candidates
+
+
+@dataclass(frozen=True)
+class _Marker:
+    """Applies a person's marks to the ratings of their `twin`."""
+
+    person: str
+    own: OwnVote
+    proposal: Proposal
+    twin: Mapping[Target, Rating]
+
+    def rate_issue(self, issue: Issue) -> tuple[Rating, ...]:
+        """What the mediator adds must not change the meaning of a "no" to a listed candidate."""
+        listed, ratings = issue.without_mediated(), list[Rating]()
+        favoured = [each for each in listed.candidates if self.own.favours((issue.name, each.id))]
+        for candidate in issue.candidates:
+            rating = self._rate_candidate(issue, candidate)
+            if candidate.is_choice and not candidate.is_mediated:
+                rating = self._apply_refusal(rating, listed, candidate, favoured)
+            ratings.append(rating)
+        rated = [(Listing(issue, each), rating) for each, rating in zip(issue.candidates, ratings, strict=True)]
+        vetoes = [(listing, rating.veto) for listing, rating in rated if rating.veto]
+        for listing, evidence in self.own.removed_vetoes.values():
+            if not (listing.is_time and self.proposal.may_miss(self.person, issue)):
+                vetoes.append((listing, _build_absence(evidence) if listing.is_time else _build_veto(evidence)))
+        return tuple(self._inherit_veto(rating, listing, vetoes) for listing, rating in rated)
+
+    def rate_mediated(self, option: Option) -> Rating:
+        """Rate the wording of the mediator's proposal. Rewording it does not undo a person's veto."""
+        target = MEDIATED, option.id
+        rating = self._apply_marks(self._settle(target), target)
+        times = [each for issue, each in self.proposal.list_parts(option) if issue.is_time(each)]
+        is_new_time = any(each.is_mediated for each in times)
+        for marked, own in self.own.list_proposals():
+            is_veto = own.mark.says == "impossible" or (is_new_time and own.mark.score < REFUSED_BELOW)
+            if not (is_veto and self._repeats(option, marked)) or self.own.favours(target):
+                continue
+            if len(times) == len(option.parts) and self.person in self.proposal.optional:
+                return rating.replace(score=0, refuses=True, veto=None if rating.has_own_veto else rating.veto)
+            if marked.id == option.id or any(each.is_mediated for _, each in self.proposal.list_parts(option)):
+                return _make_own_rating(option.id, 0, own.evidence_id).replace(veto=_build_veto(own.evidence_id))
+            rating = rating.add_unknown_constraints(
+                ["constraint"]
+            )  # other conditions on listed options: they are asked
+        return self.own.get_consent(target).settle(rating)
+
+    def _settle(self, target: Target) -> Rating:
+        return self.own.get_consent(target).settle(self.twin.get(target) or make_unknown_rating(target[1]))
+
+    def _rate_candidate(self, issue: Issue, candidate: Candidate) -> Rating:
+        target = issue.name, candidate.id
+        rating = self._settle(target)
+        if target not in self.own.marks:
+            target = issue.name, candidate.label.lower()  # what a person proposed may stand under another ID
+        if target in self.own.marks:
+            return self._apply_marks(rating, target)
+        return _pass_over(rating) if self.own.passes_over(issue, candidate) else rating
+
+    def _apply_marks(self, rating: Rating, target: Target) -> Rating:
+        own = self.own
+        if own.favours(target):
+            rating = rating.add_unknown_constraints(rating.violations)  # a veto stands, and they are asked
+        elif target in own.possibilities:
+            rating = _apply_mark(rating, own.possibilities[target])
+        return _apply_mark(rating, own.marks[target]) if target in own.marks else rating
+
+    def _apply_refusal(
+        self, rating: Rating, issue: Issue, candidate: Candidate, favoured: Sequence[Candidate]
+    ) -> Rating:
+        refusal = self.own.marks.get((issue.name, candidate.id))
+        if not (refusal and (refusal.mark.says == "impossible" or refusal.mark.score < REFUSED_BELOW)):
+            refusal = self._find_non_choice(issue, favoured, "none")
+        abstains = self._find_non_choice(issue, favoured, "abstention")
+        if refusal and (issue.offers_times or not abstains):
+            veto = self._find_veto(rating, refusal.evidence_id, Listing(issue, candidate), favoured)
+            return rating.replace(
+                veto=veto, refuses=True, predicted=False, score=0, confidence=1, basis="stated", unknowns=()
+            )
+        if abstains and not rating.veto:
+            return rating.replace(score=NO_OPINION, basis="stated", refuses=False)
+        if self.own.scores:  # their twin does not refuse a part for somebody who scores whole options
+            return rating.replace(refuses=False)
+        return rating
+
+    def _find_non_choice(self, issue: Issue, favoured: Sequence[Candidate], kind: NonChoice) -> OwnMark | None:
+        """Such an answer holds only if the person accepts nothing else, apart from doing nothing."""
+        accepted = [each for each in favoured if not issue.declines(each)]
+        if accepted and all(each.attributes.stands_for == kind for each in accepted):
+            return self.own.marks[issue.name, accepted[0].id]
+        return None
+
+    def _find_veto(self, rating: Rating, evidence: str, refused: Listing, favoured: Sequence[Candidate]) -> Veto | None:
+        issue, candidate = refused
+        may_miss = self.proposal.may_miss(self.person, issue)
+        if rating.has_own_veto and issue.decides_time and may_miss:
+            return None
+        if rating.has_own_veto and candidate.is_only_a_time(issue.subject_kind):
+            return _build_absence(evidence)
+        if rating.veto or may_miss:
+            return rating.veto
+        if issue.subject_kind == "task" and issue.commits(self.person, candidate):
+            return _build_veto(evidence)
+        is_free_then = candidate.is_dated and any(each.timing == candidate.timing for each in favoured)
+        return _build_absence(evidence) if refused.is_time and not is_free_then else None
+
+    def _inherit_veto(self, rating: Rating, listing: Listing, vetoes: Sequence[tuple[Listing, Veto]]) -> Rating:
+        """A twin's veto is inherited only by what that twin has not seen."""
+        if rating.veto or rating.is_own:
+            return rating
+        for vetoed, veto in vetoes:
+            is_binding = veto.is_own or listing.target not in self.twin or self._is_refused(vetoed)
+            if is_binding and self._is_covered(listing, vetoed, veto):
+                return Rating(option=rating.option, score=0, confidence=1, evidence=(veto.evidence_id,), veto=veto)
+        return rating
+
+    def _is_refused(self, listing: Listing) -> bool:
+        return self.own.cast.get(listing.target, NO_OPINION) < REFUSED_BELOW
+
+    def _is_covered(self, listing: Listing, vetoed: Listing, veto: Veto) -> bool:
+        """A listed time must be the same. One of the mediator's need only overlap, unless the person accepts it."""
+        candidate, mediated = listing.candidate, self.proposal.mediated
+        overlaps = veto.kind == "calendar" and listing.overlaps(vetoed)
+        if not (mediated and candidate.is_mediated):
+            return overlaps and candidate.timing == vetoed.candidate.timing
+        return (overlaps or listing.name == vetoed.name) and not (
+            veto.is_own and self.own.favours((MEDIATED, mediated.id))
+        )
+
+    def _repeats(self, option: Option, earlier: Option) -> bool:
+        """Return whether an option has each part of an earlier one, by its label or at an overlapping time."""
+        parts = [Listing(*part) for part in self.proposal.list_parts(option)]
+        for old in (Listing(*part) for part in self.proposal.list_parts(earlier)):
+            rivals = [new for new in parts if new.issue.name == old.issue.name]
+            label = old.candidate.label.casefold()
+            if not any(new.candidate.label.casefold() == label or new.overlaps(old) for new in rivals):
+                return False
+        return True
+
+
+def _apply_mark(rating: Rating, own: OwnMark) -> Rating:
+    mark, evidence = own.mark, own.evidence_id
+    if mark.says == "impossible":
+        return _make_own_rating(rating.option, 0, evidence).replace(veto=_build_veto(evidence))
+    return _apply_score(rating, mark.score if mark.is_rating else max(ACCEPTED_SCORE, rating.score), evidence)
+
+
+def _apply_score(rating: Rating, score: float, evidence: str) -> Rating:
+    """A score changes no constraint. Only `Consent` does."""
+    if rating.veto:
+        return rating.replace(score=0)
+    return _make_own_rating(rating.option, score, evidence).replace(
+        unknown_constraints=rating.unknown_constraints,
+        joint_constraints=rating.joint_constraints,
+        has_clash=rating.has_clash,
+        avoidable_veto=rating.avoidable_veto,
+    )
+
+
+def _pass_over(rating: Rating) -> Rating:
+    """The person has said that they prefer something else. That replaces a liking and a guess, but no dislike."""
+    if rating.veto or (rating.basis == "stated" and rating.score <= NO_OPINION):
+        return rating
+    return rating.replace(score=NO_OPINION, confidence=EVEN_ODDS, basis="stated")
+
+
+def _keep_veto(rating: Rating) -> Rating:
+    """Any other rating becomes neutral. Unlike an unknown score, the count does not estimate that."""
+    if rating.veto:
+        return rating
+    return Rating(option=rating.option, score=NO_OPINION, confidence=EVEN_ODDS, avoidable_veto=rating.avoidable_veto)
+
+
+def _make_own_rating(option: str, score: float, evidence: str) -> Rating:
+    return Rating(option=option, score=score, confidence=1, evidence=(evidence,), is_own=True)
+
+
+def _build_veto(evidence: str) -> Veto:
+    return Veto(kind="dealbreaker", evidence_id=evidence, is_own=True)
+
+
+def _build_absence(evidence: str) -> Veto:
+    return Veto(kind="calendar", evidence_id=evidence, is_own=True, skippable=True)
+
+
+# Whole options
+
+
+@dataclass(frozen=True)
+class _Combiner:
+    """Combines a person's ratings on candidates."""
+
+    person: str
+    own: OwnVote
+    opinions: Opinions
+
+    def rate(self, option: Option) -> Rating:
+        """Weigh the parts by the importance of their issues, then add what concerns only the whole."""
+        parts = [self._rate_choice(choice, option) for choice in option.choices]
+        score = fmean([each.score for each in parts], [self._weights[choice.issue] for choice in option.choices])
+        if not self.own.marks:  # own marks count as they were given
+            score -= EXTRA_TASK_COST * self._count_extra_tasks(option)
+        rating = _merge(option.id, parts, max(0.0, score))
+        if option.wording:
+            rating = self._add_wording(rating, option)
+        elif self.opinions.proposal.tasks:  # the workload is no guess
+            rating = rating.replace(has_stated_part=True)
+        for clash in self._list_clashes(option):
+            rating = self._add_clash(rating, clash, option)
+        return self._apply_own_score(rating, option)
+
+    @cached_property
+    def _issues(self) -> dict[str, Issue]:
+        return {issue.name: issue for issue in self.opinions.proposal.issues}
+
+    @cached_property
+    def _weights(self) -> dict[str, float]:
+        return {name: self.opinions.get_weight(self.person, issue) for name, issue in self._issues.items()}
+
+    def _rate_choice(self, choice: Choice, option: Option) -> Rating:
+        """A diet that leaves nothing of a set to eat vetoes it, although each dish alone could be avoided."""
+        members, avoidable = list[Rating](), list[Veto]()
+        for candidate in choice.candidates:
+            consent = self.own.get_consent((choice.issue, candidate.id), option.id)
+            rating = consent.settle(self.opinions.get_rating(self.person, choice.issue, candidate.id))
+            members.append(rating)
+            if rating.avoidable_veto and rating.avoidable_veto.evidence_id not in consent.violations:
+                avoidable.append(rating.avoidable_veto)
+        if len(avoidable) == len(members):
+            members = [each.replace(veto=each.veto or each.avoidable_veto) for each in members]
+        if len(members) == 1:
+            return members[0]
+        return _merge(
+            choice.issue, members, self._issues[choice.issue].combine_scores([each.score for each in members])
+        )
+
+    def _add_wording(self, parts: Rating, option: Option) -> Rating:
+        """The limits of both hold. The score is the person's own, else from their votes on parts, else the twin's."""
+        wording = self.opinions.get_rating(self.person, MEDIATED, option.id)
+        both = _merge(option.id, [parts, wording], wording.score)
+        if both.veto:
+            return (
+                both.add_unknown_constraints([both.veto.evidence_id]) if self._is_contradicted(both, option) else both
+            )
+        scored = wording if wording.is_own else self._derive_from_votes(parts, wording, option)
+        return scored.replace(unknown_constraints=both.unknown_constraints, struck=both.struck)
+
+    def _is_contradicted(self, vetoed: Rating, option: Option) -> bool:
+        return self.own.favours((MEDIATED, option.id)) and not vetoed.has_own_veto
+
+    def _derive_from_votes(self, parts: Rating, wording: Rating, option: Option) -> Rating:
+        for whole in self.own.scores.values():
+            if whole.parts == option.parts:
+                return _apply_score(parts, whole.score, whole.evidence_id)
+        if any(self.own.marks[part].mark.is_rating for part in option.parts if part in self.own.marks):
+            return parts
+        seen = (x for x in self.opinions.proposal.list_parts(option) if not self.own.has_missed(Listing(*x).target))
+        return _pass_over(wording) if any(self.own.passes_over(*part) for part in seen) else wording
+
+    def _list_commitments(self, option: Option) -> list[Listing]:
+        parts = self.opinions.proposal.list_parts(option)
+        return [Listing(issue, candidate) for issue, candidate in parts if issue.commits(self.person, candidate)]
+
+    def _list_clashes(self, option: Option) -> list[Clash]:
+        """Return the twin's clashes within an option, and one for the limits that its parts exceed together."""
+        ballot, proposal = self.opinions.get_ballot(self.person), self.opinions.proposal
+        clashes = [each for each in ballot.clashes if option.parts.issuperset(each.parts)]
+        if not ballot.sum_limits:
+            return clashes
+        parts = self._list_commitments(option)
+        subjects = [each.subject for each in parts if each.candidate.ceiling is None]  # a budget is no price
+        tasks = [each.issue for each in parts if isinstance(each.issue, AssignmentIssue)]
+        hours = [0.0 if proposal.period else task.hours or 0.0 for task in tasks]  # dates keep a daily limit on hours
+        context = CheckContext(len(proposal.participants), hours)
+        exceeded = [id for id, limit in ballot.sum_limits.items() if limit.check_together(subjects, context) != "met"]
+        if exceeded:
+            clashes.append(Clash(parts=tuple(each.target for each in parts), constraints=tuple(exceeded)))
+        return clashes
+
+    def _add_clash(self, rating: Rating, clash: Clash, option: Option) -> Rating:
+        """The veto of a part comes before that of a clash."""
+        rating = rating.replace(joint_constraints=sorted({*rating.joint_constraints, *clash.constraints}))
+        if rating.veto or self._accepts(clash, option):
+            return rating
+        if clash.is_certain or clash.veto:
+            rating = _merge(option.id, [rating], 0, has_clash=True).replace(joint_constraints=rating.joint_constraints)
+        doubts = {*rating.unknown_constraints, *clash.constraints}
+        if clash.veto:
+            doubts.discard(clash.veto.evidence_id)
+        return rating.replace(veto=clash.veto, unknown_constraints=sorted(doubts))
+
+    def _accepts(self, clash: Clash, option: Option) -> bool:
+        """It takes a yes to every part. None lifts a booking."""
+        if clash.veto and clash.veto.booked:
+            return False
+        cited = {*clash.constraints, *([clash.veto.evidence_id] if clash.veto else ())}
+        consents = [self.own.get_consent(part, option.id) for part in clash.parts]
+        return all(each != Consent() and cited <= each.doubts | each.joint for each in consents)
+
+    def _apply_own_score(self, rating: Rating, option: Option) -> Rating:
+        """A "no" to a whole option is about its time, unless the person accepts another option then."""
+        own, proposal = self.own.scores.get(option.id), self.opinions.proposal
+        if own:
+            rating = _apply_score(rating, own.score, own.evidence_id).replace(refuses=own.score < REFUSED_BELOW)
+        if rating.veto or not self.own.scores or self.person in proposal.optional:
+            return rating
+        times = {each.target for each in self._list_commitments(option) if each.is_time}
+        then = [each for each in self.own.scores.values() if times and times <= each.parts]
+        is_meant = own or (option.wording and not self.own.favours((MEDIATED, option.id)))
+        if is_meant and then and all(each.score < REFUSED_BELOW for each in then):
+            return rating.replace(score=0, veto=_build_absence((own or then[0]).evidence_id))
+        return rating
+
+    def _count_extra_tasks(self, option: Option) -> float:
+        """Count the work beyond an even share, in average tasks."""
+        proposal = self.opinions.proposal
+        own = [task for task in proposal.tasks if (task.name, self.person) in option.parts]
+        if len(own) < 2:
+            return 0.0
+        average = fmean([task.hours for task in proposal.tasks if task.hours] or [1.0])
+        even_share = ceil(len(proposal.tasks) / len(proposal.participants))
+        return max(0.0, sum(task.hours or average for task in own) / average - even_share)
+
+
+def _merge(option: str, parts: Sequence[Rating], score: float, *, has_clash: bool = False) -> Rating:
+    whole = Rating.merge(option, parts, score, has_clash=has_clash)
+    is_own, struck = all(each.is_own for each in parts), next((each.struck for each in parts if each.struck), None)
+    return whole.replace(is_own=is_own and not has_clash, struck=struck) if is_own or struck else whole
