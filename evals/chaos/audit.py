@@ -11,7 +11,6 @@ from evals.chaos.people import PEOPLE, PROJECT, AcceptedRequests
 from parley.client import Client
 from parley.events.imports import ChunkImported
 from parley.journal import Episode, select_events
-from parley.public.ballots import PublicBallot
 
 _PAGE_SIZE = 100
 
@@ -78,11 +77,6 @@ def _list_markers(api: Client, person: str) -> list[str]:
     return [word for passage in passages for word in re.findall(r"zq\d+x", passage.text)]
 
 
-def _read_own_ballots(api: Client, room: str, person: str) -> list[PublicBallot]:
-    """Even an open ballot is hidden from others if it rests on something sensitive."""
-    return [each for each in api.get_room(room, person=person).ballots if each.person == person]
-
-
 def _audit_rooms(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
     pages = takewhile(bool, (api.list_rooms(PROJECT, limit=_PAGE_SIZE, offset=at) for at in count(0, _PAGE_SIZE)))
     yield from _compare("room", accepted.rooms, (room.room_id for page in pages for room in page))
@@ -91,7 +85,7 @@ def _audit_rooms(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
             yield f"never ended: room {room}"
             continue
         state, votes = api.get_room(room), [each for each in accepted.votes if each.room == room]
-        ballots = [each for uid in state.participants for each in _read_own_ballots(api, room, uid)]
+        ballots = [each for uid in state.participants for each in api.get_room(room, person=uid).ballots]
         yield from _compare(f"ballot in {room} of", state.participants, (each.person for each in ballots))
         if len(ballots) < len(state.participants):
             absences = (each.json for each in api.stream_room_events(room) if each.kind == "absence")

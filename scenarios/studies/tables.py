@@ -22,7 +22,8 @@ COLUMNS = {
         "mean": _NUMBER, "worst_off": _NUMBER, "first": _NUMBER, "llm_failures": _INTEGER,
     },
     "ballots": {
-        "room": _INTEGER, "person": _TEXT, "option": _TEXT, "mediated": pa.bool_(), "score": _NUMBER, "veto": pa.bool_(),
+        "room": _INTEGER, "person": _TEXT, "option": _TEXT, "mediated": pa.bool_(), "score": _NUMBER,
+        "veto": pa.bool_(),
     },
     "transcripts": {"room": _INTEGER, "number": _INTEGER, "speaker": _TEXT, "kind": _TEXT, "text": _TEXT},
 }  # fmt: skip
