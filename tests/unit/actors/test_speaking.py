@@ -1,0 +1,159 @@
+"""What a twin says in a room, and what the prompts behind it hold. The LLM's answers are scripted."""
+
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from actors.speaking import MAX_NOTE_ENTRIES, MAX_SOURCES, Speaker
+from parley.attributes import RoomRules
+from parley.errors import LlmUnavailable, VoteError
+from parley.events.twin import Disclosed
+from parley.journal import Draft, select_events
+from parley.messages import Message
+from parley.profile.entries import ProfileEntry
+from parley.records import Fence
+from parley.rooms.debate import SpeakingMode
+from scenarios.simulation.room import build_profile_draft
+from tests.profiles import make_entry
+from tests.unit.actors.world import PROJECT, TwinWorld
+from tests.unit.matching.requests import ScriptedModel
+from tests.unit.rating.fixtures import PEANUT, like, make_issue, make_policy, make_proposal
+
+
+def say(wording: str, subject: str, score: float = 1, audience: str = "group") -> ProfileEntry:
+    return make_entry(like(subject, score), wording=wording, audience=audience, quote=f"RAW {subject}", reason="RAW")
+
+
+SUSHI = say("I love sushi.", "sushi")
+ALLERGY = make_entry(PEANUT, wording="No peanuts.", quote="RAW")
+KNOWN = (SUSHI, say("Rather noodles.", "noodles", audience="mediator"), say("I love soup.", "soup", 1, "self"), ALLERGY)
+DINNER = make_proposal(make_issue("dinner", "Pizza", "Sushi")).replace(
+    project=PROJECT,
+    question="What shall we eat?",
+    description="A choir's outing.",
+    messages=[Message(id="m", person="ben", text="Can anybody bring a ladder?")],
+)
+FILLERS = [say(f"I love item{number}.", f"item{number}") for number in range(60)]
+
+
+def make_writer(text: str = "Sushi, please.", used: tuple[int, ...] = (1,)) -> ScriptedModel:
+    return ScriptedModel(lambda _: {"text": text, "used": used})
+
+
+def fail(_: Any) -> object:
+    raise LlmUnavailable("down")
+
+
+async def test_a_position_is_written_from_group_wordings_alone_and_code_selects_the_note() -> None:
+    model, policy = make_writer(), make_policy(*KNOWN, say("I love jazz.", "jazz"))
+    opening = await Speaker(policy, DINNER, model).write_position()
+    [prompt] = model.prompts
+    assert prompt.keys() == {"today", "project", "question", "options", "person", "entries"}
+    assert prompt["entries"] == {"1": "2026-11-20: I love sushi.", "2": "2026-11-20: I love jazz."}
+    assert opening.position.sources == tuple(each.id for each in policy.list_entries("group")), "all that it read"
+    assert [each.text for each in opening.note] == ["No peanuts.", "Rather noodles."]
+
+
+async def test_a_reply_also_reads_the_debate_and_for_guests_nothing_of_the_project() -> None:
+    model = make_writer("I can.")
+    reply = await Speaker(make_policy(*KNOWN), DINNER.replace(admits_guests=True), model).write_reply()
+    [prompt] = model.prompts
+    assert (reply.text, prompt.keys()) == ("I can.", {"today", "question", "debate", "person", "entries"})
+    assert list(prompt["entries"].values()) == ["2026-11-20: I love sushi."]
+
+
+@pytest.mark.parametrize(
+    ("mode", "is_secret", "calls"),
+    [("speak_for_me", False, 2), ("show_me_first", False, 1), ("only_vote", False, 0), ("speak_for_me", True, 0)],
+)
+async def test_the_mode_decides_what_is_written(mode: SpeakingMode, is_secret: bool, calls: int) -> None:
+    model = make_writer()
+    speaker = Speaker(make_policy(*KNOWN, mode=mode), DINNER.replace(is_secret=is_secret), model)
+    opening, reply = await speaker.write_position(), await speaker.write_reply()
+    assert (bool(opening.position), bool(opening.note), bool(reply)) == (calls > 0, calls > 0, calls > 1)
+    assert len(model.prompts) == calls
+
+
+async def test_no_call_is_made_without_group_entries() -> None:
+    speaker = Speaker(make_policy(ALLERGY), DINNER, model := make_writer())
+    assert (await speaker.write_position()).note and not await speaker.write_reply() and not model.prompts
+
+
+@pytest.mark.parametrize(
+    ("model", "failure"),
+    [(ScriptedModel(fail), "unavailable"), (make_writer(used=()), "failed"), (make_writer("", ()), None)],
+)
+async def test_a_failure_or_silence_leaves_the_note(model: ScriptedModel, failure: str | None) -> None:
+    speaker = Speaker(make_policy(*KNOWN), DINNER, model)
+    opening = await speaker.write_position()
+    assert (opening.position, opening.llm_failure, len(opening.note)) == (None, failure, 2)
+    assert await speaker.write_reply() is None
+
+
+async def test_a_large_profile_gives_what_is_closest_and_only_a_reply_follows_the_debate() -> None:
+    speaker = Speaker(make_policy(SUSHI, say("I own a ladder.", "ladders"), *FILLERS), DINNER, model := make_writer())
+    await speaker.write_position()
+    await speaker.write_reply()
+    shown = [each["entries"] for each in model.prompts]
+    assert [len(each) for each in shown] == [MAX_SOURCES] * 2
+    assert [("sushi" in str(each), "ladder" in str(each)) for each in shown] == [(True, False), (True, True)]
+
+
+async def test_a_note_is_bounded_keeps_hard_limits_and_has_no_allergy_where_nothing_is_eaten() -> None:
+    policy = make_policy(ALLERGY, *(each.replace(audience="mediator") for each in FILLERS))
+    note = (await Speaker(policy, DINNER).write_position()).note
+    assert (note[0].text, len(note)) == ("No peanuts.", MAX_NOTE_ENTRIES)
+    database = make_proposal(make_issue("database", "Postgres", "SQLite"))
+    assert "peanut" not in str((await Speaker(policy, database).write_position()).note)
+
+
+@pytest.mark.parametrize(("score", "parts"), [(-1, [(("dinner", "pizza"),)]), (-0.5, [])])
+async def test_offline_a_position_is_the_wordings_that_name_an_option(score: float, parts: list[object]) -> None:
+    policy = make_policy(say("No pizza for me", "pizza", score), *KNOWN, say("I love jazz.", "jazz"))
+    opening = await Speaker(policy, DINNER).write_position()
+    assert opening.position.text == "No pizza for me. I love sushi."
+    assert [each.parts for each in opening.red_lines] == parts
+
+
+async def test_offline_only_new_and_possible_group_likes_are_proposed() -> None:
+    policy = make_policy(*KNOWN, say("I love satay.", "satay"), say("I love halloumi.", "halloumi"))
+    reply = await Speaker(policy, DINNER.replace(rules=RoomRules(other_options_welcome=True))).write_reply()
+    assert (reply.text, [each.label for each in reply.proposed["dinner"]]) == ("I propose Halloumi.", ["Halloumi"])
+    assert reply.sources == (policy.list_entries("group")[-1].id,)
+    assert await Speaker(policy, DINNER).write_reply() is None
+    opening = await Speaker(policy, DINNER.with_issues([make_issue("dinner")])).write_position()
+    assert opening.position.text == "I love sushi. I love halloumi. I propose Halloumi, Sushi."
+
+
+async def make_world(model: ScriptedModel) -> TwinWorld:
+    world = TwinWorld({"ana": "Ana"})
+    world.dependencies = replace(world.dependencies, model=model)
+    await world.journal.append([build_profile_draft("ana", each.id, each) for each in (SUSHI, ALLERGY)], "t")
+    return world
+
+
+async def test_sources_are_journalled_before_the_call() -> None:
+    def crash(_: Any) -> object:
+        raise OSError
+
+    world = await make_world(ScriptedModel(crash))
+    twin = await world.twin("ana")
+    with pytest.raises(OSError):
+        await twin.write_position(DINNER)
+    [logged] = select_events(await world.journal.read("twin/ana"), Disclosed)
+    assert set(logged.record.named) == {each.id for each in (await twin.profile()).current}
+
+
+async def test_an_entry_that_is_restricted_just_before_its_use_is_not_used(monkeypatch: pytest.MonkeyPatch) -> None:
+    world = await make_world(model := make_writer())
+    twin, append = await world.twin("ana"), world.journal.append_batched
+
+    async def restrict_first(draft: Draft, fence: Fence) -> None:
+        await twin.correct((await twin.profile()).current[0].id, "self", "restriction")
+        await append(draft, fence)
+
+    monkeypatch.setattr(world.journal, "append_batched", restrict_first)
+    with pytest.raises(VoteError):
+        await twin.write_position(DINNER)
+    assert not model.prompts
