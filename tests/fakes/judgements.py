@@ -25,7 +25,7 @@ def judge_all(
     for number, option in data["options"].items():
         judgement = make_judgement(int(number))
         judgement[_LISTS[status if isinstance(status, str) else status(option)]] = option.get("check", [])
-        weights = {int(key): weigh(option, source) for key, source in data["evidence"].items()}
+        weights = {int(key): weigh(option, source) for key, source in data.get("evidence", {}).items()}
         if any(weights.values()):
             judgement["supporting"] = [key for key, weight in weights.items() if weight > 0]
             judgement["opposing"] = [key for key, weight in weights.items() if weight < 0]

@@ -4,29 +4,23 @@ import json
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-from actors.briefing import inquiries
-from actors.drafting.interface import DraftMaterial
-from actors.drafting.writer import DRAFT
-from actors.moves.job import DEBATE
-from actors.review.llm import JUDGE_RELEVANCE, SCREEN, QuotedEntry
-from negotiation.advice.editor import EDIT_PLAN, advise_planner
-from negotiation.mediation.interface import MediationRequest
-from negotiation.mediation.job import MEDIATE, WRITE_SLATE
-
-from actors.brief import COMPARE_VIEWS, ComparisonRequest
+from actors.brief import ANSWER_INQUIRY, COMPARE_VIEWS, ComparisonRequest
 from actors.chat.interface import AnswerRequest, CommandTarget
 from actors.chat.job import ANSWER, SELECT_TARGETS
 from actors.matching.job import MATCH, SUGGEST, build_matcher
 from actors.profile.summaries import SUMMARISE, TurnSentence
+from actors.speaking import POSITION_PROMPT, REPLY_PROMPT, WRITE_POSITION, WRITE_REPLY
 from actors.values.llm import WRITE_VALUES, OwnWords, ValuesMaterial
 from evals.local_endpoint import find_schema_name
 from ingestion.extraction.job import EXTRACT
 from negotiation.context.reader import READ_CONTEXT
+from negotiation.mediator_llm import MEDIATE
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.job import PARSE
 from negotiation.parsing.verification import restore_candidate
 from negotiation.plans.reading import READ_PLAN
-from negotiation.record import llm as record
+from negotiation.plans.review import EDIT_PLAN, advise_planner
+from negotiation.tally import count_room
 from parley.commands import Command
 from parley.context import ContextSource
 from parley.llm.job import Job
@@ -42,13 +36,11 @@ from tests.unit.privacy.group import Group
 
 type JobRun = Callable[[ChatModel], Awaitable[object]]
 
-TESTED_JOBS = (EXTRACT, MATCH, PARSE, DEBATE, SCREEN, ANSWER)
+TESTED_JOBS = (EXTRACT, MATCH, PARSE, MEDIATE, ANSWER)
 """Their ability tests run them."""
 
 _SAID = "I love sushi, because it is fresh."
 _RULE = "The hall does not allow raw fish."
-_COMPROMISE = {"new": [{"issue": 1, "label": "Noodles"}], "why": "They are fresh and warm."}
-_POINT = {"cites": [1], "text": "Freshness matters."}
 _ANSWERS = {
     "ComparedViews": {"points": [{"subject": "Sushi", "sides": [{"cites": [1, 2, 3], "view": "Sushi is fresh."}]}]},
     "ContextDraft": {
@@ -56,16 +48,13 @@ _ANSWERS = {
             {"source": 1, "type": "requirement", "quote": _RULE, "issues": [1], "violated": ["Sushi"], "met": ["Pizza"]}
         ]
     },
-    "DraftedPosition": {"based_on": [1], "want": "I would like sushi."},
+    "Speech": {"text": "I would like sushi.", "used": [1]},
     "EntityResponse": {"texts": [{"number": 0, "names": [{"text": "Lisbon", "type": "GPE"}]}]},
-    "Ideas": {"ideas": [{"label": "Noodles"}]},
+    "Ideas": {"ideas": [{"label": "Noodles", "text": "Order noodles."}]},
     "InquiryReply": {"cites": [1], "answer": "Ana loves sushi."},
     "PlanDraft": {"items": [{"label": "Hiking", "sentences": [1], "categories": ["other"]}]},
     "PlanEdits": {"omissions": [{"text": "Add a fresh meal.", "sources": [1]}]},
-    "RecordPoints": {"reasons": [], "alternatives": [], "dissent": [], "open_points": [_POINT]},
     "SelectedTargets": {"ids": [1], "certain": True},
-    "ToolReply": {"calls": [{"name": "draft_compromise", "arguments": _COMPROMISE}]},
-    "UnrelatedItems": {"unrelated": [1]},
     "WrittenSummary": {"summary": "Ana loves sushi.", "citations": [1]},
     "WrittenValues": {"values": [{"text": "I care about freshness.", "cites": [1]}]},
 }
@@ -84,34 +73,29 @@ async def prepare_runs() -> dict[Job[..., Any], JobRun]:
         await group.allow_everything(person)
     now, profile = group.world.clock.now(), await group.twins["ana"].profile()
     briefs = [await twin.brief(PROJECT, "Dinner") for twin in group.twins.values()]
-    room = await group.view(await group.decide("Sushi", "Pizza"), "ana")
-    proposal = room.history.get_config().proposal
+    proposal = (await group.get_history(await group.decide("Sushi", "Pizza"))).get_config().proposal
     plan = await group.get_history((await submit(group, "Sushi, pizza")).room_id)
-    plan_verdict = await group.run(plan.get_config())
+    count = count_room(plan, now, group.twins)
 
     chat = AnswerRequest("Forget sushi.", "ana", profile, now, command_text="Forget sushi.")
     forget = Command(action="forget", quote="Forget sushi.", topic="sushi")
-    match = MatchRequest(profile=profile, question="Sushi for dinner?", options=(), asked_at=now, for_owner=True)
-    mediation = MediationRequest(proposal=proposal, options=(), positions={}, extendable=("dinner",))
+    match = MatchRequest(profile=profile, question="Sushi for dinner?", options=(), asked_at=now)
     remark = OwnWords(Evidence(id="1", source="chat", quote=_SAID, whose="own"))
     arguments: dict[Job[..., Any], tuple[object, ...]] = {
         COMPARE_VIEWS: (ComparisonRequest("Dinner", "", briefs),),
-        inquiries._ANSWER: ("Ana", "Who likes sushi?", {Source(id="1", text=_SAID): 1.0}),
+        ANSWER_INQUIRY: ("Ana", "Who likes sushi?", [Source(id="1", text=_SAID)]),
         SELECT_TARGETS: (chat, forget, [CommandTarget("1", _SAID, frozenset())]),
-        DRAFT: (DraftMaterial(match, {}),),
         SUMMARISE: ([TurnSentence(id="1", at=now, text=_SAID)], "Ana"),
-        JUDGE_RELEVANCE: ([QuotedEntry(entry="Likes sushi", words=_SAID)], "Parking"),
+        WRITE_POSITION: (POSITION_PROMPT, {"question": "Dinner?"}, [_SAID]),
+        WRITE_REPLY: (REPLY_PROMPT, {"question": "Dinner?"}, [_SAID]),
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),
         READ_CONTEXT: (proposal, [ContextSource(source="1", quote=_RULE)]),
-        MEDIATE: (mediation,),
-        WRITE_SLATE: (mediation.replace(slate={"dinner": 2}),),
         READ_PLAN: (ParseRequest(question="We go hiking.", asked_at=now), Plan(), restore_candidate),
     }
     return {
         **{job: _bind(job, each) for job, each in arguments.items()},
         SUGGEST: lambda model: build_matcher(model).suggest(match, "dinner", 2),
-        EDIT_PLAN: lambda model: advise_planner(model, plan, plan_verdict),
-        record._WRITE_MINUTES: room.write_record,
+        EDIT_PLAN: lambda model: advise_planner(model, plan, count),
     }
 
 

@@ -9,13 +9,13 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from actors.matching.job import build_matcher, check_ability
+from actors.matching.judgement import BATCH_SIZE
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.matching import MatchRequest, MatchResult
 from parley.profile.access import AccessNeed
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
 from parley.profile.conditions import TextConstraint
 from parley.profile.decisions import Decision
-from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Preference
@@ -124,7 +124,9 @@ async def test_ratings_are_kept_and_citations_are_checked() -> None:
     assert (guess.score, guess.predicted) == (3.1, True)
 
 
-@pytest.mark.parametrize(("kind", "count", "sizes"), [("option", 12, [4, 8]), ("task", 8, [8]), ("time", 64, [32, 32])])
+@pytest.mark.parametrize(
+    ("kind", "count", "sizes"), [("option", 40, [8, 32]), ("task", 8, [8]), ("time", 64, [32, 32])]
+)
 async def test_options_are_judged_in_batches(kind: str, count: int, sizes: list[int]) -> None:
     options = [make_option(f"Number {number}", kind=kind) for number in range(count)]
     model = always("met")
@@ -220,7 +222,7 @@ async def test_a_failed_call_fails_the_whole_match() -> None:
             raise LlmUnavailable("down")
         return judge_all(data, weigh=lambda *_: 1)
 
-    request = make_request(make_profile(JAZZ, PEANUT), *"ABCDEFGH", "Satay")
+    request = make_request(make_profile(JAZZ, PEANUT), *map(str, range(BATCH_SIZE)), "Satay")
     with pytest.raises(LlmUnavailable):
         await match(ScriptedModel(answer), request)
 
@@ -246,14 +248,15 @@ async def test_a_truncated_batch_is_halved() -> None:
     assert [each.estimate.score for each in result.assessments] == [5, 5, 5]
 
 
-@pytest.mark.parametrize("for_owner", [False, True])
-async def test_suggestions_are_new_and_possible_and_use_private_entries_only_for_the_owner(for_owner: bool) -> None:
-    model = ScriptedModel(lambda _: {"ideas": [{"label": each} for each in ("Satay", "pizzas", "rice", "Soup")]})
+async def test_suggestions_are_new_and_possible_and_use_private_entries() -> None:
+    model = ScriptedModel(
+        lambda _: {"ideas": [{"label": each, "text": each} for each in ("Satay", "pizzas", "rice", "Soup")]}
+    )
     profile = make_profile(make_entry(PEANUT, private=True), make_entry(JAZZ, quote="Jazz, since rehab"))
-    request = make_request(profile, "Pizza", for_owner=for_owner, passages=[make_passage("My diary")])
+    request = make_request(profile, "Pizza", passages=[make_passage("My diary")])
     found = await build_matcher(model).suggest(request, "Dinner", 1)
     assert [each.label for each in found.candidates] == ["Rice"]
-    assert {word in str(model.prompts) for word in ("peanut", "rehab", "diary")} == {for_owner}
+    assert {word in str(model.prompts) for word in ("peanut", "rehab", "diary")} == {True}
 
 
 async def test_the_ability_check_passes_only_right_answers() -> None:
@@ -262,14 +265,6 @@ async def test_the_ability_check_passes_only_right_answers() -> None:
     assert await check_ability(answering(dish, outing)) == []
     assert "took fly fishing for flying" in await check_ability(always("violated"))
     assert "did not rule out coq au vin for a vegetarian" in await check_ability(always("met"))
-
-
-@pytest.mark.parametrize("for_owner", [False, True])
-async def test_a_rooms_question_cannot_make_suggestions_repeat_personal_text(for_owner: bool) -> None:
-    model = ScriptedModel(lambda _: {"ideas": []})
-    profile = make_profile(TextConstraint(text="Nothing near my landlord"), PersonalFact(text="Lives at 4 Elm Road"))
-    await build_matcher(model).suggest(make_request(profile, for_owner=for_owner), "Evidence", 5)
-    assert {word in str(model.prompts) for word in ("landlord", "Elm Road")} == {for_owner}
 
 
 @pytest.mark.parametrize(

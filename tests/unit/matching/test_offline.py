@@ -15,7 +15,7 @@ from parley.profile.tastes import Opinion, Preference
 from parley.profile.work import Skill
 from parley.text.caches import clear_caches
 from parley.threads import run_scoring
-from tests.profiles import make_entry, make_profile
+from tests.profiles import make_profile
 from tests.unit.matching.requests import NullEmbedder, make_option, make_passage, make_request
 
 MATCHER = OfflineMatcher()
@@ -71,11 +71,9 @@ async def test_tasks_are_scored_by_skill_level() -> None:
     ("issue", "labels"),
     [("Menu", ["Halloumi"]), ("Drinks", ["Lassi"]), ("Vacation", ["Hiking"]), ("Profile fields", ["Pronouns"])],
 )
-async def test_suggestions_fit_the_issue_and_are_neither_private_nor_impossible(issue: str, labels: list[str]) -> None:
+async def test_suggestions_fit_the_issue_and_are_possible(issue: str, labels: list[str]) -> None:
     liked = (Preference(subject=each, score=1) for each in ("halloumi", "satay", "lassi", "hiking", "pronouns"))
-    profile = make_profile(
-        *liked, Allergy(allergen="peanut"), make_entry(Preference(subject="steak", score=1), private=True)
-    )
+    profile = make_profile(*liked, Allergy(allergen="peanut"))
     assert [each.label for each in (await MATCHER.suggest(make_request(profile), issue, 5)).candidates] == labels
 
 

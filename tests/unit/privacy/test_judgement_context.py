@@ -27,7 +27,7 @@ async def read_prompt(world: TwinWorld) -> str:
     model = ScriptedModel(judge_all)
     world.dependencies = replace(world.dependencies, matcher=build_matcher(model))
     config = configure_simulation(["ana"], world.clock.now(), {"project": PROJECT, "question": QUESTION})
-    await (await world.twin("ana")).take_position(config.proposal.replace(context=(NOTE,)))
+    await (await world.twin("ana")).cast_ballot(config.proposal.replace(context=(NOTE,)))
     (prompt,) = model.prompts
     return str(prompt)
 
@@ -43,11 +43,21 @@ async def test_it_sees_the_name_the_question_the_project_and_chat_turns(world: T
     [
         [f"Between us: {REMARK}"],
         [REMARK, "Please don't tell anyone."],
+        ["Between us, I am allergic to peanuts since the launches."],
+    ],
+)
+async def test_it_sees_what_is_confidential(world: TwinWorld, messages: list[str]) -> None:
+    await world.chat("ana", *messages)
+    assert "launches" in await read_prompt(world)
+
+
+@pytest.mark.parametrize(
+    "messages",
+    [
         [REMARK, "Do not use that."],
-        [REMARK, "Keep my reasons between us"],
+        [f"{REMARK} Do not use this in group decisions."],
         [REMARK, "Forget that.", "1"],
         [f"I like sushi.\n\n{REMARK}", "Do not use that.", "1"],
-        ["Between us, I am allergic to peanuts since the launches."],
     ],
 )
 async def test_withheld_messages_stay_out(world: TwinWorld, messages: list[str]) -> None:

@@ -1,10 +1,10 @@
 """Sentences that may state a limit but were not understood: their list, and what rooms make of them."""
 
 import pytest
+from negotiation.outcomes.changes import needs_recount
 
 from actors.profile.fold import ProfileFold
 from actors.profile.merging import StatementMerger
-from negotiation.outcomes.changes import needs_recount
 from parley.identity import twin_address
 from parley.rooms.submissions import ProfileChanged
 from tests.unit.actors.chat.support import send, state
@@ -66,8 +66,8 @@ async def test_settling_them_recounts_an_open_room() -> None:
     history = await group.get_history(room)
     assert history.status == "open" and history.current.verdict and history.current.verdict.provisional
     await dismiss_all(group)
-    position = await group.twins["ana"].preview_position(history.build_proposal(history.current))
-    assert needs_recount(history, history.current, position)
+    ballot = await group.twins["ana"].preview_ballot(history.build_proposal(history.current))
+    assert needs_recount(history, history.current, ballot)
     assert not (await group.submit(room, ProfileChanged(person="ana"), reopen=False)).provisional
 
 

@@ -53,7 +53,9 @@ def fail(_: Any) -> object:
     raise LlmUnavailable("down")
 
 
-async def cast(model: ScriptedModel | None, asked: Proposal, *known: ProfileValue, lines: tuple[str, ...] = ()) -> Ballot:
+async def cast(
+    model: ScriptedModel | None, asked: Proposal, *known: ProfileValue, lines: tuple[str, ...] = ()
+) -> Ballot:
     evaluator = replace(make_evaluator(), matcher=build_matcher(model))
     return (await cast_ballot(evaluator, make_policy(*map(make_entry, known)), asked, lines)).ballot
 
@@ -74,7 +76,9 @@ async def test_a_persons_comment_is_evidence_and_their_twins_position_is_not() -
         (Conditional(subject="steak", condition="somebody drives me"), "steak", "met"),
     ],
 )
-async def test_a_debate_can_meet_a_condition_but_makes_nothing_safe(limit: ProfileValue, candidate: str, status: str) -> None:
+async def test_a_debate_can_meet_a_condition_but_makes_nothing_safe(
+    limit: ProfileValue, candidate: str, status: str
+) -> None:
     assert (await cast(ScriptedModel(obey), DINNER, limit)).index_ratings()["dinner", candidate].status == status
 
 

@@ -8,12 +8,11 @@ from actors.matching.offline import OfflineMatcher
 from actors.prediction.precedents import apply_same_decisions
 from actors.profile.fold import ProfileFold
 from actors.rating.evaluation import Evaluator
-from negotiation.validation import sanitize_line
 from parley.ballots import PrivateRating
 from parley.estimates import NOTHING_KNOWN, Estimate, add_up, cite
 from parley.profile.decisions import Decision, RatedOption
 from parley.profile.entries import Profile
-from parley.profile.tastes import Opinion, Preference
+from parley.profile.tastes import Preference
 from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.rating.fixtures import like, make_issue, make_proposal
 
@@ -58,11 +57,6 @@ def test_a_whole_is_only_as_known_as_its_parts() -> None:
     assert not PrivateRating.merge("o", [unknown, unknown], 2.3).is_opinion
 
 
-def test_a_room_admits_the_reason_of_an_opinion() -> None:
-    reason = Opinion(statement="Meetings should be short.").explain_score(1)
-    assert sanitize_line(reason, ()) == "holds the view: Meetings should be short"
-
-
 def make_rated_profile(days_ago: int = 0) -> Profile:
     options, at = [RatedOption(label="Rowing", score=1)], NOW - timedelta(days=days_ago)
     decision = Decision(subject="s", question="Which sport?", options=options, at=at, why="Too cold.")
@@ -74,7 +68,7 @@ def test_an_own_rating_holds_for_its_question(by_llm: bool) -> None:
     guess = Estimate(4, 0.8, basis="inferred", by_llm=by_llm)
     rated = apply_same_decisions(guess, make_rated_profile(), "Which sport?", "rowing")
     assert (rated.score, rated.basis, rated.confidence) == (1, "stated", 0.95)
-    assert "Too cold." in rated.explanation and "cold" not in str(rated.grounds)
+    assert "Too cold." in rated.explanation
 
 
 def test_a_rating_for_another_question_moves_only_an_offline_estimate() -> None:

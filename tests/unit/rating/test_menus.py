@@ -37,7 +37,7 @@ async def decide_menu(ana: str, others: str, *labels: str, **issue: Any) -> Resu
         ("I'm vegan. I'm allergic to peanuts.", "Chicken with peanuts, Rice, Sausages", None, "Rice, Sausages"),
         ("I'm vegan.", "Chicken, Hummus, Rice, Sausages", 2, "Hummus, Rice"),
         ("I'm vegan.", "Chicken, Sausages", None, None),
-        ("I'm vegan.", "", None, "Chicken, Sausages, Something vegan"),
+        ("I'm vegan. I love hummus.", "", None, "Chicken, Hummus, Sausages"),
     ],
 )
 async def test_diet_vetoes_a_menu_only_without_an_alternative(

@@ -8,7 +8,7 @@ import pytest
 
 from actors.matching.context import select_evidence
 from actors.profile.fold import ProfileFold
-from actors.rating.passages import MAX_PASSAGES, retrieve_passages
+from actors.rating.passages import MAX_PASSAGES, Use, retrieve_passages
 from memory.retrieval.namespace import Namespace
 from parley.errors import RetrievalError
 from parley.events.twin import Forgotten
@@ -40,7 +40,7 @@ def state(score: float, **fields: object) -> Draft:
 
 
 async def retrieve(
-    memories: list[Memory], *events: Draft, for_owner: bool = False, importing: bool = False
+    memories: list[Memory], *events: Draft, use: Use = "account", importing: bool = False
 ) -> tuple[Passage, ...]:
     async def load() -> Namespace:
         return Namespace("ana", cast(Any, FakeMemoryStore()), memories)
@@ -48,23 +48,25 @@ async def retrieve(
     fold = ProfileFold("ana", "Ana", "UTC")
     fold.is_importing = importing
     fold.read(build_episode(event, NOW, version) for version, event in enumerate(events, 1))
-    return await retrieve_passages(load, fold, ["day", "kayaking"], NOW, for_owner=for_owner)
+    return await retrieve_passages(load, fold, ["day", "kayaking"], NOW, use=use)
 
 
 @pytest.mark.parametrize(
     ("metadata", "counts"),
     [
-        ({}, [1, 1]),
-        ({"private": True}, [0, 1]),
-        ({"source": "chat", "domain": "chat"}, [0, 1]),
-        ({"source": "chat", "domain": "chat", "may_count": True}, [1, 1]),
-        ({"whose": "other"}, [0, 0]),
-        ({"calendar": True}, [0, 0]),
-        ({"project": "trip", "chunk": 0}, [0, 0]),
+        ({}, [1, 1, 1]),
+        ({"private": True}, [0, 1, 1]),
+        ({"source": "chat", "domain": "chat"}, [0, 1, 1]),
+        ({"source": "chat", "domain": "chat", "may_count": True}, [1, 1, 1]),
+        ({"whose": "other"}, [0, 0, 0]),
+        ({"calendar": True}, [0, 0, 0]),
+        ({"project": "trip", "chunk": 0}, [0, 0, 0]),
     ],
 )
-async def test_what_counts_in_a_room_and_what_for_the_owner(metadata: dict[str, object], counts: list[int]) -> None:
-    assert [len(await retrieve([make_memory(KAYAK, **metadata)], for_owner=each)) for each in (False, True)] == counts
+async def test_what_counts_for_each_use(metadata: dict[str, object], counts: list[int]) -> None:
+    assert [
+        len(await retrieve([make_memory(KAYAK, **metadata)], use=x)) for x in ("account", "ballot", "advice")
+    ] == counts
 
 
 @pytest.mark.parametrize(
@@ -88,7 +90,7 @@ async def test_a_private_span_hides_only_its_paragraph() -> None:
 
 async def test_forgotten_memories_and_credentials_are_not_even_used_for_the_owner() -> None:
     memories = [make_memory(KAYAK), make_memory("My bank password is quillon4471.", journal_id="note")]
-    assert await retrieve(memories, retract(ids=[PAGE_ID]), for_owner=True) == ()
+    assert await retrieve(memories, retract(ids=[PAGE_ID]), use="advice") == ()
 
 
 @pytest.mark.parametrize(("private", "question"), [(False, "Kayaking?"), (True, "")])
@@ -109,7 +111,7 @@ async def test_a_memory_store_that_is_down_gives_no_passages() -> None:
     async def load() -> Namespace:
         raise RetrievalError("down")
 
-    assert await retrieve_passages(load, ProfileFold("ana", "Ana", "UTC"), ["day"], NOW, for_owner=False) == ()
+    assert await retrieve_passages(load, ProfileFold("ana", "Ana", "UTC"), ["day"], NOW, use="ballot") == ()
 
 
 async def test_a_repeated_statement_stays_true_and_is_shown_with_its_strength_and_local_date() -> None:
@@ -125,5 +127,5 @@ async def test_a_repeated_statement_stays_true_and_is_shown_with_its_strength_an
 async def test_deferred_message_counts_once_it_is_known_not_to_be_private() -> None:
     memories = [make_memory(f"{KAYAK}\n\n{POTTERY}", deferred=True, sha256="file", start=0, end=40)]
     secret = state(-1, quote=KAYAK, private=True, span={"document": "file", "start": 0, "end": 20})
-    assert await retrieve(memories) and await retrieve(memories, secret, importing=True, for_owner=True)
+    assert await retrieve(memories) and await retrieve(memories, secret, importing=True, use="advice")
     assert await retrieve(memories, importing=True) == await retrieve(memories, secret) == ()

@@ -1,4 +1,4 @@
-"""From assessments to ratings, positions and ballots."""
+"""From assessments to ratings and ballots."""
 
 import asyncio
 from dataclasses import replace
@@ -7,15 +7,12 @@ from decimal import Decimal
 from typing import Any, cast
 
 import pytest
-from parley.debate import Turn
 
 from actors.matching.job import build_matcher
-from actors.rating.ballot import Voter, cast_ballot
-from actors.rating.position import build_position, propose_candidates
+from actors.rating.ballot import cast_ballot, propose_days
 from actors.rating.scores import RatingBuilder
 from parley.attributes import ConstraintCheck, OptionAttributes, Price
 from parley.ballots import PrivateRating
-from parley.disclosure import Permissions
 from parley.llm.deadline import limit_llm_time
 from parley.options import Candidate
 from parley.profile.answers import record_answer
@@ -39,11 +36,10 @@ from tests.unit.rating.fixtures import (
     LiteralMatcher,
     evaluate,
     like,
-    make_context,
     make_evaluator,
     make_issue,
+    make_policy,
     make_proposal,
-    pick,
 )
 
 DINNER = make_issue("dinner", "Peanut curry", "Mystery stew", "Rice")
@@ -72,16 +68,18 @@ def make_twin(person: str, *values: ProfileValue) -> ProfileTwin:
 
 
 async def test_a_rating_has_the_status_of_a_constraint_but_does_not_name_it() -> None:
-    ratings = await list_ratings(make_profile(PEANUT))
+    ratings = (
+        (await cast_ballot(make_evaluator(), make_policy(ALLERGY), make_proposal(DINNER))).ballot.ratings[0].ratings
+    )
     assert [(each.status, each.score) for each in ratings] == [("violated", 0), ("unknown", 2.3), ("met", 2.5)]
-    assert "allerg" not in str([each.model_dump(exclude={"explanation"}) for each in ratings])
+    assert "allerg" not in str(ratings)
 
 
-async def test_scores_add_up_in_any_order_and_only_prevailing_reasons_are_given() -> None:
+async def test_scores_add_up_in_any_order_and_the_strongest_reason_comes_first() -> None:
     tastes = [like("peanut", 0.6), like("curry", -0.2), like("rice", -0.8)]
     ratings = await list_ratings(make_profile(*tastes))
     assert [(each.score, each.reasons) for each in ratings] == [
-        (3.5, ("likes peanut",)),
+        (3.5, ("likes peanut", "does not like curry")),
         (2.5, ()),
         (0.5, ("does not like rice",)),
     ]
@@ -103,58 +101,42 @@ async def test_constraints_concern_the_yes_to_a_plan_and_never_the_no(plan: Cand
     assert [(each.status, each.score) for each in await list_ratings(make_profile(PEANUT), issue)] == expected
 
 
-async def test_a_task_is_vetoed_only_for_oneself_and_that_is_not_called_reluctance() -> None:
+async def test_a_task_is_vetoed_only_for_oneself() -> None:
     own, other = await list_ratings(
         make_profile(PEANUT, like("roast")), make_issue("roast peanuts", "Ana", "Ben", kind="assignment")
     )
-    assert (own.status, other.status, other.reasons) == ("violated", "met", ("cannot do this: roast peanuts",))
+    assert (own.status, other.status) == ("violated", "met")
 
 
-async def test_a_set_has_the_worst_status_of_its_members() -> None:
-    menu = SubsetIssue(name=DINNER.name, candidates=DINNER.candidates)
-    ballot = cast_ballot(
-        await evaluate(make_profile(PEANUT), menu), [pick(menu, range(at, 3)) for at in range(3)], Permissions()
-    )
-    assert [each.status for each in ballot.ratings] == ["violated", "unknown", "met"]
+@pytest.mark.parametrize(("kind", "limits"), [(SubsetIssue, [LIMIT.value]), (ChoiceIssue, [])])
+async def test_a_ballot_has_a_price_limit_only_if_prices_add_up(kind: type[Issue], limits: list[PriceLimit]) -> None:
+    day = kind(name="day", candidates=(price("zoo", 30), price("boat", 30)))
+    ballot = (await cast_ballot(make_evaluator(), make_policy(LIMIT), make_proposal(day))).ballot
+    assert list(ballot.sum_limits.values()) == limits
 
 
-async def test_parts_that_exceed_a_price_limit_only_together_are_asked_about() -> None:
-    day = SubsetIssue(name="day", candidates=(price("zoo", 30), price("boat", 30), price("tea", 5)))
-    ballot = cast_ballot(
-        await evaluate(make_profile(LIMIT), day), [pick(day, (0, 1)), pick(day, (0, 2))], Permissions()
-    )
-    assert [each.status for each in ballot.ratings] == ["unknown", "met"]
+@pytest.mark.parametrize(("second", "provisional"), [("boat (€30 each)", True), ("boat (€5 each)", False)])
+async def test_parts_that_exceed_a_price_limit_only_together_are_asked_about(second: str, provisional: bool) -> None:
+    twins = [make_twin("ana", LIMIT.value), make_twin("ben", like("zoo"), like("boat"))]
+    issues = [{"name": each.split()[0], "options": [{"label": each}]} for each in ("zoo (€30 each)", second)]
+    assert (await simulate_room(twins, now=NOW, issues=issues)).verdict.provisional == provisional
 
 
-async def test_a_position_proposes_the_best_possible_options_and_weighs_what_matters() -> None:
-    others = make_issue("snack", "Peanuts").model_copy(update={"attendees": ("ben",)})
-    position = build_position(
-        await evaluate(make_profile(PEANUT, like("rice")), DINNER, make_issue("film", "Up"), others), Permissions()
-    )
-    assert [each.choices[0].label for each in position.proposals] == ["Rice", "Mystery stew"]
-    assert position.importance["dinner"] > position.importance["film"]
-    assert sum(position.importance.values()) == pytest.approx(1)
+async def test_the_issues_that_concern_a_person_are_weighed_by_what_matters() -> None:
+    others = make_issue("snack", "Peanuts").replace(attendees=("ben",))
+    weights = (await evaluate(make_profile(PEANUT, like("rice")), DINNER, make_issue("film", "Up"), others)).weights
+    assert weights["dinner"] > weights["film"]
+    assert weights["dinner"] + weights["film"] == pytest.approx(1)
 
 
-async def test_open_days_are_those_not_ruled_out_and_none_if_nothing_is_known() -> None:
+def test_open_days_are_those_not_ruled_out_and_none_if_nothing_is_known() -> None:
     proposal = make_proposal(TimeIssue(name="day", not_before=NOW, not_after=NOW + timedelta(days=4)))
     sundays = Availability(recurrences=(Recurrence(rrule="FREQ=WEEKLY;BYDAY=SU"),))
-    position = await propose_candidates(make_evaluator(), make_profile(sundays), proposal)
-    assert [each.label for each in position.candidates["day"]] == [
+    assert [each.label for each in propose_days(make_profile(sundays), proposal)["day"]] == [
         "Saturday 21 November 2026",
         "Monday 23 November 2026",
     ]
-    assert (await propose_candidates(make_evaluator(), make_profile(), proposal)).candidates == {}
-
-
-async def test_a_ballot_reuses_the_match_of_its_position_unless_the_profile_changed() -> None:
-    matcher, proposal, options = LiteralMatcher(), make_proposal(DINNER), [pick(DINNER, [0])]
-    voter = Voter(replace(make_evaluator(), matcher=matcher))
-    await voter.take_position(make_context(), proposal)
-    ballot = await voter.vote(make_context(), proposal, options)
-    await voter.speak(make_context(), Turn(proposal=proposal, options=tuple(options), ballot=ballot))
-    assert len(matcher.requests) == 1
-    assert (await voter.vote(make_context(make_entry(PEANUT)), proposal, options)).ratings[0].veto
+    assert propose_days(make_profile(), proposal) == {}
 
 
 async def test_a_matcher_that_hangs_gives_way_visibly_and_costs_no_veto() -> None:
@@ -164,8 +146,8 @@ async def test_a_matcher_that_hangs_gives_way_visibly_and_costs_no_veto() -> Non
 
     evaluator = replace(make_evaluator(), matcher=build_matcher(cast(Any, Hanging())))
     with limit_llm_time(0):
-        position, _ = await Voter(evaluator).take_position(make_context(make_entry(PEANUT)), make_proposal(DINNER))
-    assert position.llm_failure and position.ratings[0].ratings[0].veto
+        ballot, *_ = await cast_ballot(evaluator, make_policy(make_entry(PEANUT)), make_proposal(DINNER))
+    assert ballot.llm_failure and ballot.ratings[0].ratings[0].veto
 
 
 @pytest.mark.parametrize(
