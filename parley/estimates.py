@@ -93,34 +93,17 @@ def add_up(estimates: Iterable[Estimate | None]) -> Estimate | None:
     """Combine estimates of one option from different evidence. Return None if there are none.
 
     The confidence is the highest on the side that prevails, less the share of that side which the other one cancels.
+    The basis and the explanation come from that side too.
     """
     parts = [each for each in dict.fromkeys(estimates) if each is not None]
     if not parts:
         return None
-    score, confidence = add_scores(parts), EVEN_ODDS
-    prevailing = _list_prevailing(parts, score)
-    if prevailing:
-        remaining = (score - NO_OPINION) / (add_scores(prevailing) - NO_OPINION)
-        confidence += remaining * (max(each.confidence for each in prevailing) - EVEN_ODDS)
-    return summarise(parts, score, confidence)
-
-
-def add_scores(parts: Sequence[Estimate]) -> float:
-    """Return a score from 0 to 5. The parts on each side add up with diminishing returns."""
-    leans = sorted(each.lean for each in parts)
-    in_favour = 1 - prod(1 - lean for lean in leans if lean > 0)
-    against = 1 - prod(1 + lean for lean in leans if lean < 0)
-    return round(NO_OPINION * (1 + in_favour - against), 3)
-
-
-def summarise(parts: Sequence[Estimate], score: float, confidence: float) -> Estimate:
-    """Build an estimate that cites all parts. Its basis and its explanation come from those on the side of `score`.
-
-    Args:
-        parts: At least one. Each rests on evidence about the person.
-    """
+    score, confidence = _add_scores(parts), EVEN_ODDS
     ranked = sorted(parts, key=lambda each: (-abs(each.lean), each.evidence))
-    prevailing = _list_prevailing(ranked, score)
+    prevailing = [each for each in ranked if each.lean * (score - NO_OPINION) > 0]
+    if prevailing:
+        remaining = (score - NO_OPINION) / (_add_scores(prevailing) - NO_OPINION)
+        confidence += remaining * (max(each.confidence for each in prevailing) - EVEN_ODDS)
     explanations = [each.explanation for each in prevailing or ranked if each.explanation]
     return Estimate(
         score=round(score, 3),
@@ -133,8 +116,12 @@ def summarise(parts: Sequence[Estimate], score: float, confidence: float) -> Est
     )
 
 
-def _list_prevailing(parts: Sequence[Estimate], score: float) -> list[Estimate]:
-    return [each for each in parts if each.lean * (score - NO_OPINION) > 0]
+def _add_scores(parts: Sequence[Estimate]) -> float:
+    """Return a score from 0 to 5. The parts on each side add up with diminishing returns."""
+    leans = sorted(each.lean for each in parts)
+    in_favour = 1 - prod(1 - lean for lean in leans if lean > 0)
+    against = 1 - prod(1 + lean for lean in leans if lean < 0)
+    return round(NO_OPINION * (1 + in_favour - against), 3)
 
 
 def _join[T](groups: Iterable[Iterable[T]]) -> tuple[T, ...]:
