@@ -121,7 +121,8 @@ def state_result(history: RoomHistory, result: Result, *, is_open: bool) -> str:
         return _state_outcome(history.get_config().proposal, result)
     if history.is_secret:
         return f"The result is secret until the poll closes. {_describe_wait(result.turnout, result)}"
-    is_withdrawable = result.winner and (result.winner.wording or _list_proposing(history, result.winner))
+    winner = result.winner
+    is_withdrawable = winner and (winner.wording or any(_proposes(x.content, winner) for x in history.debate.messages))
     return _state_lead(history, result, "a proposal from the debate" if is_withdrawable else "")
 
 
@@ -258,7 +259,7 @@ class _Writer:
         if winner is None:
             reasons = [self._explain_no_winner()]
             return {"reasons": reasons, "alternatives": alternatives, "positions": self._quote(self._messages)}
-        proposing = [each for each in self._messages if each in _list_proposing(self._history, winner)]
+        proposing = [each for each in self._messages if _proposes(each, winner)]
         crossed = {each.message: each.words for each in self._history.debate.list_crossed(winner)}
         refusals = [each.replace(text=crossed[each.id]) for each in self._messages if crossed.get(each.id)]
         others = [each for each in self._messages if each not in proposing and each.text != crossed.get(each.id)]
@@ -478,11 +479,9 @@ def _suggest_fit(shortfall: Shortfall | None) -> str:
     return f"The tasks would fit if {'; or if '.join(changes)}." if changes else ""
 
 
-def _list_proposing(history: RoomHistory, option: Option) -> list[Message]:
-    """Return the posted messages, hidden or not, that put a part of an option forward."""
+def _proposes(message: Message, option: Option) -> bool:
     labels = {each.label.casefold() for choice in option.choices for each in choice.candidates}
-    posted = (each.content for each in history.debate.messages)
-    return [x for x in posted if any(each.label.casefold() in labels for each in chain(*x.proposed.values()))]
+    return any(each.label.casefold() in labels for each in chain(*message.proposed.values()))
 
 
 def _is_refusal(option: Option, asked: Proposal) -> bool:

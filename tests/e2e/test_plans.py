@@ -60,11 +60,13 @@ async def family(http: httpx.AsyncClient) -> str:
         (await http.put(f"/people/{uid}", json={"name": name})).raise_for_status()
         entries = [{"value": each} for each in profiles[name]]
         saved = (await http.post(f"/twin/{uid}/profile/entries", json={"entries": entries})).raise_for_status()
-        ticked[name] = {each["id"]: "quoted" for each in saved.json()["entries"]}
+        ticked[name] = [each["id"] for each in saved.json()["entries"]]
     (await http.put(f"/projects/{project}", json={"title": "Family", "members": [*uids.values()]})).raise_for_status()
-    for name in ("Helen", "Sam"):
-        consent = {"mode": "speak_for_me", "entries": ticked[name]}  # The mode alone covers no price limit.
-        (await http.patch(f"/people/{uids[name]}/projects/{project}/disclosure", json=consent)).raise_for_status()
+    for name, uid in uids.items():
+        consent = {"mode": "only_vote" if name == "Mark" else "speak_for_me"}
+        (await http.patch(f"/people/{uid}/projects/{project}/disclosure", json=consent)).raise_for_status()
+        for entry in () if name == "Mark" else ticked[name]:
+            (await http.patch(f"/twin/{uid}/profile/{entry}", json={"change": "group"})).raise_for_status()
     return project
 
 
