@@ -1,13 +1,16 @@
-"""A room's question and procedure, as every member of its project may see them."""
+"""A room's question and procedure, and the frames of its stream."""
 
 from datetime import datetime
 
 from parley.attributes import RoomRules
 from parley.context import ProjectContext
 from parley.public import Public
+from parley.public.messages import PublicMessage
+from parley.public.results import PublicResult
 from parley.questions import Issue
 from parley.results import Rule
 from parley.rooms.config import Mode, ReadBy
+from parley.rooms.lifecycle import CloseReason
 
 
 class PublicProposal(Public):
@@ -56,3 +59,42 @@ class PublicConfig(Public):
     read_by: ReadBy
     unused: tuple[str, ...]
     redacted_from: str | None
+
+
+class Frame(Public):
+    """An event of a room: it has `opened`, a `pass` has begun, or that pass has ended with its `text`, if any."""
+
+    at: datetime
+
+
+class MessageFrame(Frame, PublicMessage):
+    """A position, reply or comment. It replaces one with the same ID, and a position replaces its person's last."""
+
+
+class SubmissionFrame(Frame):
+    """An input that counts from the next round. `person` is None if the reader may not know.
+
+    The kinds `withdrawal` and `guests` can hide several texts, so read the room again after them.
+    """
+
+    kind: str
+    person: str | None
+
+
+class RoundFrame(Frame):
+    """A recount of the submissions so far."""
+
+    number: int
+
+
+class VerdictFrame(Frame, PublicResult):
+    """The result of a round. It is a decision only if `closed_by` is set."""
+
+    closed_by: CloseReason | None = None
+
+
+class FailureFrame(Frame):
+    """An internal error, by its code and the exception's type."""
+
+    code: str
+    error: str

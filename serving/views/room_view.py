@@ -25,13 +25,20 @@ from parley.journal import Episode, select
 from parley.proposals import format_option
 from parley.public.messages import PublicMessage
 from parley.public.record import DecisionRecord
-from parley.public.rooms import PublicConfig
+from parley.public.rooms import (
+    FailureFrame,
+    Frame,
+    MessageFrame,
+    PublicConfig,
+    RoundFrame,
+    SubmissionFrame,
+    VerdictFrame,
+)
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import CountRetried, NoteCorrected, ProfileChanged, RoomAnswer, Vote
 from serving.auth.access import Access
 from serving.auth.tokens import identify_caller
 from serving.schemas.rooms import ActionOut, RoomState, RoomStep, RoundSummary
-from serving.schemas.streams import FailureFrame, Frame, MessageFrame, RoundFrame, SubmissionFrame, VerdictFrame
 
 
 async def identify_reader(config: RoomConfig, access: Access, person: str | None = None) -> Reader:
