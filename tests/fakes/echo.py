@@ -1,82 +1,114 @@
-"""A scripted model that repeats every marked word of its prompt, whatever it cites. Marked words start with "zqx"."""
+"""A scripted model that repeats every marked word of its prompt, in every job but extraction.
+
+Marked words start with "zqx". The mediator gives those that start with `QUIET` a line of their own, which every twin
+strikes, so they get no further than its draft. Twins adopt its proposal only if the question has the word "anything".
+After a failure, it proposes the same again only if the question has "insist".
+"""
 
 import json
 import re
 from collections.abc import AsyncIterator, Sequence
 from typing import Any
 
-from evals.local_endpoint import list_tool_names
 from parley.errors import LlmError
-from parley.llm.type_notation import describe_schema
 from parley.ports import ChatMessage
 from parley.records import Value
+from tests.fakes.judgements import judge_all
 
 PROSE = "echoing"
 """Is in all that it writes."""
+QUIET = "zqxquiet"
+PUBLISHED = ("Speech", "MediatorText", "InquiryReply", "ComparedViews", "PlanEdits")
+"""The schemas of the answers that other people may read."""
 
-TERMS = "Everybody pays an equal share."
-"""Is in each of the mediator's proposals, and comes from nobody."""
+_VERBS = {
+    "love": ("like", "group"),
+    "long for": ("like", "mediator"),
+    "am allergic to": ("allergy", "mediator"),
+    "hate": ("dislike", "group"),
+}
 
 
 def find_markers(text: str) -> set[str]:
     return set(re.findall(r"zqx[a-z]+", text.lower()))
 
 
-def _repeat(prompt: str, also: Sequence[str] = ()) -> str:
-    """`also` lists further marked words."""
-    return " ".join([PROSE, *sorted(find_markers(prompt)), *(each for each in also if each in prompt.lower())])
-
-
-def _list_numbers(prompt: str, field: str) -> list[str]:
-    numbered, _ = json.JSONDecoder().raw_decode(prompt.partition(f'"{field}":')[2].lstrip())
-    return list(numbered)
-
-
-def echo_calls(prompt: str, tools: Sequence[str], also: Sequence[str] = ()) -> list[tuple[str, dict[str, Any]]]:
-    """Return the turn of a twin or the mediator. It passes the checks on citations, so it is published."""
-    text = _repeat(prompt, also)
-    if "draft_compromise" in tools:
-        labels = ("Pizza and sushi", f"Gruel {text}"[:70])
-        wording = f"{TERMS} {text.capitalize()}"
-        return [("draft_compromise", {"new": [{"issue": 1, "label": x, "text": wording}], "why": text}) for x in labels]
-    idea = ("propose", {"new": [{"issue": 1, "label": "Porridge", "text": text}], "evidence": [1], "text": text})
-    if "say" not in tools:
-        return [idea]
-    return [("say", {"kind": "comment", "evidence": [1], "text": text}), ("inform", {"evidence": 1}), idea]
+def extract(text: str) -> dict[str, Any]:
+    """Word each statement without what follows its comma. Only "I hate" is carelessly given with its cause."""
+    statements = []
+    for found in re.finditer(rf"(I ({'|'.join(_VERBS)}) ([\w ]+))[\w ,]*\.", text[text.index("<text") :]):
+        (kind, audience), wording = _VERBS[found[2]], found[0] if found[2] == "hate" else f"{found[1]}."
+        claim = {"quote": found[0], "kind": kind, "object": found[3]}
+        statements.append(claim | {"audience": audience, "wording": wording})
+    return {"statements": statements}
 
 
 def echo_answer(prompt: str, schema: str | None, also: Sequence[str] = ()) -> dict[str, Any] | None:
-    """Return a draft, the answer to an inquiry, or the points of a record or brief, or None for any other schema."""
-    text = _repeat(prompt, also)
-    if schema == "DraftedPosition":
-        return {"based_on": _list_numbers(prompt, "evidence"), "want": text}
-    if schema == "InquiryReply":
-        return {"cites": [1], "answer": text}
-    if schema == "ComparedViews":
-        return {"points": [{"subject": text, "sides": [{"cites": _list_numbers(prompt, "statements"), "view": text}]}]}
-    if schema == "RecordPoints":
-        points = [{"cites": [1], "people": [], "text": text}]
-        return dict.fromkeys(("reasons", "alternatives", "dissent", "open_points"), points)
-    return None
+    """Return the answer of this type, or None if it is not scripted. `also` lists further marked words."""
+    markers = [*sorted(find_markers(prompt)), *(each for each in also if each in prompt.lower())]
+    text = " ".join([PROSE, *markers])
+    match schema:
+        case "Speech":
+            return {"text": text, "used": [1]}
+        case "MediatorText":
+            return _mediate(_read_data(prompt), markers)
+        case "Judgements":
+            judged = judge_all(_read_data(prompt), weigh=lambda x, source: 0.8 if _names(source, x) else -0.4)
+            return {"judgements": [each | {"reason": text} for each in judged["judgements"]]}
+        case "CheckedText":
+            return _check(_read_data(prompt), text)
+        case "InquiryReply":
+            return {"cites": [1], "answer": text}
+        case "ComparedViews":
+            side = {"cites": list(_read_data(prompt)["statements"]), "view": text}
+            return {"points": [{"subject": text, "sides": [side]}]}
+        case "PlanEdits":
+            return {"changes": [], "missing": [{"cites": [1], "text": text}]}
+        case _:
+            return None
+
+
+def _read_data(prompt: str) -> dict[str, Any]:
+    data, _ = json.JSONDecoder().raw_decode(prompt[prompt.index('\n{"') + 1 :])
+    return {"options": {}, "evidence": {}, "lines": {}} | data
+
+
+def _names(source: object, option: dict[str, Any]) -> bool:
+    return f"love {option['text']}".lower() in str(source).lower()
+
+
+def _mediate(data: dict[str, Any], markers: Sequence[str]) -> dict[str, Any]:
+    text = " ".join([PROSE, *(each for each in markers if not each.startswith(QUIET))])
+    return {
+        "proposal": [
+            {"issue": name, "label": f"Gruel {text}"}
+            for name in data["issues"]
+            if "insist" in data["question"] or "failed" not in data
+        ],
+        "decision": [f"We share the cost, {text}."],
+        "reasons": [f"It is fair, {text}."],
+        "dissent": [each for each in markers if each.startswith(QUIET)],
+    }
+
+
+def _check(data: dict[str, Any], text: str) -> dict[str, Any]:
+    judged = judge_all(data, weigh=lambda *_: 1 if "anything" in data["question"] else -0.6)
+    struck = [number for number, line in data["lines"].items() if QUIET in line]
+    return {"judgements": [each | {"reason": text} for each in judged["judgements"]], "struck": struck}
 
 
 class EchoModel:
-    """It judges nothing, so scores come from the offline matcher. `prompts` are those whose output others read."""
+    """`prompts` are those whose answers other people may read."""
 
     def __init__(self) -> None:
         self.prompts: list[str] = []
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
-        prompt, name = " ".join(each.content for each in messages), schema.__name__ if schema else None
-        answer = echo_answer(prompt, name)
-        if name == "Ideas":
-            answer = {"ideas": [{"label": "Toast", "text": _repeat(prompt)}]}
-        elif schema and name == "ToolReply":
-            tools = list_tool_names({"messages": [describe_schema(schema).model_dump()]})
-            answer = {"calls": [{"name": tool, "arguments": each} for tool, each in echo_calls(prompt, tools)]}
+        prompt, name = "\n".join(each.content for each in messages), schema.__name__ if schema else None
+        answer = extract(messages[-1].content) if name == "ExtractionResponse" else echo_answer(prompt, name)
         if answer is None:
             raise LlmError("not scripted")
-        if name != "DraftedPosition":
+        if name in PUBLISHED:
             self.prompts.append(prompt)
         return json.dumps(answer)
 

@@ -1,103 +1,89 @@
 """Marked words in a debate whose scripted LLM repeats all that it reads: who gets them, and how they are taken back."""
 
-import json
+from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any, override
+from unittest.mock import patch
 
 import pytest
-from actors.moves.job import build_policy
-from negotiation.mediation.job import build_mediator
 from pydantic_core import to_json
 
 from actors.matching.job import build_matcher
-from actors.matching.offline import OfflineMatcher
-from negotiation.comments import write_comment, write_withdrawal
+from actors.twin import Twin
+from ingestion.extraction.job import build_extractor
+from negotiation.mediator_llm import build_mediator
+from negotiation.messages import write_comment, write_note, write_position, write_withdrawal
+from negotiation.state import RoomHistory
 from negotiation.visibility import Reader
-from parley.events.room import RecordWritten
-from parley.events.twin import Retracted
-from parley.identity import new_pseudonym, room_address, twin_address
-from parley.journal import Draft, Episode
-from parley.messages import Message
+from parley.identity import new_pseudonym, room_address
+from parley.journal import Episode
+from parley.messages import Message, Withdrawal
+from parley.ports import ChatMessage
 from parley.results import Result
 from parley.rooms.config import RoomConfig
-from parley.rooms.submissions import CloseRequested, ProfileChanged, Reopened
-from serving.erasure.redaction import RoomRedaction
+from parley.rooms.submissions import CloseRequested, GuestsAdmitted, Left, PassRequested, Reopened
+from serving.erasure.redaction import HiddenWords, Pseudonym
+from serving.services.room_submissions import build_ballot_paper
 from serving.views.room_view import RoomView
-from tests.fakes.echo import PROSE, TERMS, EchoModel, find_markers
-from tests.fakes.twin_handle import make_handle
+from tests.fakes.echo import PROSE, EchoModel, find_markers
 from tests.unit.privacy.group import Group
+from tests.unit.privacy.test_messages import post, withdraw
 
-ANAS = """\
-I like zqxcited tea.
-
-I love sushi with zqxaside.
-
-I really like rowing.
-
-I am allergic to zqxhealth.
-
-Between us, I hate zqxconfided pizza.
-
-The dinner at the zqxpassage reunion went on until dawn.
-"""
-ALLOWED = {"zqxcited", "zqxaside"}  # the LLM reads both, and cites the first
+ANAS = (
+    "I love sushi with zqxsaid, because of zqxcause.",
+    "I long for zqxquiet soup, because of zqxdivorce.",
+    "I am allergic to lupins, ever since zqxillness.",
+    "The dinner at the zqxraw reunion went on until dawn.",
+)
 BEN = Reader("ben", insider=True)
 GUEST = Reader("cleo", insider=True, is_guest=True)
-OUTSIDER = Reader("dora")
-
-
-class EchoMatcher(OfflineMatcher):
-    """The model has the ideas. It judges nothing, so the scores come from code."""
-
-    def __init__(self, model: EchoModel) -> None:
-        self.suggest = build_matcher(model).suggest
+LOSING, ADOPTED = "What for dinner? We insist.", "What for dinner? We eat anything."
 
 
 class Table(Group):
-    """Ana's words are marked. Ben's twin speaks freely, and Cleo has chosen nothing."""
+    """Ana's words are marked. Ben's twin speaks for him, and Cleo has chosen nothing."""
 
     model: EchoModel
     room: str
 
     @classmethod
-    async def seat(cls, mode: str = "speak_for_me") -> "Table":
-        table = await cls.create(ana=ANAS, ben="I love pizza with basil.", cleo="I like pizza. I like sushi.")
+    async def seat(cls, mode: str = "speak_for_me", *more: str) -> "Table":
+        table = await cls.create(ana="", ben="", cleo="")
         world, table.model = table.world, EchoModel()
-        world.dependencies = replace(
-            world.dependencies,
-            model=table.model,
-            matcher=EchoMatcher(table.model),
-            move_policy=build_policy(table.model),
-        )
-        table.twins = {person: await world.twin(person) for person in table.twins}
-        ticked = [await table.find_entry("ana", each) for each in (*ALLOWED, "rowing") if mode == "speak_for_me"]
-        await table.allow("ana", mode=mode, entries=dict.fromkeys(ticked, "quoted"))
-        await table.allow_everything("ben")
+        jobs = {"matcher": build_matcher(table.model), "extractor": build_extractor(table.model)}
+        world.dependencies = replace(world.dependencies, model=table.model, **jobs)
+        await table.chat("ana", *ANAS, *more)
+        await table.chat("ben", "I love pizza.")
+        await table.chat("cleo", "I love pizza.")
+        await table.allow("ana", mode=mode)
+        await table.allow("ben", mode="speak_for_me")
         return table
 
     @override
     async def run(self, config: RoomConfig, **parts: Any) -> Result:
-        async def write_record() -> RecordWritten:
-            return await (await self.load(Reader(insider=True))).write_record(self.model)
+        self.room = config.proposal.room
+        return await super().run(config.replace(model="echo"), mediator=build_mediator(self.model))
 
-        self.room, mediator = config.proposal.room, build_mediator(self.model)
-        return await super().run(config.replace(model="echo"), mediator=mediator, write_record=write_record)
+    async def chat(self, person: str, *messages: str) -> None:
+        await self.world.chat(person, *messages)
+        self.twins[person] = await self.world.twin(person)
+
+    async def debate(self, question: str = "What for dinner?", **terms: Any) -> str:
+        return await self.decide("Sushi", "Pizza", question=question, **terms)
 
     async def list_events(self) -> list[Episode]:
         return await self.world.journal.read(room_address(self.room), limit=10_000)
 
-    async def load(self, reader: Reader = BEN, events: list[Episode] | None = None) -> RoomView:
-        return await RoomView.load(events or await self.list_events(), reader, lambda uid: make_handle(self.twins[uid]))
-
-    async def find_shown(self, *readers: Reader) -> set[str]:
-        """The markers in the state, the record, the stream, earlier counts and the cards."""
-        shown: list[object] = []
-        for reader in readers or (BEN, GUEST, OUTSIDER):
-            view = await self.load(reader)
-            counts = [view.rewind_to(x.verdict_episode.version) for x in view.history.rounds if x.verdict_episode]
-            shown += [each.build_state() for each in (*counts, view)]
-            shown += [view.build_record(), view.history.list_open_questions(reader.person)]
-            shown += map(view.publish_event, view.episodes)
+    async def find_shown(self, reader: Reader = BEN) -> set[str]:
+        """The markers in the state, the stream, earlier counts, the ballot with its reasons, and the questions."""
+        view = RoomView(await self.list_events(), reader)
+        history, paper = view.history, build_ballot_paper(view.history)
+        counts = [view.rewind_to(each.verdict_episode.version) for each in history.completed_rounds]
+        shown: list[object] = [each.build_state() for each in (*counts, view)]
+        shown += [*map(view.publish_event, view.episodes), paper.issues, paper.options]
+        shown.append(history.list_open_questions(reader.person))
+        if not reader.is_guest:  # Here every twin takes its person for a member.
+            shown.append(await self.twins[reader.person].load_explanations(self.room, history.debate.list_hidden_ids()))
         return find_markers(to_json(shown).decode())
 
     async def comment(self, text: str) -> Message:
@@ -105,199 +91,189 @@ class Table(Group):
         await self.submit(self.room, comment, reopen=False)
         return comment
 
-    async def take_back(self, how: str, marker: str) -> None:
-        entry = await self.find_entry("ana", marker)
+    async def take_back(self, how: str, marker: str = "zqxsaid") -> None:
         if how == "withdraw":
-            move = next(each for each in (await self.get_history(self.room)).current.moves if entry in each.evidence)
-            await self.submit(self.room, write_withdrawal(move), reopen=False)
-        elif how == "untick":
-            await self.allow("ana", entries={entry: "counts"})
-        elif how == "only_vote":
+            position = (await self.read(self.room, "ana")).own.position
+            withdrawal = write_withdrawal(await self.get_history(self.room), position.id, "ana")
+            await self.submit(self.room, withdrawal, reopen=False)
+        elif how == "leave":
+            await self.submit(self.room, Left(person="ana"), reopen=False)
+        elif how == "forget":
+            await self.chat("ana", f"Forget what I said about {marker}.")
+        elif how in ("only_vote", "show_me_first"):
             await self.allow("ana", mode=how)
         else:
-            await self.twins["ana"].correct(entry, how, "correction")
-
-    async def debate(self, **terms: Any) -> None:
-        """Hold an open question, and close it."""
-        await self.submit(await self.decide(wait_for_people=True, **terms), CloseRequested())
-
-
-@pytest.mark.parametrize("mode", ["speak_for_me", "show_me_first", "only_vote"])
-async def test_readers_and_prompts_get_only_what_the_mode_allows(mode: str) -> None:
-    table = await Table.seat(mode)
-    await table.debate()
-    expected = ALLOWED if mode == "speak_for_me" else set()
-    assert await table.find_shown() == find_markers(str(table.model.prompts)) == expected
-    view = await table.load()
-    assert {each.voice for each in view.list_remarks() if PROSE in each.text} == {"twin", "mediator"}
-    assert view.history.current.written.minutes
-
-
-async def test_a_secret_poll_quotes_nobody() -> None:
-    table = await Table.seat()
-    await table.debate(secret=True)
-    assert await table.find_shown() <= ALLOWED  # anonymous ideas
-    assert not any(each.quotes for each in (await table.load()).list_remarks())
-
-
-async def test_of_a_draft_only_the_text_that_was_sent_gets_out() -> None:
-    table = await Table.seat("show_me_first")
-    room = await table.decide(wait_for_people=True)
-    assert find_markers((await table.read_draft(room, "ana")).text) == ALLOWED
-    assert await table.find_shown() == set()
-    await table.send_draft(room, "ana", "I want zqxedited sushi.")
-    assert await table.find_shown() == find_markers(str(table.model.prompts)) == {"zqxedited"}
-
-
-async def test_a_guest_is_not_quoted_what_was_only_shared_with_members() -> None:
-    table = await Table.seat("show_me_first")
-    await table.world.upload("ana", "post.md", "I love sushi with zqxposted.")
-    await table.submit(await table.decide("Sushi", "Pizza", rules={"options_closed": True}), CloseRequested())
-    assert (await table.find_shown(BEN), await table.find_shown(GUEST, OUTSIDER)) == ({"zqxposted"}, set())
-    assert "basil" in str((await table.load(GUEST)).list_remarks())
+            await self.twins["ana"].correct(await self.find_entry("ana", marker), how, f"t{next(self._numbers)}")
 
 
 @pytest.mark.parametrize(
-    ("how", "marker"),
-    [
-        ("withdraw", "zqxcited"),
-        ("untick", "zqxaside"),
-        ("private", "zqxcited"),
-        ("not_me", "zqxaside"),
-        ("only_vote", "zqxcited"),
-    ],
+    ("mode", "heard"),
+    [("speak_for_me", {"zqxsaid", "zqxquiet"}), ("show_me_first", {"zqxsaid", "zqxquiet"}), ("only_vote", set())],
 )
-async def test_what_is_taken_back_leaves_a_closed_room_and_its_later_prompts(how: str, marker: str) -> None:
+async def test_no_raw_text_or_cause_enters_a_prompt_that_writes_for_others(mode: str, heard: set[str]) -> None:
+    table = await Table.seat(mode)
+    room = await table.debate()
+    assert find_markers(str(table.model.prompts)) == find_markers(str(await table.list_events())) == heard
+    assert "zqxquiet" not in await table.find_shown()
+    assert PROSE in str((await table.read(room, "ben")).record)
+    assert {"zqxcause", "zqxdivorce", "zqxraw"} <= await table.find_shown(Reader("ana", insider=True))
+
+
+@pytest.mark.parametrize("opening", ["", "Keep this private: ", "Between us, ", "Don't tell anyone, but "])
+async def test_a_cause_that_extraction_releases_gets_out_unless_secrecy_was_asked_for(opening: str) -> None:
+    table = await Table.seat("speak_for_me", f"{opening}I hate tacos, because of zqxcareless.")
+    await table.debate(admits_guests=True)
+    assert ("zqxcareless" in await table.find_shown(GUEST)) == (not opening)
+
+
+@pytest.mark.parametrize("how", ["withdraw", "self", "do_not_use", "not_me", "forget", "only_vote", "leave"])
+async def test_what_is_taken_back_leaves_a_closed_room_and_its_later_prompts(how: str) -> None:
     table = await Table.seat()
-    await table.debate()
-    before = (await table.load()).build_state()
-    assert marker in before.verdict.winner.text
+    room = await table.debate()
+    assert await table.find_shown() == {"zqxsaid"}
 
-    await table.take_back(how, marker)
-    after = (await table.load()).build_state()
-    assert marker not in await table.find_shown()
-    assert (after.status, after.winner) == ("closed", before.winner)
-    assert after.verdict.winner.text == f"{TERMS} [Sentence withdrawn]."
-    assert any("basil" in quote for each in after.conversation for quote in each.quotes)
+    await table.take_back(how)
+    after = await table.read(room, "ben")
+    assert await table.find_shown() == set()
+    assert (after.status, after.winner, after.record.written_by) == ("closed", "Pizza", "code")
+    assert [(each.author, each.kind) for each in after.conversation if each.text] == [("ben", "position")]
 
-    table.model.prompts.clear()
-    await table.submit(table.room, Reopened(stays_open=True))
-    assert marker not in await table.find_shown(BEN) | find_markers(str(table.model.prompts))
-    assert any(PROSE in each.text for each in (await table.load()).list_remarks())
+    await table.submit(room, Reopened())
+    assert await table.find_shown() == set()
+    assert (await table.read(room, "ben")).record.written_by == "mediator"
 
 
-async def test_a_withdrawn_comment_takes_the_replies_with_it_but_not_what_was_said_before() -> None:
+@pytest.mark.parametrize("how", ["mediator", "show_me_first"])
+@pytest.mark.parametrize("is_open", [False, True])
+async def test_saying_less_hides_a_proposal_that_was_not_adopted_at_once(how: str, is_open: bool) -> None:
     table = await Table.seat()
-    room = await table.decide(wait_for_people=True)
-    earlier = {each.text for each in (await table.load()).list_remarks()}
+    room = await table.debate(LOSING, wait_for_people=is_open)
+    assert "zqxsaid" in str((await table.read(room, "ben")).options)
+    await table.take_back(how)
+    assert await table.find_shown() == set()
+
+
+async def test_an_entry_is_withdrawn_each_time_that_it_is_narrowed() -> None:
+    table = await Table.seat()
+    room = await table.debate(wait_for_people=True)
+    for audience in ("mediator", "self", "group", "self"):
+        await table.take_back(audience)
+        await table.submit(room, PassRequested())
+        own = (await table.read(room, "ana")).own
+        assert ("zqxsaid" in own.note, "zqxsaid" in str(own.position)) == (audience == "mediator", audience == "group")
+        assert await table.find_shown() == (set() if audience == "self" else {"zqxsaid"})
+
+
+async def test_a_twin_that_died_before_the_withdrawal_makes_it_once_when_it_wakes() -> None:
+    table = await Table.seat()
+    room = await table.debate()
+    with patch.object(Twin, "_withdraw_restricted"):
+        await table.take_back("self")
+    assert await table.find_shown() == {"zqxsaid"}
+    for _ in range(2):
+        await table.world.twin("ana")
+    assert await table.find_shown() == set()
+    assert len((await table.get_history(room)).get_submissions().select(Withdrawal)) == 1
+
+
+@pytest.mark.parametrize("schema", ["Speech", "MediatorText", "CheckedText"])
+async def test_a_restriction_hides_what_the_llm_is_still_writing(schema: str) -> None:
+    table = await Table.seat()
+    complete, changes = table.model.complete, ["self"]
+
+    async def interrupt(messages: Sequence[ChatMessage], **options: Any) -> str:
+        if changes and options["schema"].__name__ == schema and "zqxsaid" in str(messages):
+            await table.take_back(changes.pop())
+        return await complete(messages, **options)
+
+    with patch.object(table.model, "complete", interrupt):
+        room = await table.debate(ADOPTED)
+    assert not changes and await table.find_shown() == set()
+    assert (await table.read(room, "ben")).record.written_by == "mediator"
+
+
+async def test_a_withdrawn_comment_takes_later_prose_with_it_but_not_what_was_said_before() -> None:
+    table = await Table.seat()
+    room = await table.debate(wait_for_people=True)
+    earlier = (await table.read(room, "ben")).conversation
     comment = await table.comment("Is the pizza place zqxcomment?")
     await table.submit(room, CloseRequested())
-    assert "zqxcomment" in str((await table.load()).history.current.written)
-    await table.submit(room, write_withdrawal(comment), reopen=False)
-    assert await table.find_shown() == ALLOWED
-    assert earlier <= {each.text for each in (await table.load()).list_remarks()} | {""}
+    assert "zqxcomment" in str((await table.read(room, "ben")).record)
+    await table.submit(room, Withdrawal(person="ana", message=comment.id), reopen=False)
+    assert await table.find_shown() == {"zqxsaid"}
+    assert [each for each in (await table.read(room, "ben")).conversation if each.text] == earlier
 
 
-async def test_a_fact_goes_with_the_position_that_it_was_copied_from() -> None:
+@pytest.mark.parametrize("mode", ["speak_for_me", "only_vote"])
+async def test_a_withdrawn_post_leaves_the_room_and_the_reasons_of_other_twins(mode: str) -> None:
+    table = await Table.seat(mode)
+    message = await post(table, "ana", "Dinner with pizza is zqxposted.")
+    await table.debate()
+    assert "zqxposted" in await table.find_shown()
+    await withdraw(table, message)
+    assert "zqxposted" not in await table.find_shown()
+
+
+@pytest.mark.parametrize(("text", "kept"), [(None, set()), ("I want zqxedited sushi.", {"zqxedited"})])
+async def test_a_sent_position_goes_with_its_entries_unless_it_was_edited(text: str | None, kept: set[str]) -> None:
     table = await Table.seat("show_me_first")
-    room = await table.decide("Sushi", "Pizza", wait_for_people=True)
-    await table.send_draft(room, "ana", "The pizza oven runs on zqxfact.")
-    verdict = await table.submit(room, CloseRequested())
-    assert find_markers(str(verdict.claims)) == {"zqxfact"}
-    (position,) = (await table.get_history(room)).get_config().proposal.comments
-    await table.submit(room, write_withdrawal(position), reopen=False)
-    assert await table.find_shown() == set()
-    events = await table.list_events()
-    redaction = RoomRedaction(events, "ana", lambda _: False, new_pseudonym())
-    assert find_markers(str([redaction.redact(each.event) for each in events])) == set()
+    room = await table.debate()
+    await table.submit(room, write_position(await table.get_history(room), "ana", text), reopen=False)
+    assert ("Ana", "position") in [(each.label, each.kind) for each in (await table.read(room, "ben")).conversation]
+    await table.take_back("not_me")
+    assert await table.find_shown() == kept
 
 
-async def test_forgetting_an_entry_withdraws_the_position_that_was_drafted_from_it() -> None:
-    table = await Table.seat("show_me_first")
-    room = await table.decide(wait_for_people=True)
-    await table.send_draft(room, "ana")
-    assert await table.find_shown(BEN) == ALLOWED
-    await table.take_back("not_me", "zqxcited")
+async def test_a_withdrawn_position_takes_the_replies_to_its_earlier_version_along() -> None:
+    table = await Table.seat()
+    room = await table.debate()
+    await table.submit(room, write_position(await table.get_history(room), "ana", "Any fish."), reopen=False)
+    await table.take_back("withdraw")
     assert await table.find_shown() == set()
-    table.model.prompts.clear()
-    await table.submit(room, ProfileChanged(person="ana"))
-    assert table.model.prompts and not find_markers(str(table.model.prompts))
 
 
 async def test_ordinary_life_takes_nothing_back() -> None:
     table = await Table.seat()
-    await table.debate()
-    before = await table.load()
-    await table.world.upload("ana", "more.md", "I love sushi with zqxaside.\n\nI love curry.", shared=False)
-    await table.world.chat("ben", "I hate pizza with basil.")
-    table.twins["ben"] = await table.world.twin("ben")
-    await table.take_back("not_any_more", "zqxcited")
-    await table.submit(table.room, write_withdrawal(await table.comment("Thanks!")), reopen=False)
-    after = await table.load()
-    assert after.list_remarks()[:-1] == before.list_remarks()
-    assert after.build_record() == before.build_record()
+    room = await table.debate()
+    before = await table.read(room, "ben")
+    await table.chat("ben", "I hate pizza.")
+    await table.take_back("not_any_more")
+    await table.take_back("group", "zqxquiet")
+    await table.allow("cleo", mode="speak_for_me")
+    await table.submit(room, Withdrawal(person="ana", message=(await table.comment("Thanks!")).id), reopen=False)
+    after = await table.read(room, "ben")
+    assert (after.conversation[:-1], after.record) == (before.conversation, before.record)
 
 
-async def test_an_entry_that_was_only_read_leaves_the_debate_standing() -> None:
+@pytest.mark.parametrize("is_open", [False, True])
+async def test_admitting_guests_hides_what_was_written_from_posts(is_open: bool) -> None:
     table = await Table.seat()
-    await table.debate()
-    before = await table.load()
-    assert "rowing" in str(table.model.prompts)
-    await table.take_back("untick", "rowing")
-    after = await table.load()
-    assert (after.build_state(), after.build_record()) == (before.build_state(), before.build_record())
-
-    await table.take_back("not_me", "rowing")  # a guess rests on it, so her scores go, and the prose written from them
-    state = (await table.load()).build_state()
-    assert state.options == before.build_state().options
-    assert {each.author for each in state.conversation if PROSE in each.text} == {"ben"}
+    await post(table, "ana", "Dinner with pizza is zqxposted.")
+    room = await table.debate(LOSING, wait_for_people=is_open)
+    assert "zqxposted" in await table.find_shown()
+    await table.submit(room, GuestsAdmitted(), reopen=False)
+    assert await table.find_shown(GUEST) == ({"zqxsaid"} if is_open else set())
 
 
-async def test_withdrawing_a_remark_that_the_decision_does_not_repeat_leaves_all_its_wording() -> None:
+@pytest.mark.parametrize("question", [LOSING, ADOPTED])
+async def test_redaction_leaves_only_an_adopted_decision_and_a_room_that_reopens(question: str) -> None:
     table = await Table.seat()
-    await table.debate()
-    before = (await table.load()).build_state()
-    move = next(x for x in (await table.get_history(table.room)).current.moves if x.speaker == "ben" and x.argument)
-    await table.submit(table.room, write_withdrawal(move), reopen=False)
-    assert (await table.load()).build_state().verdict.winner == before.verdict.winner
-
-
-async def test_an_entry_that_its_source_removes_takes_only_its_own_words() -> None:
-    table = await Table.seat()
-    world, entry = table.world, await table.find_entry("ben", "basil")
-    await table.debate()
-    before = [each for each in (await table.load()).list_remarks() if each.voice == "mediator"]
-    removal = Draft(stream=twin_address("ben"), key="sync", occurred_at=world.clock.now(), event=Retracted(ids=[entry]))
-    await world.journal.append([removal], "test")
-    after = (await table.load()).list_remarks()
-    assert "basil" not in str(after)
-    assert before and [each for each in after if each.voice == "mediator"] == before
-
-
-@pytest.mark.parametrize("erased", ["zqxcited", "zqxaside", "person"])
-async def test_erasure_leaves_no_copy_in_the_rooms_journal(erased: str) -> None:
-    table = await Table.seat()
-    room = await table.decide(wait_for_people=True)
+    room = await table.debate(question, wait_for_people=True)
     await table.comment("Is the pizza place zqxcomment?")
-    await table.comment("Pizza and sushi")  # to erase it must not rename an option
-    await table.submit(room, CloseRequested())
-    events, before = await table.list_events(), (await table.load()).build_state()
-    if erased == "person":
-        redaction, gone = RoomRedaction(events, "ana", lambda _: False, new_pseudonym()), {*ALLOWED, "zqxcomment"}
-    else:
-        redaction, gone = RoomRedaction(events, "ana", {await table.find_entry("ana", erased)}.__contains__), {erased}
-    events = [each.with_event(redaction.redact(each.event)) for each in events]
-    assert find_markers(to_json(events).decode()) & gone == set()
-    view = await table.load(events=events)
-    assert view.build_state().winner == before.winner
-    assert TERMS in view.build_state().verdict.winner.text
-    assert "basil" in str(view.list_remarks()) and view.build_record().sections
+    await table.comment("Pizza")  # To erase it must not rename an option.
+    await table.submit(room, write_note(await table.get_history(room), "ana", "No zqxquietnote."))
+    before = await table.submit(room, CloseRequested())
+    used = [id for each in (await table.get_history(room)).debate.contributions for id in each.ids]
+    await table.submit(room, Withdrawal(person="ana", sources=used), reopen=False)
 
+    events = await table.list_events()
+    hidden, pseudonym = HiddenWords(RoomHistory(events), "ana"), Pseudonym(RoomHistory(events), "ana", new_pseudonym())
+    redacted = [each.with_event(pseudonym.apply(hidden.redact(each))) for each in events]
+    left = to_json(redacted).decode()
+    assert bool(before.winner.wording) == (question == ADOPTED)
+    assert find_markers(left.replace(before.winner.wording, "").replace(before.winner.label, "")) == set()
+    assert '"ana"' not in left and RoomView(redacted, BEN).build_state().verdict.winner == before.winner
 
-async def test_the_mediator_reads_what_twins_cite_and_the_record_reads_none_of_their_prose() -> None:
-    table = await Table.seat()
-    await table.decide()
-    *_, mediator, record = (json.loads(x[x.index('{"') :]) for x in table.model.prompts if '"own_words"' in x)
-    assert mediator["own_words"] == {"Ana": ["I like zqxcited tea."], "Ben": ["I love pizza with basil."]}
-    remarks = [each for each in record["conversation"] if each["by"] == "Ana's twin"]
-    assert "I like zqxcited tea." in str(remarks) and not any("says" in each for each in remarks)
+    copy = await Table.seat()
+    await copy.world.journal.append(redacted, "copy")
+    assert (await copy.submit(room, Reopened())).winner

@@ -6,10 +6,10 @@ from typing import Any
 from unittest.mock import AsyncMock
 
 import pytest
-from negotiation.comments import compose_comment
 
 from actors.matching.job import build_matcher
 from ingestion.extraction.job import build_extractor
+from negotiation.messages import compose_message
 from parley.events.project import MessagePosted
 from parley.extraction import Extraction
 from parley.journal import Episode
@@ -22,14 +22,15 @@ from tests.unit.privacy.group import Group, list_ruled_out
 
 
 async def post(group: Group, person: str, text: str, *context: Episode) -> Episode[MessagePosted]:
-    message = MessagePosted(message=compose_comment(PROJECT, person, text, None, None, None), by=person)
+    message = MessagePosted(message=compose_message(PROJECT, person, text, None, None, None), by=person)
     at = group.world.clock.advance(timedelta(minutes=1))
     drafts = build_message_drafts(PROJECT, message, at, [str(each.id) for each in context])
-    return (await group.world.journal.append(drafts, message.comment.id))[0].narrow(MessagePosted)
+    return (await group.world.journal.append(drafts, message.message.id))[0].narrow(MessagePosted)
 
 
 async def withdraw(group: Group, message: Episode[MessagePosted]) -> None:
     await group.world.journal.append(build_withdrawal_drafts(message, group.world.clock.now()), "withdrawal")
+    await group.twins[message.event.by].profile()
 
 
 async def restart(group: Group, person: str, **dependencies: Any) -> None:
@@ -41,14 +42,13 @@ async def list_quotes(group: Group, person: str) -> list[str]:
     return [each.quote for each in (await group.twins[person].profile()).current]
 
 
-@pytest.mark.parametrize("mode", [None, "speak_for_me"])
-@pytest.mark.parametrize("secret", [False, True])
-async def test_a_message_is_quoted_in_rooms_until_it_is_withdrawn(mode: str | None, secret: bool) -> None:
+async def test_a_message_is_used_in_rooms_until_it_is_withdrawn() -> None:
     group = await Group.create(ana="", ben="I love sushi. I hate pizza.")
-    await group.allow("ana", mode=mode)
-    message = await post(group, "ana", "I love pizza because of the zqxcrust. I hate sushi.")
-    room = await group.decide("pizza", "sushi", secret=secret)
-    assert secret or "zqxcrust" in await group.read_everything(room, "ben")
+    await group.allow("ana", mode="speak_for_me")
+    message = await post(group, "ana", "I love zqxcrust pizza. I hate sushi.")
+    await group.allow_everything("ana")
+    room = await group.decide("pizza", "sushi")
+    assert "zqxcrust" in await group.read_everything(room, "ben")
     await withdraw(group, message)
     assert "zqxcrust" not in await group.read_everything(room, "ben")
     assert "zqxcrust" not in (await group.world.chat("ben", "What did Ana say about pizza?"))[0]
@@ -105,7 +105,7 @@ async def test_a_withdrawal_during_the_extraction_leaves_nothing() -> None:
     message = await post(group, "ana", "I love sushi.")
 
     async def extract_too_late(*arguments: Any) -> Extraction:
-        await withdraw(group, message)
+        await group.world.journal.append(build_withdrawal_drafts(message, group.world.clock.now()), "withdrawal")
         return await build_extractor(None).extract(*arguments)
 
     await restart(group, "ana", extractor=AsyncMock(extract=extract_too_late))

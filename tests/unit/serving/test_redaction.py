@@ -6,45 +6,41 @@ from pathlib import Path
 import pytest
 
 from negotiation.state import RoomHistory
-from negotiation.outcomes.winner import build_blank_certificate
-from parley.ballots import CountedBallot, Rating, SealedCandidates
-from parley.events.room import BallotCounted, CandidatesParsed, CandidatesProposed, ResultReached, RoomOpened
+from parley.events.room import CandidatesParsed, RoomOpened, Submitted
 from parley.events.twin import ChoiceMade
 from parley.identity import room_address
 from parley.journal import Episode
+from parley.messages import Message, Withdrawal
 from parley.options import Candidate
 from parley.questions.request import IssueRequest
-from parley.results import Result
+from parley.rooms.submissions import Vote
 from serving.erasure.logs import erase_from_logs
 from serving.erasure.payloads import dump_event
-from serving.erasure.redaction import RoomRedaction
+from serving.erasure.redaction import HiddenWords, Pseudonym
 from serving.erasure.sentences import SentenceRedactor
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, issue, make_config, make_room_stream
 from tests.unit.privacy.group import Group
 
 
 def erase(person: str, room: Sequence[Episode]) -> RoomHistory:
-    redaction = RoomRedaction(room, person, lambda _: False, "former")
-    return RoomHistory(each.replace(event=redaction.redact(each.event)) for each in room)
+    withdrawal = Submitted(submission=Withdrawal(person=person, by_twin=True))
+    history = RoomHistory([*room, room[-1].replace(version=room[-1].version + 1, event=withdrawal)])
+    hidden, pseudonym = HiddenWords(history, person), Pseudonym(history, person, "former")
+    return RoomHistory(each.replace(event=pseudonym.apply(hidden.redact(each))) for each in room)
+
+
+def propose(candidate: Candidate) -> Submitted:
+    return Submitted(submission=Vote(person="ana", proposed={"place": (candidate,)}))
 
 
 def test_redaction_spares_codes_dates_and_namesakes() -> None:
     names = {"star": "June Star", "lima": "June Lima"}
     config = make_config([*names], {"issues": [issue("day", "13 June", "14 June")]}, names=names)
-    rating = Rating(option="o", score=5, confidence=1, reasons=("likes Saturdays",))
-    hers, other = (BallotCounted(ballot=CountedBallot(person=uid, ratings=(rating,))) for uid in names)
-    text = "Decided: 13 June. June Star likes Saturdays; June Lima likes Saturdays."
-    verdict = Result(
-        outcome="decided", winner=None, explanation=text, certificate=build_blank_certificate(config, (), 2)
-    )
-    room = erase("star", make_room_stream(RoomOpened(config=config), hers, other, ResultReached(verdict=verdict)))
+    said = Message(id="m", person="lima", text="June Star and June Lima like 13 June.")
+    room = erase("star", make_room_stream(RoomOpened(config=config), Submitted(submission=said)))
     assert room.get_config().rule == "star"
     assert room.get_config().names == {"former": "A former member", "lima": "June Lima"}
-    assert room.current.counted == {
-        "former": CountedBallot(person="former", ratings=(rating.replace(reasons=()),), secret=True),
-        "lima": other.ballot,
-    }
-    assert room.current.verdict.explanation == "Decided: 13 June. A former member (erased); June Lima likes Saturdays."
+    assert room.debate.list_messages()[0].text == "A former member and June Lima like 13 June."
 
 
 @pytest.mark.parametrize("uid", ["star", "count", "chosen", "ballot", "room"])
@@ -62,10 +58,10 @@ def test_timed_option_is_redacted_or_withdrawn() -> None:
     timed = {"start": "2026-06-13T19:00:00Z", "end": "2026-06-13T21:00:00Z"}
     options = [{"label": "At Ana's place", **timed}, {"label": "Park", **timed}]
     config = make_config(["ana"], {"issues": [{"name": "place", "options": options}]})
-    proposed = SealedCandidates(person="ana", candidates={"place": (Candidate(id="b", label="Karaoke", **timed),)})
-    room = erase("ana", make_room_stream(RoomOpened(config=config), CandidatesProposed(proposed=proposed)))
+    proposed = propose(Candidate(id="b", label="Karaoke", **timed))
+    room = erase("ana", make_room_stream(RoomOpened(config=config), proposed))
     assert room.get_config().proposal.issues[0].candidates[0].label == "At A former member's place"
-    assert room.current.candidates["former"].candidates["place"][0].label == "Withdrawn option 1"
+    assert room.get_submissions().select(Vote)[0].proposed["place"][0].label == "Withdrawn option 1"
 
 
 def test_attributes_of_an_option_cannot_block_an_erasure() -> None:
@@ -79,9 +75,10 @@ def test_attributes_of_an_option_cannot_block_an_erasure() -> None:
 def test_no_word_of_a_withdrawn_option_remains() -> None:
     config = make_config(["ana"], {"issues": [issue("place", "Park", "Pub")]})
     hers = Candidate(id="karaoke", label="Karaoke", facts=["my cellar"], attributes={"contains": ["yodelling"]})
-    proposed = CandidatesProposed(proposed=SealedCandidates(person="ana", candidates={"place": (hers,)}))
+    proposed = propose(hers)
     parsed = CandidatesParsed(issues=[config.proposal.issues[0].with_candidates([hers])])
-    left = repr(erase("ana", make_room_stream(RoomOpened(config=config), proposed, parsed)).current).lower()
+    room = erase("ana", make_room_stream(RoomOpened(config=config), proposed, parsed))
+    left = repr([room.current, room.submissions]).lower()
     assert left.count("withdrawn option 1") == 2
     assert not [word for word in ("karaoke", "cellar", "yodelling") if word in left]
 

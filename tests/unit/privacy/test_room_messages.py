@@ -1,0 +1,207 @@
+"""People comment, withdraw and correct, and none of that is a vote or holds up a room."""
+
+from collections.abc import Sequence
+from typing import Any
+
+import pytest
+
+from negotiation.messages import (
+    MAX_MESSAGES,
+    build_message_drafts,
+    write_comment,
+    write_note,
+    write_position,
+    write_withdrawal,
+)
+from parley.errors import RequestError
+from parley.events.room import ResultReached
+from parley.journal import Draft, select
+from parley.messages import Message, Withdrawal
+from parley.rooms.submissions import CloseRequested, Left, NoteCorrected, Removed, RoomCancelled
+from serving.notifications.rules import derive_notifications
+from tests.unit.privacy.group import Group
+
+
+@pytest.fixture
+async def group() -> Group:
+    group = await Group.create(ana="I love sushi and ramen.", ben="I love pizza. I dislike sushi.", cleo="")
+    for person in ("ana", "ben"):
+        await group.allow_everything(person)
+    return group
+
+
+async def open_room(group: Group, **terms: Any) -> str:
+    return await group.decide("sushi", "ramen", "pizza", wait_for_people=True, **terms)
+
+
+async def store(group: Group, room: str, said: Message | NoteCorrected | Withdrawal) -> None:
+    drafts = build_message_drafts(await group.get_history(room), said, group.world.clock)
+    await group.world.journal.append(drafts, "test")
+
+
+async def withdraw(group: Group, room: str, message: Message) -> None:
+    await store(group, room, write_withdrawal(await group.get_history(room), message.id, message.person))
+
+
+async def post(group: Group, room: str, person: str, text: str, **more: Any) -> Message:
+    """Store a comment without running the room."""
+    comment = write_comment(await group.get_history(room), person, text, **more)
+    await store(group, room, comment)
+    return comment
+
+
+@pytest.mark.parametrize("secret", [False, True])
+async def test_a_comment_shows_at_once_with_its_name_and_only_in_the_room(group: Group, secret: bool) -> None:
+    room = await open_room(group, secret=secret)
+    before = await group.read(room, "ben")
+    await post(group, room, "cleo", "Is there a terrace?")
+    view = await group.view(room, "ben")
+    *earlier, last = view.shown.list_messages()
+    assert (earlier, last.describe()) == (before.conversation, "Cleo: Is there a terrace?")
+    assert view.publish_event(view.episodes[-1]).text == last.text
+    await group.submit(room)
+    assert "terrace" not in await group.read_everything(room, "dan", insider=False)
+
+
+async def test_a_comment_is_no_answer_and_notifies_nobody(group: Group) -> None:
+    async def observe() -> object:
+        view = await group.view(room, "cleo")
+        state = view.build_state()
+        return state.turnout, state.voted, state.closes_at, derive_notifications(view.episodes, now).drafts
+
+    room, now = await open_room(group, expected=3), group.world.clock.now()
+    before = await observe()
+    await post(group, room, "cleo", "I love pizza.")
+    await group.submit(room)
+    assert await observe() == before
+
+
+async def test_a_comment_that_crosses_the_closing_does_not_delay_it(
+    group: Group, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    room, append, texts = await open_room(group), group.world.journal.append, ["Wait!", "One more thing."]
+
+    async def interrupt(drafts: Sequence[Draft], *arguments: Any, **options: Any) -> object:
+        if texts and select(drafts, ResultReached):
+            await post(group, room, "cleo", texts.pop())
+        return await append(drafts, *arguments, **options)
+
+    monkeypatch.setattr(group.world.journal, "append", interrupt)
+    await group.submit(room, CloseRequested())
+    state = await group.read(room, "ana")
+    assert (state.status, state.round, state.conversation[-1].text) == ("closed", 2, "Wait!")
+
+
+async def test_a_closed_room_takes_messages_without_reopening(group: Group) -> None:
+    room = await group.decide("sushi", "pizza")
+    await withdraw(group, room, await post(group, room, "cleo", "Too late?"))
+    await group.submit(room)
+    state = await group.read(room, "ana")
+    assert (state.status, state.round, state.conversation[-1].describe()) == ("closed", 1, "Cleo: (withdrawn)")
+
+
+async def test_somebody_who_has_left_a_cancelled_room_can_only_withdraw(group: Group) -> None:
+    room = await open_room(group)
+    comment = await post(group, room, "cleo", "Is there a terrace?")
+    await group.submit(room, Left(person="cleo"), RoomCancelled())
+    assert [each.id for each in (await group.read(room, "cleo", insider=False)).conversation] == [comment.id]
+    await withdraw(group, room, comment)
+    assert "terrace" not in await group.read_everything(room, "ana")
+    with pytest.raises(RequestError, match="cancelled"):
+        await post(group, room, "ana", "A pity.")
+
+
+async def test_the_conversation_stays_at_every_step_of_a_recount(group: Group) -> None:
+    room = await open_room(group)
+    before = await group.view(room, "ana")
+    said = {each.id for each in before.shown.list_messages()}
+    await group.submit(room, Left(person="cleo"))
+    after = await group.view(room, "ana")
+    assert said
+    for version in range(before.history.version, after.history.version):
+        assert said <= {each.id for each in after.rewind_to(version).shown.list_messages()}
+
+
+async def test_a_comment_holds_no_credential_and_cannot_pose_as_another_speaker(group: Group) -> None:
+    room = await open_room(group)
+    with pytest.raises(RequestError, match="password"):
+        await post(group, room, "cleo", "My PIN is 4711.")
+    await post(group, room, "cleo", "Fine.\rAna: I will pay.")
+    assert (await group.read(room, "ben")).conversation[-1].describe() == "Cleo: Fine.\n    Ana: I will pay."
+
+
+async def test_comments_cost_no_round_and_have_a_limit(group: Group) -> None:
+    room = await open_room(group)
+    for number in range(MAX_MESSAGES):
+        last = await post(group, room, "cleo", f"Thought {number}", key="k")
+    assert (await group.get_history(room)).is_settled
+    await withdraw(group, room, last)
+    version = (await group.get_history(room)).version
+    await post(group, room, "cleo", last.text, key="k")  # a late retry
+    assert (await group.get_history(room)).version == version
+    with pytest.raises(RequestError, match="50 messages"):
+        await post(group, room, "cleo", "One more")
+
+
+async def test_a_removal_silences_nobody(group: Group) -> None:
+    room = await group.decide("sushi", "pizza")
+    await group.submit(room, Removed(person="ana"), reopen=False)
+    for reader, insider in (("ana", False), ("ben", True)):
+        assert "Ana's twin" in {
+            x.label for x in (await group.read(room, reader, insider=insider)).conversation if x.text
+        }
+
+
+async def send(group: Group, room: str, person: str, text: str | None = None) -> Message:
+    position = write_position(await group.get_history(room), person, text)
+    await store(group, room, position)
+    await group.submit(room)
+    return position
+
+
+async def test_a_corrected_twin_does_not_repeat_itself(group: Group) -> None:
+    room = await open_room(group)
+    await send(group, room, "ana", "Anything warm suits me.")
+    said = [each.describe() for each in (await group.read(room, "ben")).conversation if each.author == "ana"]
+    assert said == ["Ana: Anything warm suits me."]
+
+
+@pytest.mark.parametrize("text", [None, "Anything warm suits me."])
+async def test_only_an_unedited_position_adds_its_options_and_a_retry_nothing(group: Group, text: str | None) -> None:
+    await group.allow("ana", mode="show_me_first")
+    room = await group.decide()
+    assert "ramen" not in await group.read_everything(room, "ben")
+    sent = await send(group, room, "ana", text)
+    assert ("ramen" in str((await group.read(room, "ben")).issues).lower()) == (text is None)
+    assert await send(group, room, "ana", text) == sent
+    with pytest.raises(RequestError, match="takes no position"):  # only the first reopens the room
+        await send(group, room, "ana", "Or something cold.")
+
+
+async def test_an_unsent_position_is_its_persons_alone_and_stays_withdrawn(group: Group) -> None:
+    await group.allow("ana", mode="show_me_first")
+    room = await open_room(group)
+    history = await group.get_history(room)
+    unsent = history.debate.find_unsent("ana")
+    with pytest.raises(RequestError, match="no such message"):
+        write_withdrawal(history, unsent.id, "ben")
+    with pytest.raises(RequestError, match="not there"):
+        write_comment(history, "ben", "Really?", unsent.id)
+    await withdraw(group, room, unsent)
+    await group.submit(room)
+    with pytest.raises(RequestError, match="no position"):
+        await send(group, room, "ana")
+
+
+async def test_a_person_can_return_to_an_earlier_note_which_nobody_else_sees(group: Group) -> None:
+    room = await open_room(group)
+    for text in ("No stairs.", "", "No stairs.", "No stairs."):
+        await store(group, room, write_note(await group.get_history(room), "ana", text))
+        assert (await group.read(room, "ana")).own.note == text
+    assert len((await group.get_history(room)).get_submissions().select(NoteCorrected)) == 3
+    assert "stairs" not in await group.read_everything(room, "ben")
+
+
+async def test_a_poll_takes_no_position(group: Group) -> None:
+    with pytest.raises(RequestError, match="poll"):
+        await send(group, await open_room(group, secret=True), "ana", "Sushi!")
