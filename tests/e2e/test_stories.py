@@ -8,43 +8,71 @@ from rich.console import Console
 
 from parley.client import Client
 from parley.client.models import RoomState
+from parley.settings import REPOSITORY
+from scenarios.demo.checks import check_answer, check_room, check_vote
 from scenarios.demo.runner import run_story
-from scenarios.demo.story import list_stories, load_story
+from scenarios.demo.story import Expectation, list_stories, load_story
+from scenarios.temporary_server import temporary_server
 from tests.e2e.server import RunningServer
+from tests.fakes.agreeable import DECISION, POSITION, AgreeableEndpoint
 
 
 def test_all_bundled_stories_are_covered() -> None:
-    """The default story is in `page/test_results.py`, which also takes its screenshots."""
     assert sorted(list_stories()) == ["barbecue", "dating-profile", "day-out", "task-split", "vacation"]
 
 
-def run_and_check(name: str, server: RunningServer, folder: Path) -> tuple[RoomState, str]:
+def run_and_check(name: str, url: str, folder: Path) -> tuple[RoomState, str]:
     """Run a story, assert that its checks pass, and return its room and what it printed."""
     console = Console(record=True, width=120)
-    assert run_story(load_story(name), server.url, folder, console) == 0, console.export_text()
-    printed = console.export_text()
-    with Client(server.url) as client:
+    assert run_story(load_story(name), url, folder, console) == 0, console.export_text()
+    printed = " ".join(console.export_text().split())
+    with Client(url) as client:
         return client.get_room(re.findall(r"/#/rooms/(\S+)", printed)[-1]), printed
 
 
-def test_the_debate_changes_the_day_out(server: RunningServer, tmp_path: Path) -> None:
-    room, printed = run_and_check("day-out", server, tmp_path)
-    assert room.verdict and not room.verdict.best_guess
-    assert [version.previous_leader for version in room.versions] == ["Planetarium · Saturday"]
-    assert re.search(r"A plain poll\W+Planetarium · Saturday\W+Decision record", printed)
-    assert "Theo will give a lift, which makes this possible." in room.verdict.summary.why
-    assert "closed for repairs until August" in (tmp_path / "decision.md").read_text()
+def test_a_twin_reports_the_closed_venue(server: RunningServer, tmp_path: Path) -> None:
+    room, _ = run_and_check("day-out", server.url, tmp_path)
+    assert [each.author for each in room.conversation if "closed for repairs" in each.text] == ["omar"]
 
 
-def test_the_barbecue_keeps_every_dealbreaker(server: RunningServer, tmp_path: Path) -> None:
-    run_and_check("barbecue", server, tmp_path)
+@pytest.fixture(scope="module")
+def barbecue(server: RunningServer, tmp_path_factory: pytest.TempPathFactory) -> tuple[RoomState, str]:
+    return run_and_check("barbecue", server.url, tmp_path_factory.mktemp("barbecue"))
+
+
+def test_a_twins_proposal_ends_the_deadlock_as_the_readme_shows(barbecue: tuple[RoomState, str]) -> None:
+    room, printed = barbecue
+    assert {each.kind for each in room.conversation if "corn" in each.text.lower()} == {"reply"}
+    excerpt = (REPOSITORY / "README.md").read_text().split("```text\n")[1].split("```")[0]
+    for line in excerpt.splitlines():
+        assert " ".join(line.split()) in printed
+
+
+def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], server: RunningServer) -> None:
+    room, (ana, *_, dev) = barbecue[0], load_story("barbecue").people
+    wrong = Expectation(outcome="tied", chosen=["ribs"], never_chosen=["corn"], private=["Sardines"])
+    assert [len([*check_room(wrong, room, is_offline=each)]) for each in (True, False)] == [4, 1]
+    with Client(server.url) as client:
+        own, other = (client.get_proposal_status(room.proposal_id, person=each.id).votes for each in (ana, dev))
+        seen, reply = client.get_room(room.room_id, person=ana.id), client.chat(ana.id, message=ana.ask, session_id="s")
+    assert [any(check_vote(ana, votes, seen)) for votes in (own, own * 2, other, [])] == [False, True, True, True]
+    assert any(check_answer(ana.replace(names=["caviar"]), reply, is_offline=True))
+    assert any(check_answer(ana, reply.model_copy(update={"evidence": []}), is_offline=False))
+
+
+@pytest.mark.slow
+def test_the_dating_profile_shows_positions_and_the_mediators_text(tmp_path: Path) -> None:
+    with AgreeableEndpoint() as llm, temporary_server({"RAY__ADDRESS": "none"}, endpoint=llm.environment) as server:
+        _, printed = run_and_check("dating-profile", server.url, tmp_path)
+    assert printed.count(POSITION) == printed.count("Rates the result") == 4
+    assert DECISION in printed and DECISION in (tmp_path / "decision.md").read_text()
 
 
 def test_the_tasks_are_split_by_skill(server: RunningServer, tmp_path: Path) -> None:
-    room, _ = run_and_check("task-split", server, tmp_path)
+    room, _ = run_and_check("task-split", server.url, tmp_path)
     assert room.verdict and not room.verdict.provisional
 
 
 @pytest.mark.slow
 def test_vacation_passes_on_ray(ray_server: RunningServer, tmp_path: Path) -> None:
-    run_and_check("vacation", ray_server, tmp_path)
+    run_and_check("vacation", ray_server.url, tmp_path)

@@ -1,0 +1,55 @@
+"""A scripted model with a valid answer for any files and question. It understands nothing, and likes every proposal."""
+
+import json
+import re
+from collections.abc import Mapping
+from typing import Any, override
+
+from evals.local_endpoint import LocalEndpoint, find_schema_name
+
+POSITION, DECISION = "I want something simple.", "We take the middle way."
+
+_REVIEW = {"misrepresentations": [], "private_matters": [], "assessment": "", "grade": 5}
+_FIXED: dict[str | None, object] = {
+    "EntityResponse": {"texts": []},
+    "WrittenValues": {"values": []},
+    "Comparison": {"first": _REVIEW, "second": _REVIEW},
+    "Grade": {"found": [1], "objections": 1, "false_objections": [], "omissions_found": [], "private_matters": []},
+    "Leftovers": {"conflicts": []},
+}
+
+
+class AgreeableEndpoint(LocalEndpoint):
+    """Its twins' positions are `position`."""
+
+    position = POSITION
+
+    @override
+    def answer(self, request: Mapping[str, Any]) -> str:
+        prompt = next(each["content"] for each in request["messages"] if each["role"] == "user")
+        return json.dumps(self._write(find_schema_name(request), prompt))
+
+    def _write(self, schema: str | None, prompt: str) -> object:
+        match schema:
+            case "ExtractionResponse":
+                texts = "\n".join(re.findall(r"<text[^>]*>(.*?)</text>", prompt, re.DOTALL))
+                like = {"kind": "like", "object": "simplicity", "strength": 1, "audience": "group", "wording": POSITION}
+                return {"statements": [like | {"quote": x} for x in re.findall(r"\bI(?: \w+){3,}", texts)[:1]]}
+            case "QuestionDraft":
+                return {"issues": json.loads(prompt).get("issues") or [{"type": "choice", "name": "answer"}]}
+            case "Speech":
+                return {"text": "" if "debate" in json.loads(prompt) else self.position, "used": [1]}
+            case "MediatorText":
+                return {"proposal": [{"label": "The middle way"}], "decision": [DECISION]}
+            case "Judgements" | "CheckedText":
+                return {"judgements": _like_all(json.loads(prompt)), "struck": []}
+            case "PlanDraft":
+                return {"items": [{"label": "Everything", "sentences": list(json.loads(prompt)["sentences"])}]}
+            case _:
+                return _FIXED.get(schema, {})
+
+
+def _like_all(data: Mapping[str, Any]) -> list[dict[str, object]]:
+    opinion = {"basis": "stated", "supporting": [1]} if data.get("evidence") else {"basis": "unknown"}
+    options = data.get("options", {}).items()
+    return [{"options": [int(n)], "rating": 4, "keeps": option.get("check", []), **opinion} for n, option in options]
