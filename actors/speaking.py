@@ -258,7 +258,7 @@ class Speaker:
         request = build_bare_request(self.policy.profile.replace(entries=self._entries), self.proposal)
         for issue in self.proposal.issues:
             found = {subject: rate_option(request, option) for subject, option in list_match_options(issue).items()}
-            for candidate in issue.candidates if issue.concerns(request.profile.person) else ():
+            for candidate in issue.candidates:
                 yield from ((issue, candidate, each) for each in found.get(issue.find_subject(candidate), ()))
 
     def _names_topic(self, entry: ProfileEntry) -> bool:
@@ -271,7 +271,7 @@ class Speaker:
         profile, proposed, sources = self.policy.profile, {}, []
         worded = [(each, _word_entry(each).text) for each in self._entries]
         for issue in self.proposal.open_issues:
-            if issue.subject_kind != "option" or not issue.concerns(profile.person):
+            if issue.subject_kind != "option":
                 continue
             liked = find_likes(worded, issue.name, self.proposal.question)
             request = build_bare_request(profile, self.proposal).replace(options=[*list_match_options(issue).values()])

@@ -5,14 +5,12 @@ from itertools import count
 
 from negotiation.config import parse_correction
 from negotiation.parsing.interface import ParsedQuestion, QuestionParser
-from negotiation.people.consent import IssueDiff
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
 from parley.options import Candidate
 from parley.questions import Issue
 from parley.questions.base import SubjectIssue
 from parley.questions.request import IssueRequest, OptionRequest
-from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import IssuesReviewed, Vote
 
 
@@ -24,7 +22,7 @@ async def read_correction(
     After the first vote, an option that stays keeps its ID and all of its details, and an added one gets a new ID.
 
     Raises:
-        RequestError: The issues are invalid (400), edit an option after the first vote, or shut somebody out (409).
+        RequestError: The issues are invalid (400), or edit an option after the first vote (409).
     """
     config = history.get_config()
     current: dict[str, Issue] = {}
@@ -33,26 +31,7 @@ async def read_correction(
         requests = [_identify_options(each, current.get(each.name), _list_ids(history, each.name)) for each in requests]
     parsed = await parse_correction(config, requests, parser)
     issues = [_restore_options(each, current[each.name]) if each.name in current else each for each in parsed.issues]
-    if history.status != "draft":
-        check_keeps_attendees(config, issues)
     return parsed.replace(issues=issues)
-
-
-def check_keeps_attendees(config: RoomConfig, issues: Sequence[Issue]) -> None:
-    """Raise RequestError (409) if these corrected issues shut somebody out of an option, which would end their veto."""
-    diff, by_name = IssueDiff(config.proposal.issues, issues), {issue.name: issue for issue in issues}
-    for old in config.proposal.issues:
-        names = {old.name}
-        for candidate in old.candidates:
-            names.update(name for name, _ in diff.list_heirs((old.name, candidate.id)))
-        attendees = list(filter(old.concerns, config.veto_holders))
-        for name in names & by_name.keys():
-            if not all(map(by_name[name].concerns, attendees)):
-                raise RequestError(
-                    f"The correction takes somebody off “{name}”, which would end their vetoes.",
-                    409,
-                    "Keep its attendees, or ask about it in a new room.",
-                )
 
 
 def _list_ids(history: RoomHistory, name: str) -> set[str]:

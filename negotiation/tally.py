@@ -272,11 +272,7 @@ class _Teller:
         if self.config.is_secret:
             blind_questions = (*confirmations.list_blind_questions(), *deal_cards(whole, awaited, self._submissions))
 
-        llm_failure, silent, shortfall = (
-            self._history.find_llm_failure(),
-            list_silent(whole),
-            whole.pool.tasks.shortfall,
-        )
+        llm_failure, silent = self._history.find_llm_failure(), list_silent(whole)
         unheard = {person for person, each in self._ballots.items() if each.gaps and each.scored_by == "twin"}
         is_blind = ending.outcome == "decided_by_few" and len(silent) == whole.present
         is_incomplete = _is_incomplete(inputs, ending, has_gaps=bool(llm_failure or unheard))
@@ -297,7 +293,6 @@ class _Teller:
             accepted=contest.accepted if winner else None,
             not_attending=not_attending,
             missed=list_missed_times(inputs, winner) if winner else (),
-            remedy=shortfall.remedy if shortfall and not (winner or is_incomplete) else "",
             awaited=tuple(sorted({each.person for each in awaited})),
             context=context,
             llm_failure=llm_failure,

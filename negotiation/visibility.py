@@ -221,7 +221,7 @@ class Visibility:
         if proposal.tasks:
             return []
         voters, totals = self.round.counted.keys() & set(proposal.participants), []
-        step = self._find_step(voters, proposal)
+        step = self._find_step(voters)
         for option in self.options:
             ratings = {person: each.find_rating(option.id) for person, each in self.round.counted.items()}
             scores = [each.score for person, each in ratings.items() if each and person in voters]
@@ -234,11 +234,10 @@ class Visibility:
                 totals.append(OptionTotal(option=option.id, ruled_out=False, mean_score=self.votes.find_mean(option)))
         return totals
 
-    def _find_step(self, voters: set[str], proposal: Proposal) -> float | None:
-        """A known ballot could be subtracted from a mean, so it hides nobody. The issue with the fewest decides."""
+    def _find_step(self, voters: set[str]) -> float | None:
+        """A known ballot could be subtracted from a mean, so it hides nobody."""
         sealed = voters.difference(self.votes.voters, [self.reader.person])
-        fewest = min((sum(map(issue.concerns, sealed)) for issue in proposal.issues), default=0)
-        return next((step for least, step in _TOTAL_STEPS if fewest >= least and self.reader.insider), None)
+        return next((step for least, step in _TOTAL_STEPS if len(sealed) >= least and self.reader.insider), None)
 
     # Results
 

@@ -84,7 +84,6 @@ class Result(Value):
         accepted: Set if the winner is such an option.
         not_attending: Who vetoed the winner or refused its time, and is therefore not booked.
         missed: The same for each of its times, since somebody may miss only one of several meetings.
-        remedy: What would make tasks fit. It points to nobody.
         awaited: Who has answered, but has yet to rate an option that cannot win without them.
         llm_failure: Why the count lacks an answer of the LLM.
         context: The project context that ruled out options, or bears on the winner.
@@ -107,7 +106,6 @@ class Result(Value):
     accepted: Attendance | None = None
     not_attending: tuple[PersonId, ...] = ()
     missed: tuple[MissedTime, ...] = ()
-    remedy: str = ""
     awaited: tuple[PersonId, ...] = ()
     llm_failure: LlmFailure | None = None
     context: tuple[ContextCheck, ...] = ()

@@ -105,7 +105,7 @@ def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
         options=tuple(proposal.list_labels()),
         over_at=max(filter(None, (issue.find_booked(each).end for issue, each in parts)), default=None),
         is_unchecked=not proposal.project_context.checked or proposal.project_context.lacks_decisions,
-        voters=config.deciders,
+        voters=config.proposal.participants,
         is_by_few=result.outcome == "decided_by_few",
     )
 

@@ -66,7 +66,7 @@ class ProjectContextService:
         return DecisionQuery(
             texts=list_search_texts(proposal),
             cited={*known.supersedes, *(x.source for x in known.rules), *(x.decision for x in known.precedents)},
-            absent=set(members).difference(config.deciders),
+            absent=set(members).difference(config.proposal.participants),
             room=proposal.room,
             first_version=await find_first_version(self._journal, proposal),
             with_unsettled=proposal.plan is None,

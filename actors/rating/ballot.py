@@ -144,7 +144,7 @@ def propose_days(profile: Profile, proposal: Proposal) -> dict[str, tuple[Candid
         return {}
     builder, request, proposed = RatingBuilder(profile), build_bare_request(profile, proposal), {}
     for issue in proposal.open_issues:
-        if not (isinstance(issue, TimeIssue) and issue.concerns(profile.person)):
+        if not isinstance(issue, TimeIssue):
             continue
         days = {x.id: MatchOption(issue=issue.name, kind="time", candidate=x) for x in _list_days(proposal, issue)}
         ratings = [builder.build(id, assess_typed(request, day)) for id, day in days.items()]

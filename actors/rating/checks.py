@@ -242,9 +242,7 @@ def find_clashes(profile: Profile, proposal: Proposal) -> Iterator[Clash]:
     """Yield each pair of a day and an hour that could be chosen together, and at which the person may not be free."""
     parts, hours = list[tuple[Issue, Candidate]](), list[tuple[Issue, Candidate, Recurrence]]()
     for issue in proposal.issues:
-        parts += [
-            (issue, x) for x in issue.candidates if issue.concerns(profile.person) and issue.commits(profile.person, x)
-        ]
+        parts += [(issue, x) for x in issue.candidates if issue.commits(profile.person, x)]
     for issue, candidate in parts:
         rule = issue.find_subject(candidate).attributes.recurrence
         if rule and rule.rrule == "FREQ=DAILY" and (rule.start_time or rule.end_time):

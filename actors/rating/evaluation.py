@@ -59,7 +59,7 @@ class Evaluation:
 
     @cached_property
     def issues(self) -> dict[str, Issue]:
-        """The issues that concern the person, by name."""
+        """The issues, by name."""
         return {issue.name: issue for issue in self.proposal.issues if issue.name in self.scores}
 
     @cached_property
@@ -120,7 +120,7 @@ class Evaluator:
     policy: DisclosurePolicy | None = None
 
     async def evaluate(self, profile: Profile, proposal: Proposal) -> Evaluation:
-        """Rate every candidate of the issues that concern the person."""
+        """Rate every candidate."""
         options, matches, plan = list[MatchOption](), dict[MatchOption, Assessment](), proposal.plan
         for option in _list_options(profile, proposal):
             if plan and option.candidate == plan.total:
@@ -194,14 +194,13 @@ class Evaluator:
             disclosed = {each.id for each in policy.list_entries("group")}
         scorer, checks, scores = Scorer(profile, proposal, self.uses_choices, failure is not None), {}, {}
         for issue in proposal.issues:
-            if issue.concerns(profile.person):
-                found = check_issue(profile, proposal, issue, matches, for_owner=self.for_owner, disclosed=disclosed)
-                checks[issue.name], scores[issue.name] = found, await scorer.score_issue(issue, found)
+            found = check_issue(profile, proposal, issue, matches, for_owner=self.for_owner, disclosed=disclosed)
+            checks[issue.name], scores[issue.name] = found, await scorer.score_issue(issue, found)
         return Evaluation(profile, proposal, matches, checks, scores, failure)
 
 
 def _list_options(profile: Profile, proposal: Proposal) -> list[MatchOption]:
-    issues = [issue for issue in proposal.issues if issue.concerns(profile.person)]
+    issues = proposal.issues
     return list(dict.fromkeys(option for issue in issues for option in list_match_options(issue).values()))
 
 

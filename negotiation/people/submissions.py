@@ -140,7 +140,7 @@ class BallotPaper:
                 return CardSkipped(person=person, question=id)
             case "unknown":
                 return CandidateAnswer(person=person, question=id, marks=_mark_possibility(question, normalised))
-            case "opinion":
+            case _:
                 return self._parse_opinion(question, answer)
 
     def _parse_opinion(self, question: Question, answer: str) -> CandidateAnswer:

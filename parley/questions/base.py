@@ -14,7 +14,6 @@ from pydantic import Field
 
 from parley.attributes import RoomRules
 from parley.errors import RequestError
-from parley.identity import PersonId
 from parley.options import NO_OPINION, Candidate, Choice, Goal, SubjectKind
 from parley.questions.wording import describe_candidates, describe_interval
 from parley.records import Value
@@ -34,7 +33,6 @@ class BaseIssue(Value):
 
     Attributes:
         candidates: The possible answers. If empty, the issue is open and twins propose them.
-        attendees: The people concerned. Empty means all participants.
         goal: Whether the winner is taken or given up. `with_goal` gives the candidates that say so.
     """
 
@@ -56,7 +54,6 @@ class BaseIssue(Value):
 
     name: str = Field(min_length=1, max_length=200)
     candidates: tuple[Candidate, ...] = ()
-    attendees: tuple[PersonId, ...] = ()
     goal: Goal = Field(default="take", exclude_if=lambda goal: goal == "take")
 
     # Taking or giving up
@@ -90,10 +87,6 @@ class BaseIssue(Value):
 
     # Who takes part
 
-    def concerns(self, person: str) -> bool:
-        """Return whether the person votes on this issue. Everybody does if it lists no attendees."""
-        return not self.attendees or person in self.attendees
-
     def commits(self, person: str, candidate: Candidate) -> bool:
         """Return whether a candidate asks anything of the person, so that their constraints apply to it."""
         return candidate.is_choice and not (self.declines(candidate) or candidate.given_up)
@@ -121,12 +114,6 @@ class BaseIssue(Value):
         if duplicate:
             raise RequestError(
                 f"two options of {self.name!r} have the id {duplicate!r}", what_to_do="give every option its own id"
-            )
-        outsiders = set(self.attendees).difference(participants)
-        if outsiders:
-            raise RequestError(
-                f"{min(outsiders)} attends {self.name!r} but is not a participant",
-                what_to_do="name attendees among the participants",
             )
 
     # What is judged

@@ -7,7 +7,7 @@ from typing import Annotated, Self
 from pydantic import AwareDatetime, Field
 
 from parley.attributes import OptionAttributes, Price
-from parley.identity import PersonId, Title, derive_id, fit_title
+from parley.identity import Title, derive_id, fit_title
 from parley.options import Goal
 from parley.questions import IssueKind
 from parley.questions.assignment import MAX_TASKS
@@ -55,7 +55,6 @@ class IssueRequest(Value):
         default=(), max_length=MAX_CANDIDATES, description="If there are none, the twins propose some."
     )
     goal: Goal | None = Field(default=None, description="`give_up` if the winner is to be dropped or cancelled.")
-    attendees: tuple[PersonId, ...] = ()
     hours: float | None = Field(default=None, gt=0, le=10_000, description="For a task: how long it takes.")
     period: Period | None = Field(
         default=None, description="For a task: when it may be done, if not in the whole period."

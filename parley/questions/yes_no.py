@@ -87,9 +87,7 @@ def type_standard_answers[T: BaseIssue](issue: T, question: str) -> T | YesNoIss
     if not (issue.judges_candidates and is_motion):
         return issue
     subject = _add_details(Candidate(id="plan", label=f"{issue.name}: {question}"[:300]), issue)
-    return YesNoIssue(
-        name=issue.name, candidates=issue.candidates, attendees=issue.attendees, goal=issue.goal, subject=subject
-    )
+    return YesNoIssue(name=issue.name, candidates=issue.candidates, goal=issue.goal, subject=subject)
 
 
 def _add_details(subject: Candidate, issue: BaseIssue) -> Candidate:

@@ -151,12 +151,6 @@ class RoomConfig(RoomTerms):
         """The IDs of the people whose vetoes count: the participants, and those who were `removed`."""
         return (*self.proposal.participants, *self.removed)
 
-    @property
-    def deciders(self) -> tuple[str, ...]:
-        """The IDs of the participants who vote on every issue."""
-        people, issues = self.proposal.participants, self.proposal.issues
-        return tuple(each for each in people if all(issue.concerns(each) for issue in issues))
-
     def admits(self, member: str) -> bool:
         """Return whether a member of the project may take a seat unasked. One who was removed may not."""
         return self.open_to_members and member not in self.names

@@ -179,7 +179,7 @@ def _list_readers(history: RoomHistory, record: RoundRecord | None = None) -> se
 
 def _identify_results(history: RoomHistory, record: RoundRecord) -> Iterator[tuple[str, object]]:
     """Reduce a closing to what happens, how firmly, and what each person attends."""
-    result, proposal = record.verdict, history.get_config(record).proposal
+    result = record.verdict
     assert result is not None
     chosen, absences = set[object](), [set(result.not_attending)]
     for choice in result.winner.choices if result.winner else ():
@@ -190,5 +190,4 @@ def _identify_results(history: RoomHistory, record: RoundRecord) -> Iterator[tup
     is_tentative = result.provisional or history.awaits_acceptance(record)
     for person in _list_readers(history, record):
         missed = [person in absent for absent in absences]
-        concerned = [issue.concerns(person) for issue in proposal.issues]
-        yield person, (outcome, is_tentative, missed, concerned)
+        yield person, (outcome, is_tentative, missed)

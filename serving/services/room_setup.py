@@ -104,7 +104,7 @@ async def _load_sources(request: RoomRequest, environment: RoomEnvironment, repl
 
 async def _require_earlier_voters(config: RoomConfig, environment: RoomEnvironment, replica: Replica) -> None:
     """A revision supersedes the accepted version, so it must ask the members who accepted that."""
-    absent = environment.names.keys() - set(config.deciders)
+    absent = environment.names.keys() - set(config.proposal.participants)
     first_version = await find_first_version(replica.adapters.journal, config.proposal)
     if not absent or first_version == config.proposal.room:
         return

@@ -105,7 +105,7 @@ def _build_events(closing: Closing, title: str) -> Iterator[tuple[FeedEvent, set
                 changed_at=closing.at,
                 rrule=write_rule(candidate.series, zone) if candidate.series else None,
             )
-            invited = set(filter(issues[issue].concerns, proposal.participants))
+            invited = set(proposal.participants)
             yield event, invited - closing.list_absent(issue, candidate.id)
 
 

@@ -185,14 +185,14 @@ async def test_a_removed_guest_is_told_and_gets_one_cancellation(group: Group) -
     assert await group.deliver() == []
 
 
-async def test_each_meeting_has_its_own_message_and_only_attendees_get_it(group: Group) -> None:
-    other = {"name": "review", "options": [SUNDAY], "attendees": [group.ana]}
+async def test_each_meeting_has_its_own_message(group: Group) -> None:
+    other = {"name": "review", "options": [SUNDAY]}
     group.configure(issues=[{"name": "start", "options": [FRIDAY]}, other])
     await group.confirm(group.ben)
     await group.addresses.set_muted(group.ben, ["invited"])
     await group.count("fri", "sun")
     received = [(each["To"][:3], read_calendar(each).events[0].start.day) for each in await group.deliver()]
-    assert sorted(received) == [("ana", 12), ("ana", 14), ("ben", 12)]
+    assert sorted(received) == [("ana", 12), ("ana", 14), ("ben", 12), ("ben", 14)]
 
 
 @pytest.mark.parametrize(

@@ -77,7 +77,7 @@ export function createIssueEditor(understanding, setting) {
 
 /** @param {AnyIssue} issue @param {Setting} setting @param {boolean} isAssumed @param {Action} remove */
 function createBlock(issue, setting, isAssumed, remove) {
-  const { attendees, seats, personal } = issue;
+  const { seats, personal } = issue;
   const name = input("", {
     required: true,
     maxlength: 200,
@@ -122,7 +122,6 @@ function createBlock(issue, setting, isAssumed, remove) {
       kind: getKind(),
       goal: goal.read(),
       options,
-      attendees,
       seats,
       personal,
       ...rules,

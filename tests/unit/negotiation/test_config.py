@@ -136,7 +136,6 @@ def test_rejects_invalid_times(option: dict[str, object], message: str) -> None:
 
 
 def test_rejects_non_participant_in_issue() -> None:
-    assert "zoe attends" in str(expect_error(issues=[{**TWO[0], "attendees": ["zoe"]}]))
     task = {
         "name": "cooking",
         "kind": "assignment",

@@ -79,7 +79,7 @@ class Team:
             return [UNCHECKED_DECISIONS]
         log = ProjectLog(await self.load_log(config.proposal.room), [], AsyncMock(), AsyncMock())
         await asyncio.sleep(0)  # Other rooms go on meanwhile.
-        absent = set(PEOPLE).difference(config.deciders)
+        absent = set(PEOPLE).difference(config.proposal.participants)
         return await select_sources(log, DecisionQuery([], absent=absent, with_unsettled=not config.proposal.plan))
 
     async def load_room_sources(self, config: RoomConfig) -> Sequence[ContextSource]:

@@ -6,7 +6,6 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from parley.questions.request import IssueRequest
 from tests.unit.privacy.group import Group, list_ruled_out
 
 ANA = "I love sushi.\n\nI am allergic to peanuts.\n"
@@ -28,8 +27,7 @@ async def test_larger_rooms_show_coarse_means_unless_the_opener_singles_somebody
     state = await group.read(await group.decide(*DINNERS), "ben")
     totals = {state.labels[each.option]: (each.mean_score, each.step) for each in state.totals}
     assert totals == {"Sushi": (4.5, 1), "Pizza": (2.5, 1), "Peanut curry": (None, 0)}
-    for_two = IssueRequest(name="dinner", options=[{"label": each} for each in DINNERS], attendees=("ana", "ben"))
-    singled_out = await group.read(await group.decide(issues=(for_two,)), "ben")
+    singled_out = await group.read(await group.decide(*DINNERS, participants=("ana", "ben")), "ben")
     assert [each.mean_score for each in singled_out.totals] == [None] * 3
 
 

@@ -122,9 +122,8 @@ async def test_parts_that_exceed_a_price_limit_only_together_are_asked_about(sec
     assert (await simulate_room(twins, now=NOW, issues=issues)).verdict.provisional == provisional
 
 
-async def test_the_issues_that_concern_a_person_are_weighed_by_what_matters() -> None:
-    others = make_issue("snack", "Peanuts").replace(attendees=("ben",))
-    weights = (await evaluate(make_profile(PEANUT, like("rice")), DINNER, make_issue("film", "Up"), others)).weights
+async def test_issues_are_weighed_by_what_matters() -> None:
+    weights = (await evaluate(make_profile(PEANUT, like("rice")), DINNER, make_issue("film", "Up"))).weights
     assert weights["dinner"] > weights["film"]
     assert weights["dinner"] + weights["film"] == pytest.approx(1)
 
