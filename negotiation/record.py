@@ -30,7 +30,7 @@ from parley.public.results import PublicAttendance, PublicResult
 from parley.questions import Issue
 from parley.questions.assignment import ASSUMED_TASK_HOURS, PERIOD_QUESTION
 from parley.results import Result
-from parley.rooms.pool import Shortfall, TaskReport
+from parley.rooms.pool import TaskReport
 from parley.text.quotation import quote_text
 
 _MAX_LISTED = 6
@@ -183,6 +183,8 @@ def _write_headline(shown: Visibility) -> str:
 def _state_outcome(asked: Proposal, result: Result) -> str:
     if result.outcome == "all_vetoed" and not asked.shared_issues:
         return "Nothing was decided: the work could not be shared out."
+    if result.outcome == "no_opinion" and any(each.reason == "unrated" for each in result.ineligible):
+        return "Nothing was decided: too few have rated the options."
     if result.winner is None:
         return f"{_OUTCOMES[result.outcome]}."
     status = "Best guess" if result.is_best_guess else _OUTCOMES[result.outcome]
@@ -387,6 +389,7 @@ class _Writer:
             "Already past": [each.label for each in result.ineligible if each.reason == "past"],
             "Not possible for somebody": [] if result.accepted or self._asked.plan else result.ruled_out,
             "Refused on most ballots": [each.label for each in result.ineligible if each.reason == "refused"],
+            "Rated by too few": [each.label for each in result.ineligible if each.reason == "unrated"],
         }
         named = {each.label for each in result.members if each.status != "out"}
         for reason, labels in reasons.items():
@@ -418,7 +421,8 @@ class _Writer:
             case "incomplete" if self._asked.is_left_to_solver:
                 return "The organiser can allow more time, or plan fewer tasks at once."
             case "all_vetoed" if self._asked.tasks:
-                return _suggest_fit(self._tasks.shortfall) or "The organiser can drop a task, or add somebody."
+                remedy = self._tasks.shortfall.remedy if self._tasks.shortfall else ""
+                return remedy or "The organiser can drop a task, or add somebody."
             case "no_candidates" | "all_vetoed" | "none_acceptable":
                 return "The organiser can offer other options."
             case "failed" if not self._is_open:
@@ -466,17 +470,6 @@ def _compare_with_last_closing(history: RoomHistory, winner: Option | None) -> s
     if winner and winner.id == before.id and [x.dates for x in winner.choices] == [x.dates for x in before.choices]:
         return "The room was counted again, and the result is unchanged."
     return f"The room was counted again. This replaces its earlier result: {label}."
-
-
-def _suggest_fit(shortfall: Shortfall | None) -> str:
-    if shortfall is None:
-        return ""
-    if shortfall.lacks_period:
-        return PERIOD_QUESTION
-    changes, who = list(shortfall.changes), "one particular person" if len(shortfall.helpers) == 1 else "everybody"
-    if shortfall.extra_hours:
-        changes.insert(0, f"{who} had {shortfall.extra_hours} h more in all")
-    return f"The tasks would fit if {'; or if '.join(changes)}." if changes else ""
 
 
 def _proposes(message: Message, option: Option) -> bool:

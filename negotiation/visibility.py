@@ -20,7 +20,7 @@ from negotiation.state import RoomHistory, RoundRecord
 from parley.context import ContextRule
 from parley.context_checks import fill_shortlists
 from parley.messages import Message
-from parley.options import NO_OPINION, Candidate, Option
+from parley.options import MEDIATED, NO_OPINION, Candidate, Option
 from parley.outcomes import Attendance
 from parley.proposals import Proposal, format_option
 from parley.public.messages import OwnPart, PublicMessage, publish_message
@@ -337,6 +337,9 @@ class HandVotes:
 
     def collect_whole_scores(self, option: Option) -> dict[str, float]:
         """Return the scores of a combination or of the mediator's proposal, by person ID."""
+        if option.wording:
+            target = MEDIATED, option.id
+            return {person: own.cast[target] for person, own in self._inputs.items() if target in own.cast}
         return {person: own.scores[option.id].score for person, own in self._inputs.items() if option.id in own.scores}
 
     def find_mean(self, option: Option) -> float | None:

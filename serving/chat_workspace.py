@@ -5,6 +5,7 @@ from textwrap import shorten
 
 from actors.chat.tool_schemas import Recommend
 from actors.chat.workspace import RoomReport, ToolResult
+from negotiation.people.counted import apply_own_vote
 from negotiation.people.own_vote import OwnVote
 from negotiation.record import state_result
 from negotiation.state import RoomHistory
@@ -177,7 +178,7 @@ def _split_by_issue(options: Mapping[str, Rating], history: RoomHistory, person:
     has_scores = any(each.scores for each in submissions.list_votes(person))
     if ballot is None or (options and (has_scores or len(proposal.issues) < 2)):
         return options
-    ballot = OwnVote(person, history.get_config(record), submissions).apply_to_ballot(ballot, proposal)
+    ballot = apply_own_vote(ballot, OwnVote(person, submissions), proposal)
     labels = {(issue.name, x.id): f"{issue.name}: {x.label}" for issue in proposal.issues for x in issue.candidates}
     ratings = ballot.index_ratings()
     parts = {label: ratings[key] for key, label in labels.items() if key in ratings}

@@ -122,7 +122,7 @@ class Evaluator:
     async def evaluate(self, profile: Profile, proposal: Proposal) -> Evaluation:
         """Rate every candidate."""
         options, matches, plan = list[MatchOption](), dict[MatchOption, Assessment](), proposal.plan
-        for option in _list_options(profile, proposal):
+        for option in _list_options(proposal):
             if plan and option.candidate == plan.total:
                 matches[option] = assess_total(plan, option.candidate, profile, len(proposal.participants))
             else:
@@ -136,7 +136,7 @@ class Evaluator:
     async def check_text(self, listed: Evaluation, proposal: Proposal, lines: Sequence[str]) -> Checked:
         """Judge the mediator's `lines`, wording and candidates in one call. The `listed` ones are not judged again."""
         profile, mediated = listed.profile, proposal.mediated
-        options = [each for each in _list_options(profile, proposal) if each not in listed.matches]
+        options = [each for each in _list_options(proposal) if each not in listed.matches]
         if mediated:
             options.insert(0, _build_wording(proposal, mediated))
         is_silent = all(each.person != profile.person for each in proposal.messages)
@@ -199,9 +199,8 @@ class Evaluator:
         return Evaluation(profile, proposal, matches, checks, scores, failure)
 
 
-def _list_options(profile: Profile, proposal: Proposal) -> list[MatchOption]:
-    issues = proposal.issues
-    return list(dict.fromkeys(option for issue in issues for option in list_match_options(issue).values()))
+def _list_options(proposal: Proposal) -> list[MatchOption]:
+    return list(dict.fromkeys(option for issue in proposal.issues for option in list_match_options(issue).values()))
 
 
 def _list_comments(profile: Profile, proposal: Proposal) -> list[Passage]:
