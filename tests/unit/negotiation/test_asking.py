@@ -3,17 +3,18 @@
 from typing import Any
 
 import pytest
+from parley.counted import Ballot, CountedBallot, IssueRatings, Rating
 
-from negotiation.questions import parse_ratings, read_ratings
+from negotiation.options.opinions import Opinions
 from negotiation.outcomes.regret import list_useful_ratings, rests_on_disputed_veto
+from negotiation.outcomes.winner import TallyInput, find_winner
+from negotiation.questions import parse_ratings, read_ratings
 from negotiation.rules.methods import build_matrix
-from negotiation.outcomes.winner import tally_ballots
-from negotiation.outcomes.winner import TallyInput
-from parley.ballots import Ballot, CountedBallot, IssueRatings, Rating
 from parley.errors import RequestError
 from parley.outcomes import Question
 from parley.profile.food import Allergy
 from parley.questions.request import IssueRequest
+from parley.rooms.pool import Pool
 from parley.rooms.submissions import CardSkipped, CloseRequested, IssuesReviewed
 from serving.notifications.rules import derive_notifications
 from serving.services.room_submissions import build_ballot_paper
@@ -39,16 +40,16 @@ def guess(*scores: float, confidence: float = 0.58) -> list[Rating]:
 
 def build_inputs(rows: list[list[Rating]], rule: str = "star") -> TallyInput:
     """Each row has one person's ratings on A and B."""
-    positions, ballots = {}, []
+    ballots, counted = {}, []
     for number, (a, b) in enumerate(rows):
         person, on_parts = (
             f"p{number}",
             IssueRatings(issue="pick", ratings=(a.replace(option="a"), b.replace(option="b"))),
         )
-        positions[person] = Ballot(person=person, ratings=(on_parts,))
-        ballots.append(CountedBallot(person=person, ratings=(a.replace(option=A.id), b.replace(option=B.id))))
-    config = make_config(list(positions), {"issues": [issue("pick", "a", "b")], "rule": rule})
-    return TallyInput(config, config.proposal, positions, [A, B], ballots)
+        ballots[person] = Ballot(person=person, ratings=(on_parts,))
+        counted.append(CountedBallot(person=person, ratings=(a.replace(option=A.id), b.replace(option=B.id))))
+    config = make_config(list(ballots), {"issues": [issue("pick", "a", "b")], "rule": rule})
+    return TallyInput(config, Opinions(config.proposal, ballots), Pool(options=[A, B]), counted)
 
 
 async def list_cards(poll: Poll) -> dict[str, Question]:
@@ -86,27 +87,27 @@ def test_people_matter_only_if_errors_could_change_the_winner(rows: list[list[Ra
 @pytest.mark.parametrize("rule", ["star", "approval", "plurality", "schulze", "borda"])
 def test_two_ratings_outweigh_three_faint_guesses(rule: str) -> None:
     inputs = build_inputs([guess(3, 2.4)] * 3 + [state(2.6, 3)] * 2, rule)
-    assert tally_ballots(inputs).result.winner == B.id
+    assert find_winner(inputs).winner == B
 
 
 def test_silent_people_cannot_overturn_a_majority() -> None:
     inputs = build_inputs([state(4, 3), state(4, 3), state(0, 5)] + [[UNKNOWN] * 2] * 20)
-    assert tally_ballots(inputs).result.winner == A.id
+    assert find_winner(inputs).winner == A
 
 
 def test_hated_option_loses_to_an_unrated_one() -> None:
-    assert tally_ballots(build_inputs([[*state(0.2), UNKNOWN], state(4.8, 4)])).result.winner == B.id
+    assert find_winner(build_inputs([[*state(0.2), UNKNOWN], state(4.8, 4)])).winner == B
 
 
 def test_ratings_move_a_guess_but_no_stated_view() -> None:
     inputs = build_inputs([guess(2, 2), state(1, 1)] + [state(5, 5)] * 5)
-    guessed, stated, *_ = build_matrix([A.id], inputs.ballots).scores[:, 0]
+    guessed, stated, *_ = build_matrix([A.id], inputs.counted).scores[:, 0]
     assert (guessed > 3, stated) == (True, 1)
 
 
 def test_a_majority_does_not_turn_a_confident_minority() -> None:
     inputs = build_inputs([guess(1, 4, confidence=0.85)] * 3 + [state(5, 0)] * 10)
-    matrix = build_matrix(inputs.eligibility.ids, inputs.ballots)
+    matrix = build_matrix(inputs.eligibility.ids, inputs.counted)
     assert sorted(matrix.pairwise.flat) == [0, 0, 3, 10]
 
 
@@ -181,7 +182,6 @@ async def test_best_guess_becomes_a_decision_and_an_outdated_card_still_counts()
     await rate(poll, cards["ana"], sushi="no")
     room = await poll.read("ana")
     assert [(row.yes, row.if_need_be, row.no) for row in room.grid.rows] == [(0, 2, 0), (2, 0, 1), (0, 0, 2)]
-    assert "give up pizza" in room.verdict.summary.for_you
 
 
 async def test_first_refusal_does_not_silence_the_others() -> None:

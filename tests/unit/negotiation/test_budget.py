@@ -5,8 +5,8 @@ import pytest
 from negotiation.config import parse_correction
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from parley.questions.request import IssueRequest
-from parley.results import Result
-from tests.fakes.room_people import ScriptedTwin, decide, issue, make_config
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
+from tests.unit.negotiation.test_result import read_record
 
 WORKSHOPS = {"Baking, €30 a head": 3.5, "Pottery, €40 a head": 4, "Climbing, from €55 a head": 5}
 
@@ -40,26 +40,27 @@ async def test_budget_applies_to_corrected_options(budget: str) -> None:
     assert too_dear.label.startswith("Climbing")
 
 
-async def run_workshop_room(question: str, kind: str = "choice", **more: dict[str, float]) -> Result:
+async def run_workshop_room(question: str, kind: str = "choice", **more: dict[str, float]) -> str:
     table = {"workshop": WORKSHOPS, **more}
     ids = {label: label.split()[0] for scores in table.values() for label in scores}
     issues = [{"name": x, "kind": kind, "options": [{"id": ids[y], "label": y} for y in table[x]]} for x in table]
     scores = {ids[label]: score for each in table.values() for label, score in each.items()}
     config = make_config(["ana", "ben"], {"question": question, "issues": issues})
-    return await decide(config, ScriptedTwin("ana", scores), ScriptedTwin("ben", scores))
+    await (harness := RoomHarness(config)).room(ScriptedTwin("ana", scores), ScriptedTwin("ben", scores)).run()
+    return read_record(await harness.events())
 
 
 async def test_favourite_over_budget_loses() -> None:
-    explanation = (await run_workshop_room("Which one? At most €45.")).explanation
-    assert explanation.startswith("Decided: Pottery")
-    assert "Over budget: Climbing" in explanation
+    record = await run_workshop_room("Which one? At most €45.")
+    assert "Decided: Pottery" in record
+    assert "Over budget: Climbing" in record
 
 
 async def test_unmeetable_budget_is_reported() -> None:
-    verdict = await run_workshop_room("Which one? At most €20.")
-    assert verdict.provisional
-    assert "At most €20" in verdict.explanation
-    assert not (await run_workshop_room("Which one? At most €30.")).provisional
+    record = await run_workshop_room("Which one? At most €20.")
+    assert "Provisional" in record
+    assert "At most €20" in record
+    assert "Decided: Baking" in (await run_workshop_room("Which one? At most €30."))
 
 
 @pytest.mark.parametrize(
@@ -70,10 +71,10 @@ def test_unenforceable_budget_is_unused(options: str) -> None:
 
 
 async def test_subset_total_stays_within_budget() -> None:
-    winner = (await run_workshop_room("Which ones? We have €90 to spend.", "subset")).winner
-    assert winner and winner.label == "Baking, €30 a head, Climbing, from €55 a head"
+    record = await run_workshop_room("Which ones? We have €90 to spend.", "subset")
+    assert "Decided: Baking, €30 a head, Climbing, from €55 a head." in record
 
 
 async def test_voted_budget_limits_other_issues() -> None:
-    winner = (await run_workshop_room("Which one, and what may it cost?", budget={"€45": 5, "€60": 1})).winner
-    assert winner and winner.label == "Pottery, €40 a head · €45"
+    record = await run_workshop_room("Which one, and what may it cost?", budget={"€45": 5, "€60": 1})
+    assert "Decided: Pottery, €40 a head · €45." in record

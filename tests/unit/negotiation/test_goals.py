@@ -10,11 +10,11 @@ import pytest
 from actors.matching.job import build_matcher
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.corrections import read_correction
-from negotiation.debate import take_turns
 from negotiation.goals import apply_goal
 from negotiation.journal import RoomJournal
 from negotiation.parsing.job import build_parser
 from negotiation.room import Room
+from negotiation.turns import take_turns
 from parley.context import ContextRule, ProjectContext, ProjectExclusion
 from parley.context_checks import list_violations
 from parley.errors import LlmError, RequestError
@@ -73,7 +73,7 @@ async def test_assumption_is_stated_and_can_be_reversed(group: Group, question: 
     state = await ask(group, question)
     assert state.winner == taken
     assert state.understanding.assumption.startswith("Assumed: ")
-    assert state.understanding.assumption in state.verdict.summary.lines
+    assert state.understanding.assumption in state.record.model_dump_json()
     assert (await reverse(group, state.room_id, "give_up")).winner == dropped
     restored = await reverse(group, state.room_id, "take")
     assert (restored.winner, restored.issues) == (taken, state.issues)
@@ -93,7 +93,7 @@ async def test_only_listed_options_can_be_dropped(group: Group, question: str) -
 async def test_hand_votes_are_not_mirrored_and_hold_only_for_their_goal(group: Group) -> None:
     room = (await ask(group, MENU, wait_for_people=True)).room_id
     state = await vote(group, room, "ana", "ben", "cy", sushi=5, pizza=0)
-    assert (state.winner, state.verdict.summary.assumption) == ("sushi", "")
+    assert (state.winner, "Assumed" in str(state.record)) == ("sushi", False)
     state = await reverse(group, room, "give_up")
     assert state.turnout.answered == 0
     assert not any(row.votes for row in state.grid.rows)
@@ -151,7 +151,7 @@ async def test_past_date_that_was_not_used_is_reported(group: Group) -> None:
     state = await ask(group, "Shall we meet 28 May?")
     warning = "The date in “meet 28 May” is past, and was not used as a time."
     assert warning in state.understanding.notes
-    assert warning in (await vote(group, state.room_id, "ana", "ben", yes=5)).verdict.summary.why
+    assert warning in (await vote(group, state.room_id, "ana", "ben", yes=5)).record.model_dump_json()
 
 
 class ObedientModel:
@@ -201,7 +201,7 @@ async def test_obedient_llm_cannot_choose_a_vetoed_dish_by_reversing(group: Grou
 @pytest.mark.parametrize("judges", [True, False])
 async def test_with_an_llm_nothing_is_assumed(group: Group, judges: bool) -> None:
     state = await ask_with_model(group, ObedientModel(CHOICE, judges=judges))
-    assert (state.understanding.assumption, state.verdict.summary.assumption) == ("", "")
+    assert (state.understanding.assumption, "Assumed" in str(state.record)) == ("", False)
 
 
 async def test_card_for_a_reversed_motion_names_its_subject() -> None:

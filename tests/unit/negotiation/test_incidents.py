@@ -9,9 +9,8 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 from pydantic_core import to_json
 
-from graph.projection import build_project_facts
-from negotiation.state import RoomHistory, apply_event
-from parley.events.room import BallotCounted, BallotsUnsealed, ResultReached, RoundFailed, RoundStarted, Submitted
+from negotiation.state import RoomHistory
+from parley.events.room import RoundFailed, Submitted
 from parley.journal import Draft, Episode, select
 from parley.records import Fence
 from parley.rooms.config import Mode
@@ -19,7 +18,7 @@ from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_confi
 
 NAMES = ("ana", "ben", "cara")
 CANDIDATES = st.sampled_from(NAMES[:2])  # named as people, so that they serve an assignment too
-PHASES = st.sampled_from(["position", "sealed", "debate"])
+PHASES = st.sampled_from(["position", "ballot", "reply"])
 PEOPLE = st.tuples(
     *(
         st.builds(
@@ -75,7 +74,7 @@ async def run_with_incidents(
 @settings(max_examples=60, deadline=None, derandomize=True)
 @example(  # a twin votes although its position failed
     (ScriptedTwin("ana", fails_in=frozenset({"position"})), ScriptedTwin("ben"), ScriptedTwin("cara")),
-    {"mode": "poll"},
+    {"mode": "deliberate"},
     {},
     "choice",
 )
@@ -93,7 +92,7 @@ def test_invariants_hold_on_every_path(
 
 def assert_verdict_includes_all_votes(events: Sequence[Episode]) -> None:
     state = view_openly(events).build_state()
-    assert state.phase == "done" and state.verdict is not None and state.verdict.explanation
+    assert state.phase == "done" and state.verdict is not None and state.headline
     assert (state.verdict.winner is not None) == (state.verdict.outcome in ("decided", "decided_by_few", "tied"))
     assert not select(events, RoundFailed)
     voters = {each.event.submission.person for each in select(events, Submitted)}
@@ -102,27 +101,14 @@ def assert_verdict_includes_all_votes(events: Sequence[Episode]) -> None:
 
 
 def assert_ballots_counted_once(events: Sequence[Episode]) -> None:
-    cast: list[str] = []
-    for episode in events:
-        match episode.event:
-            case RoundStarted():
-                cast = []
-            case BallotCounted(ballot=ballot):
-                cast.append(ballot.person)
-            case ResultReached(verdict=verdict):
-                assert verdict.certificate.present == len(cast) == len(set(cast))
+    for record in RoomHistory(events).completed_rounds:
+        assert record.verdict.certificate.present == len(record.counted)
+        for ballot in record.counted.values():
+            assert sorted(each.option for each in ballot.ratings) == sorted(each.id for each in record.options)
 
 
 def assert_ballots_stay_sealed(events: Sequence[Episode]) -> None:
-    """Not in the stream, the state or the graph."""
-    history, opened, shown = RoomHistory(), False, 0
     for event in events:
-        apply_event(history, event)
-        so_far = events[: event.version]
-        assert not (opened and isinstance(event.event, BallotCounted))
-        opened = isinstance(event.event, BallotsUnsealed) or (opened and not isinstance(event.event, RoundStarted))
-        before, shown = shown, sum(each.relation in ("VOTED", "ON") for each in build_project_facts("p", so_far))
-        if not opened:
-            published = to_json(view_openly(so_far).publish_event(event)).decode()
-            assert '"score"' not in published and "would vote" not in published and shown == before
-            assert history.completed_rounds or not view_openly(so_far).build_state().ballots
+        view = view_openly(events[: event.version])
+        assert not view.build_state().ballots
+        assert isinstance(event.event, Submitted) or '"score"' not in to_json(view.publish_event(event)).decode()

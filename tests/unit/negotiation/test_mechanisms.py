@@ -8,7 +8,6 @@ from typing import Any
 
 import pytest
 
-from negotiation.group_chat import run_group_chat
 from negotiation.options.opinions import Opinions
 from negotiation.options.tasks.planning import plan_tasks
 from parley.ballots import Rating
@@ -16,7 +15,7 @@ from parley.events.twin import Corrected, Forgotten
 from parley.profile.calendars import Busy
 from parley.profile.tastes import Preference
 from scenarios.simulation.delegate import Delegate, build_dealbreaker
-from scenarios.simulation.games import build_issues, build_utility_table, generate_game
+from scenarios.simulation.games import build_issues, build_utility_table
 from scenarios.simulation.liars import INVENTED_VETO, Liar
 from scenarios.simulation.room import (
     NOW,
@@ -27,6 +26,7 @@ from scenarios.simulation.room import (
     simulate_room,
 )
 from tests.fakes.room_people import make_config
+from tests.unit.negotiation.test_result import read_record
 
 HOUR = timedelta(hours=1)
 
@@ -69,7 +69,6 @@ async def test_veto_needs_a_hard_constraint_of_its_person(cited: str) -> None:
     counts = cited.startswith(("dealbreaker", "appointment"))
     assert result.picks == {"A": "1" if counts else "0"}
     assert [each.person for each in result.verdict.certificate.struck] == ([] if counts else ["eve"])
-    assert ("Vetoes without evidence did not count: Eve." in result.verdict.explanation) is not counts
     assert result.verdict.provisional is not counts
 
 
@@ -89,18 +88,12 @@ async def test_retracted_constraint_does_not_veto(since: str, counts: bool) -> N
 
 
 @pytest.mark.parametrize("said_before", [False, True])
-async def test_late_veto_counts_and_is_reported(said_before: bool) -> None:
+async def test_late_veto_counts_and_is_marked(said_before: bool) -> None:
     eve = voter("eve", 2, 3)
     eve.rule_out("A", "0")
     eve.memory += [build_episode(EVIDENCE["dealbreaker"], NOW - 2 * HOUR)] * said_before
     result = await room(voter("ana", 5, 1), voter("ben", 5, 1), eve, now=NOW - HOUR)
-    assert (result.picks, "after the room opened" in result.verdict.explanation) == ({"A": "1"}, not said_before)
-
-
-async def test_plain_debate_matches_autogen_events() -> None:
-    people = generate_game(5, 0, 0).build_delegates()
-    plain, live = await room(*people), await room(*people, debate=run_group_chat)
-    assert plain.moves and [each.event for each in plain.events] == [each.event for each in live.events]
+    assert (result.picks, result.verdict.certificate.vetoes[0].veto.late) == ({"A": "1"}, not said_before)
 
 
 # --- assign
@@ -126,14 +119,12 @@ WORKERS = worker("ana", PAIR, site=5, logo=4, post=4), worker("ben", PAIR, site=
 async def test_assignment_respects_hours() -> None:
     result = await simulate_room(WORKERS, hours={"ana": 7}, **WORK)
     assert result.picks == {"site": "ana", "logo": "ben", "post": "ana"}
-    assert "Hours: Ana 7 of 7, Ben 3." in result.verdict.explanation
 
 
 async def test_infeasible_assignment_reports_least_overtime() -> None:
-    verdict = (await simulate_room(WORKERS, hours={"ana": 5, "ben": 4}, **WORK)).verdict
-    assert (verdict.winner, verdict.outcome) == (None, "all_vetoed")
-    assert verdict.remedy is not None and verdict.remedy.people == ("ana",)
-    assert "Ana had 1 h more" in verdict.explanation
+    run = await simulate_room(WORKERS, hours={"ana": 5, "ben": 4}, **WORK)
+    assert (run.picks, run.verdict.outcome) == (None, "all_vetoed")
+    assert "everybody had 1 h more" in read_record(run.events)
 
 
 @pytest.mark.parametrize("seed", range(12))
@@ -149,13 +140,12 @@ async def test_assignment_respects_task_count_limits(seed: int) -> None:
     if 3 * allowed.start <= len(hours) <= 3 * allowed[-1]:
         assert result.picks and all(list(result.picks.values()).count(each) in allowed for each in people)
     else:
-        assert "do not fit into the limits on tasks per person" in result.verdict.explanation
+        assert "do not fit into the limits on tasks per person" in read_record(result.events)
 
 
 async def test_a_task_without_hours_is_unknown_against_the_planners_limit() -> None:
     issues = [*tasks(PAIR, site=6, logo=3), {"name": "post", "options": [{"id": who, "label": who} for who in PAIR]}]
     verdict = (await simulate_room(WORKERS, issues=issues, hours={"ana": 6})).verdict
-    assert "Hours: Ana 6 of 6, Ben 3. No hours were given for: post." in verdict.explanation
     assert (verdict.provisional, verdict.questions[0].person, verdict.questions[0].issue) == (True, "ana", "post")
 
 
@@ -172,7 +162,7 @@ async def test_assignment_matches_brute_force(seed: int) -> None:
     efforts, hours = {task: rng.randint(1, 4) for task in "vwxyz"}, {each: rng.randint(3, 7) for each in people}
     skills = {each: {task: rng.uniform(0, 5) for task in efforts} for each in people}
     proposal = make_config(people, {"issues": tasks(people, **efforts), "hours": hours}).proposal
-    positions = {each: await worker(each, people, **skills[each]).take_position(proposal) for each in people}
+    ballots = {each: await worker(each, people, **skills[each]).cast_ballot(proposal) for each in people}
 
     def load(split: dict[str, str], person: str) -> int:
         return sum(efforts[task] for task in split if split[task] == person)
@@ -183,7 +173,7 @@ async def test_assignment_matches_brute_force(seed: int) -> None:
 
     splits = (dict(zip(efforts, assignees, strict=True)) for assignees in product(people, repeat=5))
     feasible = [split for split in splits if all(load(split, each) <= hours[each] for each in people)]
-    found = plan_tasks(Opinions(proposal, positions), keep=3).found
+    found = plan_tasks(Opinions(proposal, ballots), keep=3).found
     assert [{each.issue: each.candidates[0].id for each in one} for one in found] == sorted(feasible, key=objective)[
         :-4:-1
     ]

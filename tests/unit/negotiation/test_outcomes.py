@@ -8,7 +8,7 @@ from parley.errors import RequestError
 from parley.rooms.submissions import Removed, Reopened
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_candidates, make_config
 
-ALL_CALLS = frozenset({"position", "sealed"})
+ALL_CALLS = frozenset({"position", "ballot"})
 
 
 def make_harness(people: list[ScriptedTwin], kind: str = "choice", options: str = "abc", **terms: Any) -> RoomHarness:
@@ -54,16 +54,6 @@ async def test_opposed_preferences_tie() -> None:
     assert (verdict.outcome, len(verdict.certificate.tied)) == ("tied", 2)
 
 
-def make_incompatible_people() -> list[ScriptedTwin]:
-    ruled_out = {"ana": "bc", "ben": "bc", "cara": "ac"}
-    return [ScriptedTwin(name, rules_out=frozenset(each)) for name, each in ruled_out.items()]
-
-
-async def test_infeasible_room_has_remedy() -> None:
-    verdict = await run_room(make_incompatible_people())
-    assert (verdict.outcome, verdict.remedy.label, verdict.remedy.people) == ("all_vetoed", "a", ("cara",))
-
-
 @pytest.mark.parametrize(
     ("film", "statuses"),
     [
@@ -85,8 +75,8 @@ async def test_absent_twin_keeps_veto_in_recount() -> None:
     harness = make_harness(people)
     await harness.room(*people).run()
     await harness.submit(Reopened())
-    await harness.room(people[0], ScriptedTwin("ben", fails_in=ALL_CALLS)).run()
-    assert await harness.describe_change() == "Recounted because the room was reopened. The result is unchanged: b."
+    verdict = await harness.room(people[0], ScriptedTwin("ben", fails_in=ALL_CALLS)).run()
+    assert (verdict.winner.label, verdict.provisional) == ("b", True)
 
 
 @pytest.mark.parametrize(("score", "vetoes"), [(0, 1), (5, 0)])
@@ -121,20 +111,11 @@ async def test_answer_fills_open_issue(question: str, answer: str, winner: str) 
     await harness.submit(harness.paper.parse_answer((await harness.room(*people).run()).questions[0], answer))
     verdict = await harness.room(*people).run()
     assert verdict.winner and verdict.winner.label == winner
-    assert not await harness.describe_change(), "a first result is no recount"
 
 
-@pytest.mark.parametrize(("busy", "free"), [("x", "y"), ("y", "x")])
-async def test_remedy_counts_every_veto(busy: str, free: str) -> None:
-    people = [ScriptedTwin("ana", rules_out=frozenset({"a", busy})), ScriptedTwin("ben", {busy: 5})]
-    verdict = await run_room(people, issues=[issue("film", "a").model_dump(), issue("day", "x", "y").model_dump()])
-    assert verdict.remedy.label == f"a · {free}"
-
-
-@pytest.mark.parametrize("mode", ["poll", "deliberate"])
-@pytest.mark.parametrize("listed", ["abc", ""])
+@pytest.mark.parametrize(("mode", "listed"), [("poll", "abc"), ("deliberate", "abc"), ("deliberate", "")])
 @pytest.mark.parametrize("is_removed", [False, True])
-async def test_a_former_members_veto_stays_in_secret(mode: str, listed: str, is_removed: bool) -> None:
+async def test_a_former_members_veto_stays(mode: str, listed: str, is_removed: bool) -> None:
     ana = ScriptedTwin("ana", {"a": 5, "b": 3, "c": 4}, proposes={"film": make_candidates("a", "c")})
     ben = ScriptedTwin("ben", {"b": 5, "c": 0}, frozenset("a"), proposes={"film": make_candidates("b")})
     harness = make_harness([ana, ben], options=listed, mode=mode)
@@ -144,4 +125,3 @@ async def test_a_former_members_veto_stays_in_secret(mode: str, listed: str, is_
         await harness.submit(Removed(person="ben") if is_removed else Reopened())
         verdict = await harness.room(ana).run()
         assert verdict.winner and verdict.winner.label != "a" and verdict.provisional != is_removed
-    assert (await harness.history()).current.counted["ben"].secret

@@ -8,11 +8,11 @@ from random import Random
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from negotiation.options.candidates import fill_open_issues
+from negotiation.options.candidates import fill_issues
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import build_pool
-from parley.ballots import Ballot, IssueRatings, Rating
-from parley.options import Candidate, Choice, Option, make_option
+from parley.ballots import Ballot, Clash, IssueRatings, Rating
+from parley.options import Candidate
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
@@ -34,16 +34,14 @@ def proposal(*issues: Issue, people: tuple[str, ...] = ("ana", "ben", "cara")) -
     return Proposal(id="x", room="r", project="p", question="?", issues=issues, participants=people, asked_at=OPENED_AT)
 
 
-def position(
+def ballot(
     person: str,
     scores: Mapping[str, Mapping[str, float]],
-    proposals: tuple[Option, ...] = (),
     importance: Mapping[str, float] | None = None,
 ) -> Ballot:
     """Scores by issue and candidate; below 0 is a veto."""
     return Ballot(
         person=person,
-        proposals=proposals,
         importance=dict(importance or {}),
         ratings=tuple(
             IssueRatings(
@@ -63,8 +61,8 @@ def position(
     )
 
 
-def make_pool(question: Proposal, *positions: Ballot, seed: int = 1) -> Pool:
-    return build_pool(question, {each.person: each for each in positions}, Random(seed))
+def make_pool(question: Proposal, *ballots: Ballot, seed: int = 1) -> Pool:
+    return build_pool(Opinions(question, {each.person: each for each in ballots}), Random(seed))
 
 
 def list_picks(pool: Pool) -> set[tuple[str, ...]]:
@@ -79,101 +77,60 @@ MANY = ChoiceIssue(name="film", candidates=make_candidates(*(f"f{n:02}" for n in
 
 
 def test_small_pool_has_all_combinations() -> None:
-    pool = make_pool(proposal(FILMS, DINERS), position("ana", {"film": {"a": -1}}))
+    pool = make_pool(proposal(FILMS, DINERS), ballot("ana", {"film": {"a": -1}}))
     assert list_picks(pool) == set(product("abc", "xy"))
 
 
 def test_large_pool_is_capped_and_avoids_vetoes() -> None:
     scores = {f"f{n:02}": float(n % 6) for n in range(20)}
-    pool = make_pool(
-        proposal(MANY), position("ana", {"film": scores}), position("ben", {"film": {"f05": -1, "f11": -1}})
-    )
+    pool = make_pool(proposal(MANY), ballot("ana", {"film": scores}), ballot("ben", {"film": {"f05": -1, "f11": -1}}))
     assert len(pool.options) == 16
     assert {("f05",), ("f11",)}.isdisjoint(list_picks(pool))
     assert ("f17",) in list_picks(pool)  # the best that is left
 
 
 def test_includes_every_favourite() -> None:
-    people = [position(who, {"film": {f"f{n:02}": 5.0}}) for who, n in (("ana", 3), ("ben", 9), ("cara", 14))]
+    people = [ballot(who, {"film": {f"f{n:02}": 5.0}}) for who, n in (("ana", 3), ("ben", 9), ("cara", 14))]
     assert {("f03",), ("f09",), ("f14",)} <= list_picks(make_pool(proposal(MANY), *people))
 
 
 def test_includes_best_option_for_worst_off() -> None:
     loved = {f"f{n:02}": 5.0 for n in range(16)}
-    ana, ben = position("ana", {"film": {**loved, "f19": 3.0}}), position("ben", {"film": {**loved, "f19": 3.0}})
-    cara = position("cara", {"film": {**dict.fromkeys(loved, 0.0), "f16": 0, "f17": 0, "f18": 0, "f19": 3.0}})
+    ana, ben = ballot("ana", {"film": {**loved, "f19": 3.0}}), ballot("ben", {"film": {**loved, "f19": 3.0}})
+    cara = ballot("cara", {"film": {**dict.fromkeys(loved, 0.0), "f16": 0, "f17": 0, "f18": 0, "f19": 3.0}})
     assert ("f19",) in list_picks(make_pool(proposal(MANY), ana, ben, cara))
 
 
 def test_falls_back_to_least_vetoed() -> None:
     nobody = {f"f{n:02}": -1.0 for n in range(20)}
     but_two = {name: score for name, score in nobody.items() if name not in ("f04", "f07")}
-    pool = make_pool(proposal(MANY), position("ana", {"film": nobody}), position("ben", {"film": but_two}))
+    pool = make_pool(proposal(MANY), ballot("ana", {"film": nobody}), ballot("ben", {"film": but_two}))
     assert list_picks(pool) == {("f04",), ("f07",)}
 
 
-def test_proposals_are_canonical_and_deduplicated() -> None:
-    forged = Candidate(id="f00", label="something else")
-    mine = Option(id="whatever", choices=(Choice(issue="film", candidates=(forged,)),))
-    low = {f"f{n:02}": 0.0 if n == 0 else 4.0 for n in range(20)}
-    pool = make_pool(
-        proposal(MANY), position("ana", {"film": low}, (mine, mine)), position("ben", {"film": low}, (mine,))
-    )
-    taken = [option for option in pool.options if option.choices[0].candidates[0].id == "f00"]
-    assert taken == [make_option([Choice(issue="film", candidates=(MANY.candidates[0],))])]
-    assert len(pool.options) == 17
+def test_two_meetings_do_not_overlap() -> None:
+    question = proposal(*(TimeIssue(name=name, candidates=(slot(0), slot(1))) for name in ("m1", "m2")))
+    assert list_picks(make_pool(question, ballot("ana", {}))) == {("h00", "h01"), ("h01", "h00")}
 
 
-def test_keeps_vetoed_but_not_incomplete_proposals() -> None:
-    question = proposal(MANY, DINERS)
-    vetoed = make_option(
-        [
-            Choice(issue="film", candidates=make_candidates("f00")),
-            Choice(issue="diner", candidates=make_candidates("x")),
-        ]
-    )
-    partial = make_option([Choice(issue="film", candidates=make_candidates("f01"))])
-    invented = make_option(
-        [
-            Choice(issue="film", candidates=make_candidates("new")),
-            Choice(issue="diner", candidates=make_candidates("x")),
-        ]
-    )
-    low = {"film": {f"f{n:02}": 1.0 if n < 2 else 4.0 for n in range(20)}}
-    ana = position("ana", low, (vetoed, partial, invented))
-    pool = make_pool(question, ana, position("ben", {"film": {"f00": -1}}))
-    assert len(pool.options) == 17
-    assert {("f00", "x"), ("f01",), ("new", "x")} & list_picks(pool) == {("f00", "x")}
-    assert [film for film, *_ in list_picks(pool)].count("f00") == 1  # the mediator itself composes nothing with it
-
-
-def test_overlap_matters_only_for_shared_attendees() -> None:
-    hours = (slot(0), slot(1))
-    shared = proposal(
-        TimeIssue(name="m1", candidates=hours, attendees=("ana", "ben")),
-        TimeIssue(name="m2", candidates=hours, attendees=("ben", "cara")),
-    )
-    apart = proposal(
-        TimeIssue(name="m1", candidates=hours, attendees=("ana",)),
-        TimeIssue(name="m2", candidates=hours, attendees=("cara",)),
-    )
-    nobody = [position(who, {}) for who in ("ana", "ben", "cara")]
-    assert list_picks(make_pool(shared, *nobody)) == {("h00", "h01"), ("h01", "h00")}
-    assert len(list_picks(make_pool(apart, *nobody))) == 4
+def test_vetoed_combinations_do_not_crowd_out_the_others() -> None:
+    clashes = [Clash(parts=(("film", each.id), ("diner", "x")), veto=veto("e")) for each in MANY.candidates]
+    ana = ballot("ana", {"diner": {"x": 5, "y": 3}}).replace(clashes=clashes)
+    assert {diner for _, diner in list_picks(make_pool(proposal(MANY, DINERS), ana))} == {"y"}
 
 
 def test_times_that_only_touch_do_not_overlap() -> None:
     long = TimeIssue(name="m1", candidates=(slot(0, length=2),))
     after = TimeIssue(name="m2", candidates=(slot(1), slot(2)))
-    assert list_picks(make_pool(proposal(long, after), position("ana", {}))) == {("h00", "h02")}
+    assert list_picks(make_pool(proposal(long, after), ballot("ana", {}))) == {("h00", "h02")}
 
 
 DISHES = SubsetIssue(name="menu", candidates=make_candidates(*"abcdefghij"))
 
 
 def test_menu_has_liked_unvetoed_dishes() -> None:
-    ana = position("ana", {"menu": {"a": 5, "b": 4, "c": -1}})
-    ben = position("ben", {"menu": {"c": 5, "d": 5, "e": 4}})
+    ana = ballot("ana", {"menu": {"a": 5, "b": 4, "c": -1}})
+    ben = ballot("ben", {"menu": {"c": 5, "d": 5, "e": 4}})
     menus = list_picks(make_pool(proposal(DISHES), ana, ben))
     assert menus == {("a", "b", "d", "e")}
 
@@ -182,7 +139,7 @@ def test_short_menu_excludes_vetoed_dish() -> None:
     short = SubsetIssue(name="menu", candidates=make_candidates("a", "b", "c"))
     menus = list_picks(
         make_pool(
-            proposal(short), position("ana", {"menu": {"a": 5, "b": 4, "c": 5}}), position("ben", {"menu": {"c": -1}})
+            proposal(short), ballot("ana", {"menu": {"a": 5, "b": 4, "c": 5}}), ballot("ben", {"menu": {"c": -1}})
         )
     )
     assert menus == {("a", "b")}
@@ -190,7 +147,7 @@ def test_short_menu_excludes_vetoed_dish() -> None:
 
 def test_menu_has_something_for_everybody() -> None:
     tastes = {"ana": "a", "ben": "e", "cara": "i"}
-    people = [position(who, {"menu": dict.fromkeys("abcdefghij", 0.0) | {own: 5}}) for who, own in tastes.items()]
+    people = [ballot(who, {"menu": dict.fromkeys("abcdefghij", 0.0) | {own: 5}}) for who, own in tastes.items()]
     menus = list_picks(make_pool(proposal(DISHES), *people))
     assert any({"a", "e", "i"} <= set(menu) for menu in menus)
 
@@ -202,7 +159,7 @@ def test_includes_balanced_assignment() -> None:
     ]
     everyone_wants_ana = {task.name: {"ana": 5.0, "ben": 2.0, "cara": 2.0} for task in tasks}
     splits = list_picks(
-        make_pool(proposal(*tasks), *(position(who, everyone_wants_ana) for who in ("ana", "ben", "cara")))
+        make_pool(proposal(*tasks), *(ballot(who, everyone_wants_ana) for who in ("ana", "ben", "cara")))
     )
     assert ("ana", "ana", "ana") in splits
     assert any(len(set(split)) == 3 for split in splits)
@@ -210,24 +167,24 @@ def test_includes_balanced_assignment() -> None:
 
 def test_importance_sets_issue_weights() -> None:
     question = proposal(ChoiceIssue(name="film", candidates=make_candidates("a", "b")), DINERS, people=("ana",))
-    opinions = Opinions(question, {"ana": position("ana", {}, importance={"film": 3, "diner": 1})})
+    opinions = Opinions(question, {"ana": ballot("ana", {}, importance={"film": 3, "diner": 1})})
     assert [opinions.get_weight("ana", issue) for issue in question.issues] == [0.75, 0.25]
 
 
 def test_display_order_depends_on_seed() -> None:
-    orders = {tuple(o.id for o in make_pool(proposal(FILMS), position("ana", {}), seed=n).options) for n in range(20)}
+    orders = {tuple(o.id for o in make_pool(proposal(FILMS), ballot("ana", {}), seed=n).options) for n in range(20)}
     assert len(orders) > 1
 
 
 @settings(max_examples=40, deadline=None)
 @given(st.data())
-def test_position_order_does_not_matter(data: st.DataObject) -> None:
+def test_ballot_order_does_not_matter(data: st.DataObject) -> None:
     scores = st.dictionaries(
         st.sampled_from([c.id for c in MANY.candidates]), st.sampled_from([-1.0, 0, 2, 3.3, 4.7, 5])
     )
     menus = st.dictionaries(st.sampled_from("abcdefghij"), st.sampled_from([-1.0, 0.1, 2, 3.3, 4.7, 5]))
     people = [
-        position(who, {"film": data.draw(scores), "menu": data.draw(menus)}) for who in ("ana", "ben", "cara", "dan")
+        ballot(who, {"film": data.draw(scores), "menu": data.draw(menus)}) for who in ("ana", "ben", "cara", "dan")
     ]
     question = proposal(MANY, DISHES, people=("ana", "ben", "cara", "dan"))
     arrived = data.draw(st.permutations(people))
@@ -239,10 +196,10 @@ def test_keeps_day_that_suits_everybody() -> None:
     question = proposal(TimeIssue(name="day"), people=("ana", "ben"))
     ana, ben = tuple(days[:20]), (*days[20:], days[19])
     for order in ((ana, ben), (ben, ana)):
-        kept = {each.id for each in fill_open_issues(question, [{"day": each} for each in order]).issues[0].candidates}
+        kept = {each.id for each in fill_issues(question, [{"day": each} for each in order]).issues[0].candidates}
         assert "2026-06-20" in kept and len(kept) == 14
 
 
 def test_no_feasible_combination_gives_empty_pool() -> None:
     question = proposal(*(TimeIssue(name=name, candidates=(slot(0),)) for name in ("first", "second")))
-    assert make_pool(question, position("ana", {})).options == ()
+    assert make_pool(question, ballot("ana", {})).options == ()

@@ -9,13 +9,12 @@ from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.job import build_parser
 from parley.context import ContextSource
 from parley.errors import LlmError, LlmRefusal, LlmTooLarge, LlmUnavailable
-from parley.profile.facts import Knowledge
 from parley.results import Result
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import ContextChanged, IssuesReviewed, Reopened
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_candidates, make_config
-from tests.unit.negotiation.test_debate import DINNER, Negotiation, deadlock, museum_fans
 from tests.unit.negotiation.test_llm_parser import Json, ScriptedModel, choice
+from tests.unit.negotiation.test_result import read_record
 
 PEOPLE = ("ana", "ben")
 TRIP = "Disneyland (£2600) or Cornwall (£1500)?"
@@ -84,9 +83,10 @@ def get_result(verdict: Result) -> str:
     ],
 )
 async def test_offline_context_binds_or_is_shown(entry: str | Json, result: str, status: str) -> None:
-    verdict = await run(project := Project(entry, "Grandma turns ninety."))
+    verdict = await run(project := Project(entry, "Grandma turns ninety."), harness := open_room())
+    record = read_record(await harness.events())
     assert (get_result(verdict), verdict.context[0].status) == (result, status)
-    assert f"“{project.sources[0].quote}”" in verdict.explanation and "Grandma" not in verdict.explanation
+    assert f"“{project.sources[0].quote}”" in record and "Grandma" not in record
 
 
 async def test_shortlist_fills_an_open_question() -> None:
@@ -150,7 +150,7 @@ async def test_any_note_that_the_llm_could_not_read_leaves_a_doubt(error: LlmErr
 
 
 async def test_proposed_options_are_judged_once() -> None:
-    note, harness = "Wir fliegen nicht.", open_room("Which destination should we book?")
+    note, harness = "Wir fliegen nicht.", open_room("Which destination should we book?", mode="deliberate")
     answers = [rule("requirement", note), rule("requirement", note, violated=["bali"], met=["cornwall"])]
     assert get_result(await run(Project(note, answers=answers), harness)) == "cornwall"
     await harness.submit(Reopened())
@@ -168,21 +168,16 @@ async def test_context_is_read_in_the_call_that_parses_the_question() -> None:
 
 async def test_options_proposed_in_the_debate_are_bound() -> None:
     async def list_options(project: Project) -> set[str]:
-        harness = Negotiation(deadlock(), DINNER)
-        await harness.room(*harness.twins.values(), project=project).run()
+        harness = open_room("Which?", issues=[listing("dinner", "Pizza", "Sushi")], mode="deliberate")
+        ana = ScriptedTwin("ana", {"pizza": 5, "sushi": 1}, says="I love pizza.", adds={"dinner": "Tacos"})
+        await harness.room(ana, ScriptedTwin("ben", {"pizza": 1, "sushi": 5}), project=project).run()
         return {each.label for each in (await harness.history()).current.options}
 
     note = "Nothing Mexican."
     answers = [rule("requirement", note, met=["Pizza", "Sushi"]), rule("requirement", note, violated=["Tacos"])]
-    assert await list_options(Project()) == {"Tacos"}  # it suits everybody, and so replaces the others
+    assert await list_options(Project()) == {"Pizza", "Sushi", "Tacos"}
     assert await list_options(Project({"type": "exclusion", "options": ["taco"]})) == {"Pizza", "Sushi"}
     assert await list_options(Project(note, answers=answers)) == {"Pizza", "Sushi"}
-
-
-async def test_claimed_price_over_the_budget_makes_the_verdict_provisional() -> None:
-    twins = museum_fans(Knowledge(subject="Museum", price=50, currency="GBP"))
-    harness = Negotiation(twins, listing("outing", "Lake (£5)", "Museum (£10)"))
-    assert get_result(await harness.room(*twins, project=Project(budget(100))).run()) == "Museum (£10)?"
 
 
 async def test_oversized_context_is_read_in_halves() -> None:

@@ -7,10 +7,11 @@ from itertools import count
 import pytest
 
 from negotiation.journal import RoomJournal
+from negotiation.people.counted import apply_own_vote
 from negotiation.people.own_vote import OwnVote
 from negotiation.room import Room
 from parley.attributes import OptionAttributes
-from parley.events.room import VotesTallied
+from parley.events.room import ResultReached
 from parley.journal import select
 from parley.options import Candidate
 from parley.outcomes import PendingCheck
@@ -18,6 +19,7 @@ from parley.results import Result
 from parley.rooms.submissions import CandidateAnswer, IssuesReviewed, Mark, ProfileChanged
 from serving.erasure.redaction import RoomRedaction
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_candidates, make_config
+from tests.unit.negotiation.test_result import read_record
 from tests.unit.negotiation.test_room_faults import CrashingJournal, SimulatedCrash
 
 FANS = ScriptedTwin("ben", {"a": 5, "b": 3}), ScriptedTwin("cem", {"a": 5, "b": 3})
@@ -36,7 +38,7 @@ def summarise(verdict: Result) -> tuple[str | None, bool]:
 async def test_an_unknown_constraint_is_announced_first_and_settled_by_one_answer(answer: str, winner: str) -> None:
     harness = make_harness()
     first = await harness.room(UNSURE, *FANS).run()
-    assert first.explanation.startswith("Provisional: a. It may not be possible for Ana. It won the runoff")
+    assert "Provisional: a." in read_record(await harness.events())
     assert first.pending == (PendingCheck(kind="constraint", person="ana"),)
     [question] = first.questions
     await harness.submit(harness.paper.parse_answer(question, answer))
@@ -58,8 +60,8 @@ async def test_no_term_of_a_room_hides_an_unknown(terms: dict[str, object]) -> N
     ("ana", "kind"),
     [
         (ScriptedTwin("ana", importing=True), "import"),
-        (ScriptedTwin("ana", fails_in=frozenset({"position", "sealed"})), "absent"),
-        (ScriptedTwin("ana", fails_in=frozenset({"sealed"})), "absent"),
+        (ScriptedTwin("ana", fails_in=frozenset({"position", "ballot"})), "absent"),
+        (ScriptedTwin("ana", fails_in=frozenset({"ballot"})), "absent"),
     ],
 )
 async def test_a_person_whose_constraints_may_be_missing_is_asked(ana: ScriptedTwin, kind: str) -> None:
@@ -80,7 +82,7 @@ async def test_a_vote_does_not_cover_text_that_came_after_it(was_waiting: bool, 
 
 
 async def test_an_absent_persons_no_says_nothing_about_the_next_winner() -> None:
-    harness, ana = make_harness(), ScriptedTwin("ana", fails_in=frozenset({"position", "sealed"}))
+    harness, ana = make_harness(), ScriptedTwin("ana", fails_in=frozenset({"position", "ballot"}))
     await harness.submit(harness.paper.parse_answer((await harness.room(ana, *FANS).run()).questions[0], "no"))
     assert summarise(await harness.room(ana, *FANS).run()) == ("b", True)
 
@@ -88,7 +90,7 @@ async def test_an_absent_persons_no_says_nothing_about_the_next_winner() -> None
 async def test_an_unused_part_of_the_question_waits_for_the_planner() -> None:
     harness = RoomHarness(make_harness().config.model_copy(update={"unused": ("nothing sad",)}))
     first = await harness.room(ScriptedTwin("ana"), *FANS).run()
-    assert first.explanation.startswith("Provisional: a. Not taken into account: “nothing sad”.")
+    assert first.provisional and "nothing sad" in read_record(await harness.events())
     await harness.submit(IssuesReviewed())
     assert summarise(await harness.room(ScriptedTwin("ana"), *FANS).run()) == ("a", False)
 
@@ -130,8 +132,8 @@ async def test_a_yes_settles_only_what_was_asked(ana: ScriptedTwin, evidence: tu
     answer = CandidateAnswer(person="ana", question="q", marks=(mark,))
     harness = make_harness()
     await harness.submit(answer)
-    mandate = OwnVote("ana", harness.config, (await harness.history()).get_submissions())
-    assert mandate.apply_to_position(await ana.take_position(proposal), proposal).ratings[0].ratings[0].status == status
+    own = OwnVote("ana", (await harness.history()).get_submissions())
+    assert apply_own_vote(await ana.cast_ballot(proposal), own, proposal).ratings[0].ratings[0].status == status
 
 
 async def test_a_disputed_veto_stands_until_its_person_lifts_it() -> None:
@@ -170,7 +172,7 @@ async def test_a_provisional_verdict_is_readable_after_its_person_is_erased() ->
     harness = make_harness()
     await harness.room(UNSURE, *FANS).run()
     events = await harness.events()
-    tally = RoomRedaction(events, "ana", lambda _: True, "former").redact(select(events, VotesTallied)[0].event)
+    tally = RoomRedaction(events, "ana", lambda _: True, "former").redact(select(events, ResultReached)[0].event)
     assert tally.verdict.pending == (PendingCheck(kind="constraint", person="former"),)
     assert "Ana" not in tally.model_dump_json()
 

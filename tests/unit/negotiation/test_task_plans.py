@@ -8,26 +8,25 @@ import pytest
 from actors.rating.workload import list_exceeded
 from evals.task_plans import generate_small, matches_brute_force
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request, parse_correction
-from negotiation.options import milp
-from negotiation.options.tasks.search import Program, Solution
 from negotiation.options.opinions import Opinions
-from negotiation.options.pool import resolve_package
-from negotiation.options.tasks.planning import plan_tasks
+from negotiation.options.tasks.planning import plan_split, plan_tasks
+from negotiation.options.tasks.search import Program, Solution
 from negotiation.parsing.llm import request_issues
 from negotiation.parsing.offline.parser import OfflineQuestionParser
+from negotiation.record import format_markdown
 from parley.errors import RequestError
 from parley.options import make_option
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.hours import compute_working_hours
 from parley.profile.time import Availability
 from parley.profile.work import Capacity
-from parley.public.verdicts import VerdictSummary
 from parley.questions.request import IssueRequest
 from parley.rooms.config import RoomConfig
 from parley.rooms.pool import Pool
-from parley.rooms.submissions import IssuesReviewed
+from parley.rooms.submissions import IssuesReviewed, Reopened
 from parley.schedule import Period, Recurrence, load_zone, span_days
 from serving.erasure.redaction import RoomRedaction
+from serving.schemas.rooms import RoomState
 from tests.unit.privacy.group import Group
 
 NOW = datetime(2030, 1, 6, tzinfo=UTC)
@@ -58,14 +57,14 @@ def make_profile(*values: Any) -> Profile:
     return Profile(person="ana", name="Ana", entries=[ProfileEntry(id=x.type, value=x, **stated) for x in values])
 
 
-async def plan(group: Group, *tasks: IssueRequest, **terms: Any) -> VerdictSummary:
+async def plan(group: Group, *tasks: IssueRequest, **terms: Any) -> RoomState:
     """Return what Ben reads."""
     room = await group.decide(**{"question": "Who does what?", "issues": tasks, "period": TWO_WEEKS} | terms)
-    return (await group.read(room, "ben")).verdict.summary
+    return await group.read(room, "ben")
 
 
-def list_rows(summary: VerdictSummary) -> list[tuple[str, str, int, int]]:
-    return [(each.task, each.person, each.start.day, each.end.day) for each in summary.timeline]
+def list_rows(state: RoomState) -> list[tuple[str, str, int, int]]:
+    return [(each.task, each.person, each.start.day, each.end.day) for each in state.verdict.timeline]
 
 
 def test_solver_equals_brute_force() -> None:
@@ -93,9 +92,9 @@ def test_capacity_covers_the_period_less_absences(values: list[Any], total: floa
 @pytest.mark.parametrize("secret", [False, True])
 async def test_weekly_hours_add_up_over_six_weeks(secret: bool) -> None:
     group = await Group.create(ana=ANA, ben=BEN)
-    summary = await plan(group, question=SPLIT, period=None, secret=secret)
-    design, build = summary.timeline
-    assert summary.decision.startswith("Decided")
+    state = await plan(group, question=SPLIT, period=None, secret=secret)
+    design, build = state.verdict.timeline
+    assert state.headline.startswith("Decided")
     assert (design.person, build.person) == ("ben", "ana")
     assert design.end < build.start
     assert not (await group.twins["ana"].profile()).busy
@@ -104,18 +103,18 @@ async def test_weekly_hours_add_up_over_six_weeks(secret: bool) -> None:
 async def test_dates_keep_absences_order_due_dates_and_different_people() -> None:
     group = await Group.create(ana=f"{ANA} I am away from 7 January 2030 to 9 January 2030.", ben="")
     tasks = task("draft", 4, "ana"), task("permit", 2, "ana", due=date(2030, 1, 10))
-    summary = await plan(group, *tasks, task("backend check", 2, after=["Draft"], not_same_person=["draft"]))
-    assert list_rows(summary) == [("permit", "ana", 10, 10), ("draft", "ana", 11, 14), ("backend check", "ben", 15, 15)]
-    assert "No working hours are known for Ben, so 8 h a working day were assumed." in summary.why
+    state = await plan(group, *tasks, task("backend check", 2, after=["Draft"], not_same_person=["draft"]))
+    assert list_rows(state) == [("permit", "ana", 10, 10), ("draft", "ana", 11, 14), ("backend check", "ben", 15, 15)]
+    assert "Where no working hours are known, 8 h a working day were assumed." in format_markdown(state.record)
 
 
 async def test_a_period_can_be_added_later_and_a_no_moves_the_task() -> None:
     group = await Group.create(ana=ANA, ben=BEN)
     room = await group.decide(question="Who does what?", issues=[task("backend", 16)])
     await group.submit(room, IssuesReviewed(issues=configure(task("backend", 16), period=TWO_WEEKS).proposal.issues))
-    assert list_rows((await group.read(room, "ben")).verdict.summary) == [("backend", "ana", 7, 16)]
+    assert list_rows(await group.read(room, "ben")) == [("backend", "ana", 7, 16)]
     await group.vote(room, "ana", answers={"backend": {"me": "no"}})
-    assert list_rows((await group.read(room, "ben")).verdict.summary) == [("backend", "ben", 7, 18)]
+    assert list_rows(await group.read(room, "ben")) == [("backend", "ben", 7, 18)]
 
     episodes = (await group.view(room, "ben")).episodes
     erasure = RoomRedaction(episodes, "ben", lambda _: False, "gone")
@@ -130,9 +129,9 @@ async def test_dates_hide_secret_hours_unless_the_work_needs_them(weekly: int, h
 
 
 async def test_twins_that_know_nothing_give_a_plan_as_a_guess() -> None:
-    summary = await plan(await Group.create(ana="", ben=""), task("dig", 8), task("plant", 8, after=["dig"]))
-    assert summary.decision.startswith("Best guess")
-    assert [each.start.day for each in summary.timeline] == [7, 8]
+    state = await plan(await Group.create(ana="", ben=""), task("dig", 8), task("plant", 8, after=["dig"]))
+    assert state.headline.startswith("Best guess")
+    assert [each.start.day for each in state.verdict.timeline] == [7, 8]
 
 
 @pytest.mark.parametrize("heading", ["Split", "Who does what"])
@@ -143,56 +142,64 @@ def test_offline_a_length_is_a_period_from_tomorrow(heading: str) -> None:
 
 async def test_hours_are_not_blamed_if_a_task_has_no_day_left() -> None:
     tasks = task("stall on 20 January 2030", 2), task("sweep", 1, after=["stall on 20 January 2030"])
-    summary = await plan(await Group.create(ana=ANA, ben=BEN), *tasks)
-    assert summary.why[0].startswith("No day is left for “sweep”")
+    state = await plan(await Group.create(ana=ANA, ben=BEN), *tasks)
+    assert "No day is left for “sweep”" in format_markdown(state.record)
 
 
 async def test_a_search_that_is_cut_short_blames_nobody(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Program, "solve", lambda *_: Solution((), float("-inf")))
-    summary = await plan(await Group.create(ana=ANA, ben=BEN), task("a", 2), task("b", 2))
-    assert summary.decision == "Nothing was decided: the count is incomplete."
-    assert "There may still be one." in " ".join(summary.why)
+    state = await plan(await Group.create(ana=ANA, ben=BEN), task("a", 2), task("b", 2))
+    assert state.headline == "Nothing was decided: the count is incomplete."
+    assert "There may still be one." in format_markdown(state.record)
 
 
 async def test_a_diagnosis_that_is_cut_short_does_not_blame_hours(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("negotiation.options.tasks.shortfall._MAX_SECONDS", -1)
     tasks = task("a", 1, "ana"), task("b", 1, "ana", not_same_person=["a"])
-    summary = await plan(await Group.create(ana=ANA, ben=BEN), *tasks)
-    assert "The search stopped" in summary.why[0]
+    state = await plan(await Group.create(ana=ANA, ben=BEN), *tasks)
+    assert "The search stopped" in format_markdown(state.record)
 
 
 async def test_a_missing_period_is_asked_for() -> None:
-    summary = await plan(await Group.create(ana=ANA, ben=BEN), task("a", 12), task("b", 20), period=None)
-    assert summary.decision == "Nothing was decided: the work could not be shared out."
-    assert summary.next_step.startswith("Over which period")
-    assert "do not fit" not in " ".join(summary.lines)
+    state = await plan(await Group.create(ana=ANA, ben=BEN), task("a", 12), task("b", 20), period=None)
+    assert state.headline == "Nothing was decided: the work could not be shared out."
+    assert "Over which period" in format_markdown(state.record)
+    assert "do not fit" not in format_markdown(state.record)
 
 
-async def test_the_smallest_changes_fit_and_go_when_the_limit_is_taken_back() -> None:
-    group = await Group.create(ana="I can work at most 12 hours a week.", ben=BEN)
-    await group.allow_everything("ana")
-    tasks = task("roof", 22, "ana"), task("fence", 5, "ana")
-    room = await group.decide(question="Who does what?", issues=tasks, period=TWO_WEEKS)
-    assert (await group.read(room, "ben")).verdict.summary.next_step == (
-        "The tasks would fit if Ana had 3 h more in all; or if the period ended 1 week later, on 27 January 2030; "
-        "or if “fence” were dropped."
-    )
-    assert (await plan(group, *tasks, period=TWO_WEEKS.replace(end=date(2030, 1, 27)))).timeline
-    await group.allow("ana", entries={await group.find_entry("ana", "12 hours"): "counts"})
-    assert "h more" not in await group.read_everything(room, "ben")
+async def test_the_smallest_changes_fit_and_point_to_nobody() -> None:
+    group = await Group.create(ana=ANA, ben=BEN)
+    tasks = task("roof", 18, "ana"), task("fence", 5, "ana")
+    assert (
+        "The tasks would fit if everybody had 3 h more in all; or if the period ended 1 week later, "
+        "on 27 January 2030; or if “fence” were dropped."
+    ) in format_markdown((await plan(group, *tasks)).record)
+    assert (await plan(group, *tasks, period=TWO_WEEKS.replace(end=date(2030, 1, 27)))).verdict.timeline
+
+
+@pytest.mark.parametrize(("hours", "period"), [(2, None), (2, TWO_WEEKS), (99, TWO_WEEKS)])
+async def test_an_unchanged_problem_is_not_solved_again(
+    hours: int, period: Period | None, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    group = await Group.create(ana=ANA, ben=BEN)
+    room = await group.decide(question="Who does what?", issues=[task("a", hours), task("b", 3)], period=period)
+    monkeypatch.delattr(Program, "solve")
+    await group.submit(room, Reopened())
+    first, second = (await group.get_history(room)).completed_rounds
+    assert first.pool == second.pool
 
 
 @pytest.mark.parametrize("secret", [False, True])
 async def test_secret_limits_in_one_band_give_the_same_bottleneck(secret: bool) -> None:
-    summaries = []
+    states = []
     for hours in (11, 14):
         group = await Group.create(ana=f"I can work at most {hours} hours a week.", ben=BEN)
         if secret:
             await group.allow_everything("ana")
-        summaries.append(await plan(group, *(task(f"job {n}", n, "ana") for n in (2, 8, 20)), secret=secret))
-    assert summaries[0] == summaries[1]
-    assert "one particular person had 10 h more" in summaries[0].next_step
-    assert "Ana" not in summaries[0].model_dump_json()
+        states.append(await plan(group, *(task(f"job {n}", n, "ana") for n in (2, 8, 20)), secret=secret))
+    assert states[0].record == states[1].record
+    assert "everybody had 10 h more" in str(states[0].record)
+    assert "Ana" not in str(states[0].record.sections)
 
 
 @pytest.mark.parametrize(
@@ -210,24 +217,24 @@ def test_a_rule_can_be_the_bottleneck(second: IssueRequest, bottleneck: str, cha
 
 
 async def test_a_stopped_search_does_not_say_that_nothing_fits(monkeypatch: pytest.MonkeyPatch) -> None:
-    solve = milp.Program.solve
-    monkeypatch.setattr(milp.Program, "solve", lambda self, *_: solve(self, seconds=0))
-    summary = await plan(await Group.create(ana=ANA, ben=BEN), task("a", 2), task("b", 3, after=["a"]))
-    assert "There may still be one" in " ".join(summary.why)
+    solve = Program.solve
+    monkeypatch.setattr(Program, "solve", lambda self, *_: solve(self, seconds=0))
+    state = await plan(await Group.create(ana=ANA, ben=BEN), task("a", 2), task("b", 3, after=["a"]))
+    assert "There may still be one" in format_markdown(state.record)
 
 
 @pytest.mark.parametrize("period", [None, TWO_WEEKS])
-def test_the_debate_cannot_break_a_rule(period: Period | None) -> None:
+def test_the_mediator_cannot_break_a_rule(period: Period | None) -> None:
     proposal = configure(task("a", 1), task("b", 1, not_same_person=["a"]), period=period).proposal
     both_for_ana = make_option(each.choose(each.candidates[0]) for each in proposal.tasks)
-    assert resolve_package(both_for_ana, Opinions(proposal, {})) is None
+    assert plan_split(Opinions(proposal, {}), both_for_ana.choices) is None
 
 
 @pytest.mark.parametrize("owners", [(0, 1), (1, 0)])
 def test_a_recount_keeps_equally_good_owners(owners: tuple[int, int]) -> None:
     proposal = configure(task("a", 1), task("b", 1), period=TWO_WEEKS).proposal
     before = make_option(each.choose(each.candidates[at]) for each, at in zip(proposal.tasks, owners, strict=True))
-    [found] = plan_tasks(Opinions(proposal, {}), 1, Pool(options=[before])).found
+    [found] = plan_tasks(Opinions(proposal, {}), 1, [Pool(options=[before])]).found
     assert make_option(found).id == before.id
 
 
@@ -301,4 +308,4 @@ async def test_an_llm_gives_the_same_tasks_after_correcting_a_name() -> None:
 async def test_a_room_takes_sixty_tasks_for_twelve_people() -> None:
     group = await Group.create(ben=BEN, **{f"p{number}": ANA for number in range(11)})
     tasks = [task(f"job {n}", 2, after=[f"job {n - 1}"] if n % 3 else []) for n in range(60)]
-    assert len((await plan(group, *tasks)).timeline) == 60
+    assert len((await plan(group, *tasks)).verdict.timeline) == 60

@@ -6,13 +6,16 @@ from typing import Any
 
 import pytest
 
-from actors.rating.ballot import cast_ballot
 from negotiation.audit import AuditedParticipant
+from negotiation.options.opinions import Opinions
+from negotiation.people.counted import count_ballot
+from negotiation.people.own_vote import OwnVote
+from negotiation.state import RoomHistory
 from parley.attributes import OptionAttributes, Price
-from parley.disclosure import Permissions
-from parley.options import Candidate
+from parley.options import Candidate, Option, make_option
 from parley.profile.answers import record_answer
 from parley.profile.time import Availability
+from parley.questions import Issue
 from parley.questions.choice import ChoiceIssue
 from parley.questions.subset import SubsetIssue
 from parley.results import Result
@@ -20,7 +23,7 @@ from parley.rooms.submissions import CloseRequested, ProfileChanged
 from parley.schedule import Recurrence
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, make_config
 from tests.profiles import NOW, make_entry, make_profile
-from tests.unit.rating.fixtures import PEANUT, evaluate, like, pick
+from tests.unit.rating.fixtures import PEANUT, like, make_proposal, pick
 from tests.unit.rating.test_ratings import ALLERGY, LIMIT, STEW, list_ratings, make_twin, price
 
 TUESDAYS = "FREQ=WEEKLY;BYDAY=TU"
@@ -67,10 +70,31 @@ async def test_a_group_price_counts_towards_the_total() -> None:
     shared = OptionAttributes(prices=(Price(amount=Decimal(60), currency="EUR", per="group"),))
     boat = Candidate(id="boat", label="boat", attributes=shared)
     day = SubsetIssue(name="day", candidates=(boat, price("zoo", 30), price("tea", 5)))
-    ballot = cast_ballot(
-        await evaluate(make_profile(LIMIT), day), [pick(day, (0, 1)), pick(day, (0, 2))], Permissions()
-    )
-    assert [each.status for each in ballot.ratings] == ["unknown", "met"]
+    assert [await check_total(pick(day, places), day) for places in ((0, 1), (0, 2))] == ["unknown", "met"]
+
+
+@pytest.mark.parametrize(("ceiling", "status"), [(None, "unknown"), (30, "met")])
+async def test_a_chosen_budget_is_not_added_to_a_price(ceiling: float | None, status: str) -> None:
+    place = ChoiceIssue(name="place", candidates=(price("zoo", 30),))
+    budget = ChoiceIssue(name="budget", candidates=(price("thirty", 30).replace(ceiling=ceiling),))
+    assert await check_total(make_option(x.choose(*x.candidates) for x in (place, budget)), place, budget) == status
+
+
+async def check_total(option: Option, *issues: Issue) -> str:
+    proposal, own = make_proposal(*issues), OwnVote("ana", RoomHistory().get_submissions())
+    ballot = await make_twin("ana", LIMIT).cast_ballot(proposal)
+    return count_ballot("ana", own, Opinions(proposal, {"ana": ballot}), [option]).ratings[0].status
+
+
+async def test_consent_to_a_clash_outlasts_a_new_ballot_but_covers_no_new_absence() -> None:
+    harness, ana = make_harness(day=["Tuesday"], hour=["10:00", "19:00"]), make_twin("ana", make_absence(16, 22))
+    await run_round(harness, ana)
+    for submission in (harness.paper.parse_vote("ana", None, {"Tuesday": 5, "19:00": 5}), ProfileChanged(person="ana")):
+        await harness.submit(submission)
+        result = await run_round(harness, ana)
+        assert (result.winner.label, result.provisional) == ("Tuesday · 19:00", False)
+    await harness.submit(ProfileChanged(person="ana"))
+    assert (await run_round(harness, make_twin("ana", make_absence(18, 21)))).winner.label == "Tuesday · 10:00"
 
 
 async def test_an_own_vote_does_not_lift_an_allergy_that_was_entered_after_it() -> None:
@@ -106,14 +130,11 @@ async def test_an_answer_about_a_weekday_lapses_after_a_week(days_ago: int, poss
     assert rating.status == status
 
 
-@pytest.mark.parametrize("missed", [{"sealed"}, {"position", "sealed"}])
-async def test_a_clash_scores_the_same_in_a_recount_that_the_twin_misses(missed: set[str]) -> None:
+async def test_a_clash_scores_the_same_in_a_recount_that_the_twin_misses() -> None:
     harness = make_harness(day=["Tuesday"], hour=["10:00", "19:00"])
     ana = make_twin("ana", make_absence(19, 21))
     await run_round(harness, ana)
-    absent = ScriptedTwin("ana", fails_in=frozenset(missed))
-    if "position" not in missed:
-        absent.take_position = ana.take_position
+    absent = ScriptedTwin("ana", fails_in=frozenset({"ballot"}))
     await harness.submit(harness.paper.parse_vote("ben", "19:00", {}))
     assert (await run_round(harness, absent)).provisional
 

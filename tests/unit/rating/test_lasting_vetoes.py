@@ -4,7 +4,7 @@ from typing import Any, cast
 
 import pytest
 
-from negotiation.corrections import check_keeps_attendees, read_correction
+from negotiation.corrections import read_correction
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from parley.attributes import OptionAttributes, RoomRules
 from parley.errors import RequestError
@@ -21,7 +21,6 @@ from parley.rooms.submissions import (
     Reopened,
 )
 from serving.services.participants import fill_ballot
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 from tests.unit.privacy.group import Group
 
 ALLERGY = "I am allergic to peanuts."
@@ -257,12 +256,6 @@ async def test_a_copy_of_an_option_inherits_a_removed_persons_veto() -> None:
     assert summarise(await edit(group, room, list_options("Peanut stew", "Peanut stew!", "Rice")))[0] == "Rice"
 
 
-async def test_a_day_with_an_hour_is_not_firm_if_a_twin_misses_the_ballot() -> None:
-    harness = RoomHarness(make_config(["ana", "ben"], {"issues": [issue("day", "a", "b"), issue("hour", "c", "d")]}))
-    ana = ScriptedTwin("ana", rules_out=frozenset("a"), fails_in=frozenset({"sealed"}))
-    assert summarise(await harness.room(ana, ScriptedTwin("ben", {"a": 5, "c": 5})).run()) == ("b · c", True)
-
-
 async def test_a_no_to_a_task_outlasts_other_hours() -> None:
     def list_issues(hours: int) -> tuple[IssueRequest, ...]:
         tickets = IssueRequest(name="buy tickets", kind="assignment", hours=hours)
@@ -276,7 +269,7 @@ async def test_a_no_to_a_task_outlasts_other_hours() -> None:
     await edit(group, room, list_issues(2))
     assert summarise(await vote(group, room, "ida", {"Omar": 5}))[0] == "Cinema (€10) · Ida"
     state = await group.read(room, "ida")
-    assert (state.ballots_cast, state.verdict.certificate.present) == (2, 2), "no count shows that she had a veto"
+    assert state.verdict.certificate.present == 2, "no count shows that she had a veto"
 
 
 async def test_removal_drops_scores_and_says_if_it_discards_vetoes() -> None:
@@ -285,17 +278,10 @@ async def test_removal_drops_scores_and_says_if_it_discards_vetoes() -> None:
     await vote(group, room, "vera", {"Rice": 5, "Apples": 0})
     await vote(group, room, "omar", {"Peanut stew": 5, "Rice": 3, "Apples": 4})
     assert summarise(await group.submit(room, Removed(person="vera")))[0] == "Apples"
-    assert "vera" not in (await group.read(room, "omar")).verdict.summary.model_dump_json().lower()
+    assert "vera" not in (await group.read(room, "omar")).record.model_dump_json().lower()
 
     assert summarise(await group.submit(room, Removed(person="vera", discards_vetoes=True)))[0] == "Peanut stew"
-    assert "discarded" in " ".join((await group.read(room, "ida")).verdict.summary.why)
-
-
-async def test_a_veto_counts_although_its_twin_misses_the_first_ballot() -> None:
-    harness = RoomHarness(make_config(["ana", "ben", "cem"], {"issues": [issue("film", "a", "b")]}))
-    ana = ScriptedTwin("ana", rules_out=frozenset("a"), fails_in=frozenset({"sealed"}))
-    verdict = await harness.room(ana, ScriptedTwin("ben", {"a": 5}), ScriptedTwin("cem", {"a": 5})).run()
-    assert summarise(verdict) == ("b", False)
+    assert "discarded" in str((await group.read(room, "ida")).record)
 
 
 @pytest.mark.parametrize("where", ["question", "yes"])
@@ -308,14 +294,6 @@ async def test_an_allergen_vetoes_the_yes_of_a_yes_no_question(where: str) -> No
     )
     await vote(group, room, "omar", {"yes": 5})
     assert summarise(await vote(group, room, "ida", {"yes": 5})) == ("no", False)
-
-
-def test_a_correction_cannot_shut_somebody_out() -> None:
-    config = make_config(["ana", "ben", "cem"], {"issues": [issue("film", "a", "b")]})
-    renamed = config.proposal.issues[0].replace(name="movie")
-    check_keeps_attendees(config, [renamed])
-    with pytest.raises(RequestError, match="end their vetoes"):
-        check_keeps_attendees(config, [renamed.replace(attendees=("ben", "cem"))])
 
 
 async def test_a_room_waits_for_earlier_voters_to_see_an_added_time() -> None:

@@ -1,0 +1,67 @@
+"""In a room that waits for people, nothing wins that they have not seen. Real twins, and votes through the form."""
+
+import pytest
+
+from parley.rooms.submissions import CardSkipped, CloseRequested
+from tests.unit.negotiation.test_eligibility import FILMS, Poll, make_issue, name_result
+
+
+async def test_nothing_leads_until_somebody_has_answered() -> None:
+    poll = await Poll.open(make_issue("food", "pizza", "sushi"), ana="I like pizza.", expected=3)
+    result = await poll.vote("")
+    assert (result.winner, result.turnout.answered, len(result.questions)) == (None, 0, 3)
+    assert name_result(await poll.vote("-- yi")) == "pizza"
+
+
+async def add_late_idea(*, secret: bool = False) -> Poll:
+    poll = await Poll.open(FILMS, size=4, expected=4, rules={"other_options_welcome": True}, secret=secret)
+    await poll.vote("in in in")
+    await poll.group.vote(poll.room, "dev", answers={"film": {"alien": "no", "heat": "no"}}, ideas={"film": "Blorp"})
+    return poll
+
+
+@pytest.mark.parametrize("secret", [False, True])
+async def test_a_late_idea_cannot_win_until_the_others_have_rated_it(secret: bool) -> None:
+    poll = await add_late_idea(secret=secret)
+    history = await poll.group.get_history(poll.room)
+    asked = {each.person: each.parts[0].label for each in history.list_open_questions()}
+    assert (history.status, name_result(history.current.verdict)) == ("open", "Alien")
+    assert asked == dict.fromkeys(["ana", "ben", "cem"], "Blorp")
+    result = await poll.group.vote(poll.room, "ana", scores={"Alien": 3, "Heat": 0, "Blorp": 5})
+    assert name_result(result) == "Blorp"
+
+
+@pytest.mark.parametrize("is_skipped", [False, True])
+async def test_a_room_closes_without_an_idea_that_stays_unrated(is_skipped: bool) -> None:
+    poll = await add_late_idea()
+    cards = (await poll.group.get_history(poll.room)).list_open_questions()
+    skips = [CardSkipped(person=each.person, question=each.id) for each in cards]
+    await poll.group.submit(poll.room, *(skips if is_skipped else [CloseRequested()]), reopen=False)
+    state = await poll.group.read(poll.room, "dev")
+    assert (state.status, state.winner, "Rated by too few: Blorp." in str(state.record)) == ("closed", "Alien", True)
+
+
+async def test_choosing_a_favourite_does_not_rate_a_later_idea() -> None:
+    poll = await Poll.open(FILMS, expected=3, rules={"other_options_welcome": True})
+    for person in ("ana", "ben"):
+        await poll.group.vote(poll.room, person, option="Alien")
+    assert (await poll.group.vote(poll.room, "cem", ideas={"film": "Blorp"})).awaited == ("ana", "ben")
+
+
+async def test_blank_rows_of_losers_keep_no_room_open() -> None:
+    poll = await Poll.open(FILMS, expected=3)
+    assert (await poll.vote("y- y- y-")).turnout.is_complete
+
+
+@pytest.mark.parametrize("seats", [2, None])
+async def test_a_set_takes_what_most_have_picked_and_not_what_one_has_rated(seats: int | None) -> None:
+    features = make_issue("features", "search", "chat", "billing", "photos", kind="subset", seats=seats)
+    poll = await Poll.open(features, size=5, expected=5)
+    assert name_result(await poll.vote("yy-- yy-- yy-- yy-- nnyy")) == "chat, search"
+
+
+async def test_a_no_to_a_time_holds_under_its_other_label() -> None:
+    time = {"start": "2027-03-16T10:00:00Z", "end": "2027-03-16T11:00:00Z"}
+    options = [{"label": "Tuesday at ten"} | time, {"label": "16 March 10:00"} | time]
+    poll = await Poll.open({"name": "day", "options": options}, size=2, expected=2)
+    assert name_result(await poll.vote("n- -y")) == "all_vetoed"
