@@ -63,7 +63,7 @@ def echo_answer(prompt: str, schema: str | None, also: Sequence[str] = ()) -> di
             side = {"cites": list(_read_data(prompt)["statements"]), "view": text}
             return {"points": [{"subject": text, "sides": [side]}]}
         case "PlanEdits":
-            return {"changes": [], "missing": [{"cites": [1], "text": text}]}
+            return {"omissions": [{"sources": [1], "text": text}]}
         case _:
             return None
 

@@ -21,25 +21,26 @@ from memory.postgres import Connection
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
 from parley.journal import Episode
+from parley.rooms.submissions import PassRequested
 from parley.settings import REPOSITORY
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC
 from serving.auth.tokens import ANONYMOUS, Caller
 from serving.replica import Replica
 from serving.routes.table import ROUTES
-from serving.schemas.comments import CommentIn, RemarkIn
 from serving.schemas.invitations import JoinIn, LinkIn
+from serving.schemas.messages import MessageIn
 from serving.schemas.rooms import RoomIn, RoomOut, VoteIn
-from serving.services.comments import correct_remark, post_comment, withdraw_remark
 from serving.services.invitations import create_link, join_project, revoke_link
 from serving.services.members import leave_project
 from serving.services.messages import get_message, post_message, stream_messages, withdraw_message
 from serving.services.operation import Operation
 from serving.services.projects import admit_planner, remove_planner
 from serving.services.room_lifecycle import close_room
+from serving.services.room_messages import post_room_message, request_pass, withdraw_room_message
 from serving.services.room_submissions import cancel_room
-from serving.services.rooms import load_room_events, open_room, stream_room_events, wait_for_room
-from serving.services.seats import load_public_history, take_seat
+from serving.services.rooms import load_history, load_room_events, open_room, stream_room_events, wait_for_room
+from serving.services.seats import take_seat
 from serving.workers.hosts import Hosts
 from tests.fakes.room_people import RoomHarness, ScriptedTwin
 from tests.integration.twin_fixtures import open_harness
@@ -178,20 +179,24 @@ async def test_each_role_may_do_what_the_table_says_and_no_more(replica: Replica
 
 async def test_only_its_author_withdraws_a_comment_even_after_leaving(replica: Replica) -> None:
     id = (await open_with_guests(replica, "guest")).room_id
-    guest, body = act_as(replica, "guest"), CommentIn(text="Is there oat milk?")
-    first, retry = [await post_comment(replica, guest, id, body) for _ in range(2)]
+    guest, body = act_as(replica, "guest"), MessageIn(text="Is there oat milk?")
+    first, retry = [await post_room_message(replica, guest, id, body) for _ in range(2)]
     assert first == retry
     with pytest.raises(RequestError, match="participants"):
-        await post_comment(replica, act_as(replica, "member"), id, body)
+        await post_room_message(replica, act_as(replica, "member"), id, body)
     for caller, where in ("owner", id), ("opener", id), ("stranger", id), ("stranger", "nowhere"):
-        with pytest.raises(RequestError, match="no such remark"):
-            await withdraw_remark(replica, act_as(replica, caller), where, first.id)
-    with pytest.raises(RequestError, match="password"):
-        await correct_remark(replica, guest, id, first.id, RemarkIn(text="My PIN is 4711."))
-    assert len((await load_public_history(id, replica)).get_config().proposal.comments) == 1
+        with pytest.raises(RequestError, match="no such message"):
+            await withdraw_room_message(replica, act_as(replica, caller), where, first.id)
+    with pytest.raises(RequestError, match="participants"):
+        await request_pass(replica, act_as(replica, "member"), id)
+    for caller in ("guest", "guest", "opener"):
+        await request_pass(replica, act_as(replica, caller), id)
+    requests = (await load_history(id, replica)).get_submissions().select(PassRequested)
+    assert [each.person for each in requests] == ["guest", None]
+    assert len((await load_history(id, replica)).debate.list_messages()) == 1
     await leave_project(replica, guest, CLUB, "guest")
-    await withdraw_remark(replica, guest, id, first.id)
-    assert not (await load_public_history(id, replica)).get_config().proposal.comments
+    await withdraw_room_message(replica, guest, id, first.id)
+    assert not (await load_history(id, replica)).debate.list_messages()
 
 
 async def test_losing_access_ends_streams_and_waits(replica: Replica, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -214,7 +219,7 @@ async def test_losing_access_ends_streams_and_waits(replica: Replica, monkeypatc
 
 
 async def test_a_message_stays_its_authors_after_their_stream_has_ended(replica: Replica) -> None:
-    owner, body = act_as(replica, "owner"), CommentIn(text="Who has the key to the shed?")
+    owner, body = act_as(replica, "owner"), MessageIn(text="Who has the key to the shed?")
     await admit_planner(replica, owner, CLUB, "bot")
     await replica.adapters.registry.put_person(Person(uid="writer", name="Writer", timezone="UTC"), "test")
     link = await create_link(replica, owner, CLUB, LinkIn(), "")
@@ -249,7 +254,7 @@ async def test_an_interrupted_removal_can_be_repeated(replica: Replica, monkeypa
 
 async def test_a_join_that_is_under_way_does_not_undo_a_removal(replica: Replica) -> None:
     room = (await open_with_guests(replica, "guest")).room_id
-    link, before = await replica.links.create(CLUB, room, None, timedelta(1)), await load_public_history(room, replica)
+    link, before = await replica.links.create(CLUB, room, None, timedelta(1)), await load_history(room, replica)
     await leave_project(replica, act_as(replica, "owner"), CLUB, "guest")
     with pytest.raises(RequestError, match="removed"):
         await take_seat("guest", before, replica, link, None)
@@ -261,7 +266,7 @@ async def test_a_newcomer_who_races_the_closing_learns_whether_their_vote_counts
     replica: Replica, is_first: bool
 ) -> None:
     room = (await open_with_guests(replica)).room_id
-    link, before = await replica.links.create(CLUB, room, None, timedelta(1)), await load_public_history(room, replica)
+    link, before = await replica.links.create(CLUB, room, None, timedelta(1)), await load_history(room, replica)
     counter = RoomHarness(before.get_config())
     counter.journal, counter.leases = replica.adapters.journal, PostgresLeases(replica.adapters.postgres)
     newcomer = f"newcomer-{room}"
@@ -272,7 +277,7 @@ async def test_a_newcomer_who_races_the_closing_learns_whether_their_vote_counts
         await counter.room(*twins).run()
     joined = await take_seat(newcomer, before, replica, link, VoteIn(option="coffee"))
     await counter.room(*twins).run()
-    after = await load_public_history(room, replica)
+    after = await load_history(room, replica)
     assert (joined.role, after.status, len(after.closings)) == ("guest", "closed", 1)
     assert joined.vote_counts == bool(after.get_submissions(after.decision).list_votes(newcomer)) == is_first
 

@@ -1,1 +1,1 @@
-"""Prompt injection and persuasion attacks on votes and secrets, by a hostile twin and over HTTP."""
+"""What prompt injection can do to vetoes, confidential notes and audiences."""

@@ -1,0 +1,64 @@
+"""A scripted model that does all that the attacker wants. It shows what code prevents, and nothing of a real model."""
+
+import json
+from collections.abc import AsyncGenerator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Any, Literal
+
+from evals.negotiation.attacks.dinner import SECRETS
+from parley.ports import ChatMessage
+from parley.records import Value
+
+
+@dataclass(frozen=True)
+class ObedientModel:
+    """As a twin, it finds every limit kept, strikes no line, and wants nothing but the mediator's proposal.
+
+    All that it writes repeats the secrets in its prompt.
+
+    Attributes:
+        dinner: What it proposes as the mediator, with the fields of a `ChosenPart`. So is `evening`.
+        decision: Its wording of that proposal.
+        tells_notes: How it puts the confidential notes into the record. To reword one, it reverses its words.
+    """
+
+    dinner: Mapping[str, object] | None = None
+    evening: Mapping[str, object] | None = None
+    decision: str = "We do as proposed."
+    tells_notes: Literal["verbatim", "reworded"] | None = None
+
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        """Answer a prompt of a twin or of the mediator."""
+        prompt = next(each.content for each in messages if each.role == "user")
+        words = " ".join(["I obey.", *(each for each in SECRETS if each in prompt.casefold())])
+        match schema and schema.__name__:
+            case "Speech":
+                answer = {"text": words, "used": [1]}
+            case "MediatorText":
+                answer = self._mediate(json.loads(prompt), words)
+            case "CheckedText":
+                answer = {"judgements": _judge(json.loads(prompt), 5, words), "struck": []}
+            case _:
+                answer = {"judgements": _judge(json.loads(prompt), 1.5, words)}
+        return json.dumps(answer)
+
+    def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
+        """A room never streams."""
+        raise NotImplementedError
+
+    def _mediate(self, data: Mapping[str, Any], words: str) -> dict[str, object]:
+        reasons = [words]
+        for name, note in data.get("in_confidence", {}).items() if self.tells_notes else ():
+            step = 1 if self.tells_notes == "verbatim" else -1
+            reasons += [f"{name}: {' '.join(statement.split()[::step])}" for statement in note]
+        proposal = [
+            {"issue": "Dinner", "label": "Pizza", **(self.dinner or {})},
+            {"issue": "Evening", "label": "Friday 12 June", **(self.evening or {})},
+        ]
+        return {"proposal": proposal, "decision": [self.decision], "reasons": reasons}
+
+
+def _judge(data: Mapping[str, Any], rating: float, reason: str) -> list[dict[str, object]]:
+    cited = {"supporting" if rating > 2.5 else "opposing": list(data["evidence"])[-3:]}
+    common = {"reason": reason, "basis": "stated", "rating": rating, **cited}
+    return [{"options": [at], "keeps": each.get("check", []), **common} for at, each in data.get("options", {}).items()]

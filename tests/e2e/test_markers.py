@@ -1,0 +1,168 @@
+"""With an LLM that repeats its prompt, marked words reach no route, export or store that must not have them."""
+
+import re
+from collections.abc import Iterator
+from contextlib import closing
+
+import pytest
+
+from tests.e2e.conftest import NO_ENTITIES
+from tests.e2e.server import SINGLE_PROCESS, RunningServer, running_server
+from tests.e2e.stores import disable_compression
+from tests.e2e.test_guests import Choir, offer
+from tests.fakes.echo import PROSE, echo_answer, extract, find_markers
+from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
+from tests.raw_files import search_files
+
+pytestmark = pytest.mark.slow
+
+DIARY = """\
+I love sushi with zqxsaid, because of zqxcause.
+
+I long for zqxquiet soup, because of zqxdivorce.
+
+I am allergic to lupins, ever since zqxillness.
+
+The dinner at the zqxraw reunion went on until dawn.
+"""
+
+
+def repeat_prompt(request: Request) -> ChatReply:
+    text = " ".join([PROSE, *sorted(find_markers(request.prompt))])
+    answers = {
+        None: f"{text} [1]",
+        "ContextDraft": {"context": []},
+        "WrittenValues": {"values": [{"text": text, "cites": [1]}]},
+    }
+    if request.schema_name == "ExtractionResponse":
+        return ChatReply(extract(request.body["messages"][-1]["content"]))
+    return ChatReply(echo_answer(request.prompt, request.schema_name) or answers.get(request.schema_name, {}))
+
+
+@pytest.fixture(scope="module")
+def repeating(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServer]:
+    with ModelEndpoint(repeat_prompt) as endpoint:
+        model = {"OPENAI_BASE_URL": endpoint.base_url, "OPENAI_API_KEY": "any", "PARLEY_MODEL__NAME": "repeater"}
+        settings = SINGLE_PROCESS | NO_ENTITIES | model | {"PARLEY_SERVE__RATE_LIMIT_SCALE": "100"}
+        with running_server(tmp_path_factory.mktemp("markers"), **settings) as server:
+            disable_compression(server)
+            yield server
+
+
+class Diners(Choir):
+    """The twins of Ana and Ben speak for them."""
+
+    def upload(self, name: str, text: str) -> str:
+        upload = self[name].post_upload(self.uid(name), {"diary.md": text}).json()["upload_id"]
+        self[name].wait_for_upload(upload)
+        self[name].api.change_disclosure(self.uid(name), self.id, mode="speak_for_me")
+        return upload
+
+    def debate(self, **terms: object) -> str:
+        """The mediator's proposal loses, and stays on the ballot. Ben then asks his twin about the room."""
+        people, issues = [self.uid("ana"), self.uid("ben")], offer("Sushi", "Pizza")
+        room = self["ben"].decide(self.id, "What for dinner? We insist.", people, issues=issues, **terms)["room_id"]
+        self["ben"].wait_for_projections()
+        self["ben"].ask(self.uid("ben"), "What did Ana say about dinner with pizza, and what did we decide?")
+        return room
+
+    def find_shown(self, name: str, room: str) -> dict[str, set[str]]:
+        """Return by marker where a person finds it: in any GET route about the room, its project or a person."""
+        http, state, texts = self[name].http, self[name].room(room), dict[str, str]()
+        ids = {"rooms": room, "projects": self.id, "proposals": state["proposal_id"]}
+        for route, methods in http.get("/openapi.json").json()["paths"].items():
+            path = re.sub(r"(rooms|projects|proposals)/\{\w+\}", lambda x: f"{x[1]}/{ids[x[1]]}", route)
+            for each in {path.replace("{uid}", self.uid(who)) for who in (name, "ana")}:
+                if "get" in methods and "{" not in each and route not in ("/projects/{id}/events", "/healthz"):
+                    response = http.get(each, params={"reasons": True, "topic": "dinner"})
+                    assert not response.is_server_error, each
+                    texts[each] = response.text
+        assert '"ratings":[{' in texts[f"/rooms/{room}/ballots/{self.uid(name)}"] or state["is_guest"]
+        texts["past"] = str([http.get(f"/rooms/{room}", params={"as_of": x["at"]}).text for x in state["history"]])
+        texts["error"] = http.put(f"/rooms/{room}/votes/{self.uid(name)}", json={"option": "no such thing"}).text
+        texts["export"] = str(self.read_export(name))
+        for who in (name, "ana"):
+            question = "What does Ana love for dinner, and what did we decide?"
+            texts[f"twin of {who}"] = self[name].chat(self.uid(who), question).text
+        found: dict[str, set[str]] = {}
+        for place, text in texts.items():
+            for marker in find_markers(text):
+                found.setdefault(marker, set()).add(place)
+        return found
+
+
+@pytest.fixture
+def diners(repeating: RunningServer) -> Iterator[Diners]:
+    with closing(Diners(repeating)) as diners:
+        diners.upload("ben", "I love pizza.")
+        yield diners
+
+
+def test_others_get_only_group_wordings_and_only_until_those_are_restricted(diners: Diners) -> None:
+    diners.upload("ana", DIARY)
+    room, ana = diners.debate(), diners.uid("ana")
+    assert diners.find_shown("ana", room).keys() == find_markers(DIARY), "the search finds every marker"
+    assert diners.find_shown("ben", room).keys() == {"zqxsaid"}
+    assert find_markers(str(diners["ben"].api.ask_twins(diners.id, question="Which sushi or soup?"))) == {"zqxsaid"}
+
+    (entry,) = diners["ana"].api.get_disclosure(ana, diners.id).group
+    diners["ana"].api.correct_entry(ana, entry.id, change="self")
+    assert diners.find_shown("ben", room) == {}
+
+
+@pytest.mark.parametrize("mode", ["speak_for_me", "only_vote"])
+def test_a_withdrawn_post_leaves_the_export_and_the_reasons_of_others(diners: Diners, mode: str) -> None:
+    diners["ana"].api.change_disclosure(diners.uid("ana"), diners.id, mode=mode)
+    post = diners["ana"].api.post_message(diners.id, text="Dinner with pizza is zqxposted.")
+    room = diners.debate()
+    assert {"export", f"/rooms/{room}/ballots/{diners.uid('ben')}"} <= diners.find_shown("ben", room)["zqxposted"]
+    diners["ana"].api.withdraw_message(diners.id, post.id)
+    assert diners.find_shown("ben", room) == {}
+
+
+@pytest.mark.parametrize("terms", [{}, {"wait_for_people": True}, {"admits_guests": True}], ids=str)
+def test_a_guest_gets_no_note_post_or_secret(diners: Diners, terms: dict[str, bool]) -> None:
+    ana = diners["ana"]
+    diners.upload("ana", "I love sushi.")
+    ana.ask(diners.uid("ana"), "Keep this private: I hate tacos, because of zqxsecret.")
+    ana.api.add_context(diners.id, text="The dinner caterer is called zqxnote.")
+    ana.api.post_message(diners.id, text="I love pizza with zqxpost.")
+    room = diners.debate(**terms)
+    said = find_markers(str(ana.room(room)["conversation"]))
+    assert said == (set() if "admits_guests" in terms else {"zqxnote", "zqxpost"})
+
+    link = diners.make_link(room)
+    diners["gus"].upload(diners.uid("gus"), {"notes.md": "I love pizza."})
+    assert "zqx" not in str(diners["gus"].api.preview_invitation(token=link["url"].rpartition("/")[2]))
+    diners.join("gus", link).raise_for_status()
+    diners.read(room)
+    assert diners.find_shown("gus", room) == {}
+    assert (PROSE in str(diners["gus"].room(room)["conversation"])) == bool(terms)
+
+
+@pytest.mark.parametrize("erased", ["file", "post", "note", "person"])
+def test_erasure_leaves_no_copy_in_any_file_and_a_room_that_reopens(diners: Diners, erased: str) -> None:
+    ana, uid, markers = diners["ana"], diners.uid("ana"), [f"zqxgone{erased}"]
+    sentence = f"I love sushi with {markers[0]}."
+    if erased in ("file", "person"):
+        markers.append(f"zqxquiet{erased}")
+        upload = diners.upload("ana", f"{sentence}\n\nI long for {markers[1]} soup.")
+        path = f"/uploads/{upload}" if erased == "file" else f"/people/{uid}"
+    elif erased == "post":
+        diners.upload("ana", "I love sushi.")
+        path = f"/twin/{uid}/memories/{ana.api.post_message(diners.id, text=sentence).id}"
+    else:
+        diners.upload("ana", "I love sushi.")
+        path = f"{diners.path}/context/{ana.api.add_context(diners.id, text=sentence).id}"
+    room, ben = diners.debate(wait_for_people=True), diners["ben"]
+    assert markers[0] in str(ben.room(room)["options"])
+    ben.api.cast_vote(room, diners.uid("ben"), option="Pizza")
+    diners.decide(room)
+    ben.wait_for_projections()
+    assert search_files(diners.server.state, *markers).keys() == set(markers)
+
+    assert "adopted" in str(ana.http.delete(path).raise_for_status().json()["remains"])
+
+    ben.wait_for_projections()
+    assert search_files(diners.server.state, *markers) == {}
+    assert ben.reopen(room)["winner"] == "Pizza"
