@@ -31,9 +31,7 @@ from parley.events.room import (
 from parley.events.twin import (
     Disclosed,
     DisclosureWithdrawn,
-    DraftDiscarded,
     Explained,
-    PositionDrafted,
     Recommended,
     TwinEvent,
 )
@@ -45,8 +43,6 @@ from parley.records import Fence
 _UNPROJECTED = (
     Recommended,
     Explained,
-    PositionDrafted,
-    DraftDiscarded,
     Disclosed,
     DisclosureWithdrawn,
     PassagesReplaced,
