@@ -87,10 +87,8 @@ def _audit_rooms(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
         state, votes = api.get_room(room), [each for each in accepted.votes if each.room == room]
         ballots = [each for uid in state.participants for each in api.get_room(room, person=uid).ballots]
         yield from _compare(f"ballot in {room} of", state.participants, (each.person for each in ballots))
-        if len(ballots) < len(state.participants):
-            absences = (each.json for each in api.stream_room_events(room) if each.kind == "absence")
-            yield from (f"absent in {room}: {each['person']}, {each['reason']}" for each in absences)
-        counted = {(each.person, state.labels.get(each.choice or "")) for each in ballots if each.own}
+        best = {each.person: max(each.ratings, key=lambda rating: rating.score) for each in ballots if each.own}
+        counted = [(person, state.labels[rating.option]) for person, rating in best.items()]
         yield from _compare(f"counted vote in {room}", ((each.person, each.option) for each in votes), counted)
         events = [each.json for each in api.stream_room_events(room) if each.kind == "submission"]
         voters = (each["person"] for each in events if each["kind"] == "vote")
