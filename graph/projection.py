@@ -19,9 +19,7 @@ from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpen
 from parley.events.twin import (
     Corrected,
     Disclosed,
-    DraftDiscarded,
     Explained,
-    PositionDrafted,
     PreferenceStated,
     Retracted,
     TimeBooked,
@@ -109,7 +107,7 @@ def _is_generated(event: Event) -> bool:
         return event.room is not None
     return isinstance(
         event,
-        MessageAnswered | VerdictRemembered | Disclosed | Explained | PositionDrafted | DraftDiscarded | TimeBooked,
+        MessageAnswered | VerdictRemembered | Disclosed | Explained | TimeBooked,
     )
 
 
