@@ -126,6 +126,10 @@ class Visibility:
         config = config.replace(proposal=config.proposal.with_context(context))
         return hide_context(config) if self.reader.is_guest else config
 
+    def restrict_issue(self, issue: Issue) -> Issue:
+        """Return an issue without its hidden candidates."""
+        return issue.with_candidates(filter(self._shows_candidate, issue.candidates))
+
     def list_issues(self) -> list[Issue]:
         """Return what the round voted on or, while its count is secret, what is on everybody's ballot."""
         history, asked = self.history, self.history.get_config(self.round).proposal
@@ -133,7 +137,7 @@ class Visibility:
             return list_ballot_issues(asked, history.build_proposal(history.current).issues)
         issues = {issue.name: issue for issue in asked.issues}
         for issue in history.build_proposal(self.round).issues if self._is_counted else ():
-            issues[issue.name] = issue.with_candidates(filter(self._shows_candidate, issue.candidates))
+            issues[issue.name] = self.restrict_issue(issue)
         return list(issues.values())
 
     @cached_property

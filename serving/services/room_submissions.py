@@ -1,7 +1,5 @@
 """Operations to submit votes, answers and corrections to a room. Each starts a new round."""
 
-from negotiation.withdrawal.tracing import TakenBack
-
 from negotiation.corrections import read_correction
 from negotiation.goals import apply_goal
 from negotiation.journal import build_submission_drafts
@@ -13,6 +11,7 @@ from negotiation.people.submissions import SKIP_CARD, BallotPaper
 from negotiation.questions import parse_ratings, read_ratings
 from negotiation.state import RoomHistory
 from negotiation.understanding import Understanding, describe_understanding
+from negotiation.visibility import Reader, Visibility
 from parley.context_checks import fill_shortlists
 from parley.errors import ClosingConflict, RequestError
 from parley.identity import derive_id, new_transaction
@@ -172,8 +171,8 @@ async def load_room_to_vote(person: str, id: str, replica: Replica, vote: VoteIn
     config, registry = history.get_config(), replica.adapters.registry
     if config.admits(person) and config.proposal.project in await registry.get_memberships(person):
         await seat_member(person, id, replica, is_approved=False, vote=vote)
-    if person not in config.proposal.participants or TakenBack(history, {}).candidates:
-        history = (await load_own_room(person, id, replica)).history  # only proposals need the twins' permissions
+    if person not in config.proposal.participants:
+        history = (await load_own_room(person, id, replica)).history
     if person in history.get_config().removed:
         raise RequestError(f"{person} is not a voter in this room.", 409, "Ask its organiser for another room.")
     return history
@@ -230,9 +229,9 @@ def build_ballot_paper(history: RoomHistory) -> BallotPaper:
     for record in reversed(history.completed_rounds):
         if record.options and history.get_config(record).proposal.issues == proposal.issues:
             options = () if history.is_withheld(record) else record.options  # combinations follow from the votes
-            standing = history.debate.find_mediated(history.version, history.version)
-            shown = [each for each in options if not each.wording or (standing and standing.id == each.id)]
-            return BallotPaper(history.build_proposal(record).issues, shown)
+            shown = Visibility(history, Reader(insider=True))
+            issues = [shown.restrict_issue(each) for each in history.build_proposal(record).issues]
+            return BallotPaper(issues, list(filter(shown.publish_option, options)))
     return BallotPaper(proposal.issues, ())
 
 
