@@ -340,6 +340,17 @@ class RoomHistory:
         mediated = draft or self.debate.find_mediated(record.input_version, end)
         return fill_issues(fill_shortlists(self.get_config(record).proposal), added, mediated)
 
+    def find_lost_candidates(self, record: RoundRecord) -> dict[str, str]:
+        """Return the labels, by ID, of a round's candidates that a withdrawal has taken off the ballot since."""
+        if not any((each.hidden_at or 0) > record.input_version for each in self.debate.contributions):
+            return {}
+        now = self.merge_unparsed_candidates(RoundRecord(record.number, self.version, days=record.days))
+        kept = {each.id for issue in now.issues for each in issue.candidates}
+        if record.closed_by and record.verdict and record.verdict.winner:
+            kept.update(id for _, id in record.verdict.winner.parts)
+        then = self.merge_candidates(record)
+        return {each.id: each.label for issue in then.issues for each in issue.candidates if each.id not in kept}
+
     def find_question(self, id: str) -> Question | None:
         """Return the question with this ID as it was last asked, or None if no round asked it."""
         return next((each.questions[id] for each in reversed(self.rounds) if id in each.questions), None)
@@ -347,7 +358,8 @@ class RoomHistory:
     def list_open_questions(self, person: str | None = None) -> list[Question]:
         """Return one person's or all unanswered questions from the latest complete round."""
         answered, seated = self.get_submissions().answered_questions, set(self.get_config().proposal.participants)
-        asked = (each for each in self.last_count.questions.values() if each.person in seated)
+        lost = self.find_lost_candidates(self.last_count)
+        asked = (x for x in self.last_count.questions.values() if x.person in seated and not _names_any(x, lost))
         return [each for each in asked if person in (None, each.person) and each.id not in answered]
 
     def find_accepted(self, record: RoundRecord) -> Attendance | None:
@@ -463,6 +475,11 @@ def _advance_status(history: RoomHistory, episode: Episode) -> None:
             history.status = "closed"
         case _, Submitted(submission=RoomCancelled()):
             history.status = "cancelled"
+
+
+def _names_any(question: Question, labels: dict[str, str]) -> bool:
+    ids = {question.candidate, *(part.candidate for part in question.parts)}
+    return any(id in ids or label in question.answers for id, label in labels.items())
 
 
 def _begin_round(history: RoomHistory, event: RoundStarted, first_event: int) -> RoundRecord:

@@ -75,7 +75,7 @@ async def list_own_ratings(view: RoomView, uid: str, replica: Replica) -> list[O
     evidence = await load_evidence(replica.adapters.journal, twin_address(uid), sorted(ids))
     descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
     evidence = await replica.twin(uid).call(Twin.remove_forgotten, evidence)
-    hidden = history.debate.list_hidden_ids()
+    hidden, lost = history.debate.list_hidden_ids(), history.find_lost_candidates(record)
     explanations = await replica.twin(uid).call(Twin.load_explanations, history.get_config().proposal.room, hidden)
     reasons = [OwnReason(description=descriptions.get(each.id, ""), evidence=each) for each in evidence]
     return [
@@ -84,7 +84,7 @@ async def list_own_ratings(view: RoomView, uid: str, replica: Replica) -> list[O
         )
         for issue in history.build_proposal(record).issues
         for candidate in issue.candidates
-        if (issue.name, candidate.id) in ratings
+        if (issue.name, candidate.id) in ratings and candidate.id not in lost
     ]
 
 
@@ -93,7 +93,9 @@ async def list_own_vetoes(view: RoomView, uid: str, replica: Replica) -> list[Ow
     counted = view.history.published
     if counted is None or counted.verdict is None:
         return []
-    own = [record for record in counted.verdict.certificate.vetoes if record.person == uid]
+    hidden = {each.id for each in counted.options if view.shown.publish_option(each) is None}
+    hidden.update(view.history.find_lost_candidates(counted))
+    own = [each for each in counted.verdict.certificate.vetoes if each.person == uid and each.option not in hidden]
     evidence = {}
     for id in {record.veto.evidence_id for record in own}:
         evidence[id] = _cite_veto(await find_own_event(uid, id, replica.adapters.journal.find_by_id))
