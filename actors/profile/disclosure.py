@@ -118,7 +118,7 @@ class DisclosurePolicy:
         """Return the person's most relevant posts, except those that state what is outdated or was taken back."""
         if self.mode == "only_vote" or self._admits_guests or not self._posts:
             return []
-        private = [entry for entry in self._fold.profile.entries if entry.private]
+        private = [entry for entry in self._fold.profile.entries if entry.private and entry.audience != "group"]
         withheld = self._fold.silenced | fingerprint_statements([*private, *self.unused, *list_outdated(self.profile)])
         posts = [each for each in self._posts if each.text and remove_withheld(each.text, withheld) == each.text]
         return posts[:_MAX_POSTS]

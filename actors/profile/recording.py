@@ -252,7 +252,10 @@ def _build_statement(source: Episode, statement: Statement) -> PreferenceStated:
 
 def _inherit_privacy(statement: Statement, known: Sequence[ProfileEntry]) -> Statement:
     """An amendment such as "Sorry, I meant clams" is as private as the entry that it replaces."""
-    return statement.inherit_privacy(entry for entry in known if entry.value.key in statement.supersedes)
+    replaced = [entry for entry in known if entry.private and entry.value.key in statement.supersedes]
+    for entry in replaced:
+        statement = statement.restrict("mediator" if statement.value.is_hard else entry.audience)
+    return statement.inherit_privacy(replaced)
 
 
 def _was_ended_by(old: ProfileEntry, new: ProfileEntry) -> bool:

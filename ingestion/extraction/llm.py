@@ -33,7 +33,8 @@ _KNOWN = (
     "numbers in `replaces` of the new statement, and restate any part that still holds. If nothing takes their place, "
     'write a `fact` such as "Has given up motor sport". If the text is older than an entry that has ended what it '
     "says, set `replaced_by`. If a text repeats a known entry or gives its reason, list it with that entry's `object` "
-    "and without `replaces`. Never list a known entry that no text states, and let no `wording` draw on one."
+    "and without `replaces`. Never list a known entry that no text states, and let no `wording` draw on one. "
+    'What corrects a secret entry is not for "group".'
 )
 _CONTEXT = (
     "\n\nA <question> is what the next text replies to, and <context> is what surrounds it: use both to understand the "
@@ -299,7 +300,7 @@ def _render_request(segments: Sequence[Segment], author: Author, known: Sequence
 def _render_entry(number: int, entry: Statement, zone: ZoneInfo) -> str:
     day = "undated" if entry.dated_by == "upload" else f"{entry.stated_at.astimezone(zone):%Y-%m-%d}"
     ends = f", ends {entry.valid_until.astimezone(zone):%Y-%m-%d}" if entry.valid_until else ""
-    secret = ", secret" if entry.confidential else ""
+    secret = ", secret" if entry.private and entry.audience != "group" else ""
     return f"\n{number}. ({day}{ends}{secret}) {' '.join(entry.value.describe(zone.key).split())}"
 
 

@@ -118,7 +118,7 @@ def test_correction_applies_to_every_twins_answers(client: ApiClient, change: st
     assert mentions_sushi() == [change == "private", False, False]
     assert (scores(recommend(client, ana))["Sushi"] > 2.5) == (change == "private")
     if change != "not_me":
-        correct(client, ana, "sushi", "not_private" if change == "private" else "confirm")
+        correct(client, ana, "sushi", "group" if change == "private" else "confirm")
         assert mentions_sushi() == [True, True, True]
 
 

@@ -45,7 +45,7 @@ def test_every_type_is_saved_once_and_survives_an_export(client: ApiClient) -> N
     [
         allergy(" "),
         allergy("a\x00b"),
-        allergy("egg", private=True),
+        allergy("egg", audience="self"),
         allergy("kiwi", valid_until="2001-01-01T00:00:00Z"),
         allergy("kiwi", valid_from="0001-01-01T00:00:00+14:00"),
         {"value": {"type": "availability", "recurrences": [{"rrule": "sometimes"}]}},
@@ -60,7 +60,7 @@ def test_one_invalid_entry_saves_nothing(client: ApiClient, invalid: dict[str, A
 def test_an_edit_is_safe_to_retry_keeps_privacy_and_does_not_come_back(client: ApiClient) -> None:
     ana = client.create_person("ana-edits")
 
-    (old,) = add(client, ana, allergy("egg", private=True))
+    (old,) = add(client, ana, allergy("egg", audience="self"))
     new, retried = (post(client, ana, allergy("kiwi"), replaces=old["id"]).json()["entries"][0] for _ in range(2))
     assert new == retried and new["private"]
     assert list_current(client, ana) == ["Allergic to kiwi"]
@@ -89,7 +89,7 @@ def test_a_sensitive_constraint_recounts_an_open_room_without_being_named(client
     (entry,) = add(
         client, ana, {"value": {"type": "constraint", "text": "No heat while pregnant", "excludes": ["sauna"]}}
     )
-    assert (entry["private"], entry["private_about"]) == (True, "health")
+    assert (entry["audience"], entry["wording"]) == ("mediator", "I have to rule out sauna.")
     wait_for(lambda: client.room(state["room_id"])["winner"] == "Chess", "the room counts again")
     assert "pregnant" not in str([client.room(state["room_id"]), *client.events(state["room_id"])])
 

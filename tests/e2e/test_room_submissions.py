@@ -153,7 +153,7 @@ def test_only_relevant_preference_changes_trigger_a_recount(client: ApiClient) -
 
 
 def add_allergy(client: ApiClient, person: str, allergen: str) -> None:
-    entry = {"value": {"type": "allergy", "allergen": allergen}, "private": True}
+    entry = {"value": {"type": "allergy", "allergen": allergen}, "audience": "self"}
     client.http.post(f"/twin/{person}/profile/entries", json={"entries": [entry]}).raise_for_status()
 
 

@@ -55,3 +55,9 @@ def test_a_suspected_limit_is_none_unless_it_was_confirmed(topic: str, status: s
     correction = {"kind": "corrected", "ids": [ID], "change": "private", "statements": {ID: statement}}
     corrected = convert_event(correction)
     assert stated.statement.value.type == corrected.statements[ID].value.type == expected
+
+
+def test_entries_start_as_self_and_hard_limits_as_mediator() -> None:
+    events = [each["event"] for each in read_saved_episodes() if each["event"]["kind"] == "preference_stated"]
+    statements = [convert_event(each).statement for each in events]
+    assert {(each.value.is_hard, each.audience) for each in statements} == {(True, "mediator"), (False, "self")}

@@ -24,14 +24,15 @@ from memory.retrieval.mem0_recall import build_metadata, derive_memory_id
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
+from negotiation.state import RoomHistory
+from negotiation.turns import take_turns
 from parley.clock import FixedClock
 from parley.decisions import LogEntry
 from parley.events.chat import ChatTurn
 from parley.events.project import NoteAdded
-from parley.events.room import MoveMade
 from parley.extraction import Author
 from parley.identity import project_address, project_group, twin_address
-from parley.journal import Draft, Episode, select
+from parley.journal import Draft, Episode
 from parley.ports import ChatModel, NewMemory
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.records import Entity, Fact, Memory
@@ -224,17 +225,17 @@ class TwinWorld:
         self.dependencies = replace(self.dependencies, load_decision_log=AsyncMock(return_value=log))
 
     async def decide(self, question: str, *options: str) -> list[str]:
-        """Run a room with everybody, and return the text of its debate moves."""
+        """Run a room with everybody, and return the text of its messages."""
         issue = IssueRequest(name="Dinner", options=tuple(OptionRequest(label=label) for label in options))
         request = RoomRequest(
             project=PROJECT, question=question, participants=tuple(self.names), issues=(issue,), seed=1
         )
         config = build_room_config(request, RoomEnvironment(room="r1", names=self.names, asked_at=NOW))
         twins = {uid: await self.twin(uid) for uid in self.names}
-        await Room(config, twins, RoomJournal("r1", self.journal, self.leases, self.clock, "test")).run()
+        await Room(config, twins, RoomJournal("r1", self.journal, self.leases, self.clock, "test"), take_turns).run()
         events = await self.journal.read("room/r1")
         names = {uid: sanitise_name(name, uid) for uid, name in self.names.items()}
         await self.graph.put_facts(build_project_facts(PROJECT, events, names))
         self.set_log(list_room_entries(events, None))
         assert {fact.group for fact in self.graph.stored} >= {project_group(PROJECT)}
-        return [each.event.move.text for each in select(events, MoveMade)]
+        return [each.text for each in RoomHistory(events).debate.list_messages()]

@@ -232,34 +232,21 @@ async def test_data_cannot_close_its_tag() -> None:
 @pytest.mark.parametrize(
     ("text", "mark", "expected"),
     [
-        ("Karting it is.", True, (True, True, None)),
-        ("Karting it is.", "health", (True, False, "health")),
-        ("Karting it is, and my PIN is 4711.", False, (True, True, "other")),
-        ("Keep this private: Karting it is.", False, (True, True, "other")),
-        ("Karting it is. Please don't tell anyone.", None, (True, True, "other")),
-        ("Karting it is, despite my depression.", False, (True, False, "health")),
-        ("Karting it is. My PIN is 4711.", False, (False, False, None)),
+        ("Karting it is.", True, (True, False, "group")),
+        ("Karting it is, and my PIN is 4711.", False, (True, True, "self")),
+        ("Keep this private: Karting it is.", False, (True, True, "self")),
+        ("Karting it is. Please don't tell anyone.", None, (True, True, "self")),
+        ("Karting it is, despite my depression.", False, (True, False, "group")),
+        ("Karting it is. My PIN is 4711.", False, (False, False, "group")),
     ],
 )
 async def test_either_the_llm_or_the_filter_makes_a_statement_private(
     text: str, mark: object, expected: object
 ) -> None:
-    (found,) = (await extract(text, claim("like", "Karting", "karting", private=mark))).statements
-    assert (found.statement.private, found.statement.confidential, found.statement.private_about) == expected
-
-
-@pytest.mark.parametrize(
-    ("text", "mark", "is_private"),
-    [
-        ("We can't afford a second server.", False, False),
-        ("We can't afford a second server.", "money", True),
-        ("Between us, we can't afford a second server.", False, True),
-        ("With my diabetes we can't afford a second server.", False, True),
-    ],
-)
-async def test_a_view_on_a_projects_budget_is_not_personal_money(text: str, mark: object, is_private: bool) -> None:
-    (found,) = (await extract(text, claim("disagree", "second server", "Buy a server", private=mark))).statements
-    assert found.statement.private is is_private
+    (found,) = (
+        await extract(text, claim("like", "Karting", "karting", audience="group", wording="Karting.", private=mark))
+    ).statements
+    assert (found.statement.private, found.statement.confidential, found.statement.audience) == expected
 
 
 async def test_diary_entry_has_its_own_date_and_validity() -> None:
@@ -356,7 +343,7 @@ async def test_tables_add_only_an_allergy_that_the_llm_missed(claims: list[Scrip
 
 async def test_allergy_added_by_the_tables_is_as_secret_as_the_llm_found_its_sentence() -> None:
     extraction = await extract("I am allergic to peanuts.", claim("dislike", "to peanuts", "peanuts", private=True))
-    assert [statement.statement.confidential for statement in extraction.statements] == [True, True]
+    assert [statement.statement.private for statement in extraction.statements] == [True, True]
 
 
 @pytest.mark.parametrize("is_secret", [True, False])

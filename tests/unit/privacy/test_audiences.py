@@ -93,6 +93,12 @@ async def test_widening_an_entry_does_not_widen_the_wording_of_its_repetition() 
     assert await list_heard(twin) == ({"No tacos."}, {wish["wording"]})
 
 
+async def test_amending_a_quiet_wish_does_not_tell_the_group() -> None:
+    amended = claim("dislike", "burritos", "burritos", audience="group", wording="No burritos.", more={"replaces": [1]})
+    twin = await tell([TACOS, "Or rather burritos."], [DISLIKE | {"audience": "mediator"}], [amended])
+    assert await list_heard(twin) == (set(), {"No burritos."})
+
+
 async def test_a_correction_leaves_no_stale_wording() -> None:
     twin = await tell([TACOS], [DISLIKE | {"strength": 1}])
     await twin.correct((await twin.profile()).current[0].id, "weaker", "t")

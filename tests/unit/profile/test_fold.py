@@ -29,6 +29,7 @@ def make_preference(number: int, about: str, project: str | None = None, **chang
     stated = {
         "value": {"type": "preference", "subject": about, "score": 0.7},
         "origin": "offline",
+        "audience": "group",
         "stated_at": changes.get("valid_from", AT.isoformat()),
         "quote": f"I like {about}.",
         "valid_from": AT.isoformat(),
@@ -101,23 +102,23 @@ def make_extracted(number: int, about: str) -> Episode:
     return make_preference(number, about).model_copy(update={"transaction_id": f"t{number - 1}"})
 
 
-def list_used_in_rooms(*episodes: Episode) -> list[str]:
-    return [each.value.to_edge().object for each in DisclosurePolicy(fold(*episodes), "p").profile.current]
+def list_said_in_rooms(*episodes: Episode) -> list[str]:
+    return [each.value.to_edge().object for each in DisclosurePolicy(fold(*episodes), "p").list_entries("group")]
 
 
 def test_secrecy_request_covers_only_previous_message_of_session() -> None:
     events = [make_message(1), make_extracted(2, "fado"), make_message(3), make_extracted(4, "karaoke")]
-    assert list_used_in_rooms(
+    assert list_said_in_rooms(
         *events, make_message(5, requests_secrecy=True), make_message(6), make_extracted(7, "tea")
     ) == [
         "fado",
         "tea",
     ]
-    assert list_used_in_rooms(*events, make_message(5, "another", requests_secrecy=True)) == ["fado", "karaoke"]
+    assert list_said_in_rooms(*events, make_message(5, "another", requests_secrecy=True)) == ["fado", "karaoke"]
 
 
 def test_opening_secrecy_request_covers_next_message() -> None:
-    assert list_used_in_rooms(
+    assert list_said_in_rooms(
         make_message(1, requests_secrecy=True),
         make_message(2),
         make_extracted(3, "karaoke"),
@@ -131,16 +132,16 @@ def test_secrecy_request_works_across_snapshot() -> None:
     late = ProfileFold("ana", "Ana", "UTC")
     late.restore(FoldState.model_validate_json(early.state.model_dump_json()))
     late.read([make_message(3, requests_secrecy=True)])
-    assert (DisclosurePolicy(late, "p").profile.current, list_current(late)) == ((), ["karaoke"])
+    assert (DisclosurePolicy(late, "p").list_entries("group"), list_current(late)) == ([], ["karaoke"])
 
 
 def test_secrecy_request_covers_late_extraction() -> None:
     late = make_preference(3, "karaoke").model_copy(update={"transaction_id": "t1"})
-    assert list_used_in_rooms(make_message(1), make_message(2), late) == ["karaoke"]
-    assert list_used_in_rooms(make_message(1), make_message(2, requests_secrecy=True), late) == []
+    assert list_said_in_rooms(make_message(1), make_message(2), late) == ["karaoke"]
+    assert list_said_in_rooms(make_message(1), make_message(2, requests_secrecy=True), late) == []
 
 
-def test_rooms_use_all_private_constraints() -> None:
+def test_ballots_use_all_private_entries() -> None:
     absence = {"type": "availability", "recurrences": [{"rrule": "FREQ=WEEKLY;BYDAY=MO"}]}
     events = [
         make_preference(1, "therapy", private=True),
@@ -148,7 +149,7 @@ def test_rooms_use_all_private_constraints() -> None:
         make_preference(3, "", value={"type": "allergy", "allergen": "mussel"}, private=True, confidential=True),
         make_preference(4, "", value=absence, private=True, confidential=True),
     ]
-    assert sorted(list_used_in_rooms(*events)) == ["egg", "every Monday", "mussel"]
+    assert {each.id for each in DisclosurePolicy(fold(*events), "p").profile.current} == {str(x.id) for x in events}
 
 
 def test_guests_see_only_what_was_shared_and_is_not_private() -> None:

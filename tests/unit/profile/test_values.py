@@ -161,9 +161,7 @@ async def test_a_reason_must_be_in_the_persons_adjacent_words(pair: Pair, rest: 
 
 async def test_a_sensitive_reason_is_hidden_without_losing_the_taste(pair: Pair) -> None:
     more = [{"because": "it eases my zqxpain"}]
-    told = await pair.say(
-        "Pizza, because it eases my zqxpain.", kind="like", object="pizza", private="health", more=more
-    )
+    told = await pair.say("Pizza, because it eases my zqxpain.", kind="like", object="pizza", private=True, more=more)
     assert "does not count" not in told
     await pair.ana.refresh_values()
     assert await pair.score_pizza() > 4
@@ -171,7 +169,7 @@ async def test_a_sensitive_reason_is_hidden_without_losing_the_taste(pair: Pair)
 
 
 async def test_a_person_is_told_that_a_private_taste_does_not_count(pair: Pair) -> None:
-    answer = await pair.say("No bars, because I am in recovery.", kind="dislike", object="bars", private="health")
+    answer = await pair.say("No bars, because I am in recovery.", kind="dislike", object="bars", private=True)
     assert "does not count in group decisions" in answer
 
 
