@@ -242,16 +242,14 @@ def _check_budget(
 
 
 def _estimate_cost(proposal: Proposal, candidate: Candidate, limit: Price) -> tuple[Decimal, Decimal]:
-    """Return the lowest and the highest cost in the limit's unit. A twin's claim can only raise the highest."""
+    """Return the lowest and the highest cost in the limit's unit."""
     unit, people, prices = limit.per or "group", proposal.project_context.group_size, candidate.attributes.prices
     comparable = [each for each in prices if len({each.currency, limit.currency} - {None}) < 2 or not each.amount]
     if not comparable or any(each.disputed for each in prices):
         return _UNKNOWN_COST
     comparable = [each for each in comparable if each.per == unit] or comparable
     lows, highs = zip(*(convert_price(each, unit, candidate, people) for each in comparable), strict=True)
-    claims = (each.fact for each in proposal.claims if each.candidate == candidate.id and each.fact)
-    claimed = (Price(amount=each.price, per="person") for each in claims if each.price is not None)
-    return min(lows), max([*highs, *(convert_price(each, unit, candidate, people)[1] for each in claimed)])
+    return min(lows), max(highs)
 
 
 def _limit_set(proposal: Proposal, issue: Issue) -> Issue:
