@@ -29,7 +29,7 @@ def summarise_room(history: RoomHistory) -> Summary:
     config = history.get_config()
     shown = history.published.verdict if history.published else None
     decided = history.decision.verdict if history.decision else None
-    warnings = [] if history.is_cancelled else list_warnings(config.proposal.project_context)
+    warnings = [] if history.is_cancelled else list_warnings(config.proposal)
     return Summary(
         version=history.version,
         status=history.status,

@@ -59,7 +59,7 @@ def describe_understanding(config: RoomConfig) -> Understanding:
     binding = (ContextCheck.cite(rule, "met") for rule in proposal.project_context.rules if rule.issues)
     context = (*list_violations(proposal), *check_choices(proposal, ()))
     checks = list(describe_checks([*context, *binding]))
-    decisions = list_warnings(proposal.project_context)
+    decisions = list_warnings(proposal)
     checks += [each.text for each in decisions]
 
     lines = [f"{issue.name}: {issue.describe(ZoneInfo(proposal.timezone))}" for issue in proposal.issues]

@@ -3,8 +3,11 @@
 from typing import Literal
 
 from negotiation.context.guests import hide_context
+from negotiation.context.verification import list_options
 from parley.context import UNCHECKED_DECISIONS, Precedent, ProjectContext
+from parley.context_checks import fill_shortlists
 from parley.decisions import DecisionWarning
+from parley.proposals import Proposal
 from parley.results import Result
 from parley.rooms.config import RoomConfig
 
@@ -46,10 +49,15 @@ def describe_effects(context: ProjectContext, verdict: Result) -> list[str]:
     return list(dict.fromkeys(sentences))
 
 
-def list_warnings(context: ProjectContext) -> list[DecisionWarning]:
-    """Return what people should know about earlier decisions before they vote."""
+def list_warnings(asked: Proposal) -> list[DecisionWarning]:
+    """Return what people should know about earlier decisions before they vote.
+
+    Only listed options are named: one from the debate may be unchecked, or be withdrawn later.
+    """
+    context = asked.project_context
+    listed = {each.label for issue in fill_shortlists(asked).issues for each in list_options(asked, issue)}
     warnings = [
-        DecisionWarning(decision=each.decision, item=each.item, text=_warn(each), replaces=each.is_revisited)
+        DecisionWarning(decision=each.decision, item=each.item, text=_warn(each, listed), replaces=each.is_revisited)
         for each in context.precedents
     ]
     if context.lacks_decisions:
@@ -59,7 +67,7 @@ def list_warnings(context: ProjectContext) -> list[DecisionWarning]:
 
 def write_ballot_notice(config: RoomConfig) -> str:
     """Tell a voter who will see their vote, and that it may overturn a decision. A guest may read this too."""
-    warnings = list_warnings(hide_context(config).proposal.project_context)
+    warnings = list_warnings(hide_context(config).proposal)
     return " ".join([*(each.text for each in warnings), config.poll_notice])
 
 
@@ -84,13 +92,13 @@ def _find_effect(precedent: Precedent, verdict: Result) -> Effect:
     return "replaced"
 
 
-def _warn(precedent: Precedent) -> str:
+def _warn(precedent: Precedent, listed: set[str]) -> str:
     quote = _quote(precedent)
     if precedent.is_revisited is None:
         return (_RELATED if precedent.is_binding else _RELATED_RESULT).format(quote=quote)
     if not precedent.is_revisited:
         return f"The organiser says that this does not replace a related decision{quote}."
-    against = [f"“{each.label}”" for each in precedent.judgements if each.status == "violated"]
+    against = [f"“{each.label}”" for each in precedent.judgements if each.status == "violated" and each.label in listed]
     conflict, effect = "This question revisits", "A firm result will supersede it."
     if against:
         conflict, effect = f"Choosing {' or '.join(against)} contradicts", "It is superseded if that wins."

@@ -3,11 +3,13 @@
 import pytest
 from pydantic_core import to_json
 
+from negotiation.context.supersession import write_ballot_notice
 from negotiation.visibility import Reader
-from parley.context import ContextRule, ProjectContext, RuleJudgement
+from parley.context import Precedent, ProjectContext, RuleJudgement
 from parley.events.room import ContextRead
 from parley.messages import Message, Withdrawal
 from parley.rooms.submissions import GuestsAdmitted, NoteCorrected, ProfileChanged, Reopened, RoomCancelled
+from serving.services.room_submissions import build_ballot_paper
 from serving.views.room_view import RoomView
 from tests.fakes.room_people import issue, make_candidates, make_room_stream, view_openly
 from tests.unit.negotiation.test_pass import EXPLANATION, PROPOSAL, Outing
@@ -18,10 +20,11 @@ FORGETTING = Withdrawal(person="ana", sources=("ana-view",))
 
 
 async def find_words(room: Outing, words: str, reader: Reader = BEN) -> str:
-    """Return those of the words that are in the stream, or in the room's state as of any time."""
+    """Return those of the words that are in the stream, on the ballot, or in the room's state as of any time."""
     view = RoomView(await room.events(), reader)
     states = [view.rewind_to(each.version).build_state() for each in view.episodes]
-    text = to_json([view.build_state(), states, list(map(view.publish_event, view.episodes))]).decode().lower()
+    ballot = vars(build_ballot_paper(view.history))
+    text = to_json([view.build_state(), states, ballot, list(map(view.publish_event, view.episodes))]).decode().lower()
     return " ".join(word for word in words.split() if word in text)
 
 
@@ -73,11 +76,12 @@ async def test_the_context_does_not_name_the_option_of_an_unchecked_draft() -> N
     room = Outing(PROPOSAL, PROPOSAL, EXPLANATION)
     room.cara.strikes = "lido"
     await room.run()
-    judgements = [RuleJudgement(label=label, status="met") for label in ("lake", "Lido")]
-    rule = ContextRule(source="s", quote="Outdoors.", issues=("place",), judgements=judgements)
-    events = [*(each.event for each in await room.events()), ContextRead(context=ProjectContext(rules=(rule,)))]
-    [shown] = view_openly(make_room_stream(*events)).build_state().config.proposal.project_context.rules
-    assert [each.label for each in shown.judgements] == ["lake"]
+    judgements = [RuleJudgement(label=label, status="violated") for label in ("lake", "Lido")]
+    rule = Precedent(decision="d", source="s", quote="Outdoors.", issues=("place",), judgements=judgements)
+    events = [*(each.event for each in await room.events()), ContextRead(context=ProjectContext(precedents=(rule,)))]
+    view = view_openly(make_room_stream(*events))
+    notice = write_ballot_notice(view.history.get_config())
+    assert "Choosing “lake” contradicts" in notice and "Lido" not in f"{notice} {view.build_state()}"
 
 
 async def test_an_unsent_position_and_a_note_are_only_for_their_person() -> None:
