@@ -4,7 +4,7 @@ The mediator's checked lines are used as they are. Without them, code writes the
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from itertools import chain
 from string import digits
@@ -21,13 +21,12 @@ from negotiation.visibility import Reader, Visibility
 from parley.context import ContextStatus, describe_checks
 from parley.errors import LlmFailure
 from parley.messages import Message
-from parley.options import Candidate, Option
+from parley.options import Option
 from parley.outcomes import Outcome, PendingReason, Turnout
 from parley.profile.hours import FULL_DAY_HOURS
 from parley.proposals import Proposal, format_option
 from parley.public.record import DecisionRecord, RecordSection, SectionName
 from parley.public.results import PublicAttendance, PublicResult
-from parley.questions import Issue
 from parley.questions.assignment import ASSUMED_TASK_HOURS, PERIOD_QUESTION
 from parley.results import Result
 from parley.rooms.pool import TaskReport
@@ -79,6 +78,7 @@ _PENDING: dict[PendingReason, str] = {
     "context": "The project's context may rule it out; whoever asked can confirm it.",
     "unused": "Not taken into account: {unused}.",
 }
+_VOTES = {"yes": "{} voted for {}.", "if_need_be": "{} can accept {} if need be.", "no": "{} voted against {}."}
 _PLAIN_RULES = {
     "star": "It came first when the two best rated options were compared.",
     "approval": "No other possible option has more support.",
@@ -265,12 +265,12 @@ class _Writer:
         crossed = {each.message: each.words for each in self._history.debate.list_crossed(winner)}
         refusals = [each.replace(text=crossed[each.id]) for each in self._messages if crossed.get(each.id)]
         others = [each for each in self._messages if each not in proposing and each.text != crossed.get(each.id)]
-        support = self._report_votes(winner, {"yes": "{} voted for {}.", "if_need_be": "{} can accept {} if need be."})
+        support = self._report_votes(winner, in_favour=True)
         return {
             "decision": list(self._state_decision(winner)),
             "reasons": [self._explain_winner(winner), *support, *self._quote(proposing), *self._cite_context("met")],
             "alternatives": alternatives,
-            "dissent": [*self._quote(refusals), *self._report_votes(winner, {"no": "{} voted against {}."})],
+            "dissent": [*self._quote(refusals), *self._report_votes(winner, in_favour=False)],
             "positions": self._quote(others),
         }
 
@@ -283,7 +283,7 @@ class _Writer:
             if people := [each.person or "somebody" for each in result.pending if each.kind == reason]:
                 yield sentence.format(people=self._config.format_names(people), unused=unused)
         yield from self._cite_context("unknown")
-        if result.best_guess and self.winner:
+        if result.best_guess and not self._is_open:
             yield "Twins had to guess, and people's own answers could change the result."
         if result.best_attended and not self.winner:
             yield f"Best attended: {'; '.join(map(self._format_attendance, result.best_attended))}."
@@ -356,30 +356,34 @@ class _Writer:
             return f"No twin answered for {self._config.format_names(x.person for x in result.certificate.absences)}."
         return ""
 
-    def _report_votes(self, winner: Option, sentences: Mapping[str, str]) -> list[str]:
-        """Name who gave each of these answers by hand. A vote on a listed option is none on the mediator's wording."""
-        votes, parts = self._shown.votes, [] if winner.wording else self._asked.list_parts(winner)
-        rows = [("it", votes.collect_whole_scores(winner))]
-        for issue, candidate in parts:
-            scores = votes.collect_scores(issue, candidate)
-            for abstention in (each for each in issue.candidates if each.attributes.stands_for == "abstention"):
-                abstained = votes.collect_scores(issue, abstention)
-                scores = {person: score for person, score in scores.items() if score >= abstained.get(person, 0)}
-            rows.append((self._name_part(issue, candidate), scores))
-        subjects = defaultdict[tuple[str, str], list[str]](list)
-        for answer, sentence in sentences.items():
-            for subject, scores in rows:
-                if people := [person for person, score in scores.items() if find_answer(score) == answer]:
+    def _report_votes(self, winner: Option, *, in_favour: bool) -> list[str]:
+        """Name who voted by hand for the result, or against it."""
+        rows, subjects = list(self._list_rows(winner)), defaultdict[tuple[str, str], list[str]](list)
+        for answer, sentence in _VOTES.items():
+            for subject, is_chosen, scores in rows:
+                people = [person for person, score in scores.items() if find_answer(score) == answer]
+                agrees = is_chosen == (answer != "no")
+                if people and agrees == in_favour:
                     subjects[sentence, self._config.format_names(people)].append(subject)
         lines = [sentence.format(names, _join(listed)) for (sentence, names), listed in subjects.items()]
         return lines if len(lines) <= _MAX_LISTED else [*lines[:_MAX_LISTED], "The room shows all votes cast by hand."]
 
-    def _name_part(self, issue: Issue, candidate: Candidate) -> str:
-        label = issue.describe_choice(issue.choose(candidate))
-        if issue in self._asked.lists:
-            return label
-        needs_subject = len(self._asked.issues) > 1 and issue not in self._asked.tasks
-        return quote_text(f"{issue.name}: {label}" if needs_subject else label)
+    def _list_rows(self, winner: Option) -> Iterator[tuple[str, bool, dict[str, float]]]:
+        """Yield what people voted on, whether the result has it, and the scores of those who did not abstain."""
+        votes, asked = self._shown.votes, self._asked
+        yield "it", True, votes.collect_whole_scores(winner)
+        for issue, chosen in [] if winner.wording else asked.list_parts(winner):  # a wording may add conditions
+            scores, subject = votes.collect_scores(issue, chosen), chosen.label
+            if issue in asked.tasks:
+                scores = {person: score for person, score in scores.items() if person == chosen.id}
+                subject = f"taking on “{issue.name}”"
+            elif issue not in asked.lists:  # its one row is the "yes"
+                scores = votes.collect_scores(issue, issue.candidates[0])
+                subject = f"“{issue.name}”" if len(asked.issues) > 1 else "it"
+            for abstention in (each for each in issue.candidates if each.attributes.stands_for == "abstention"):
+                abstained = votes.collect_scores(issue, abstention)
+                scores = {person: score for person, score in scores.items() if score >= abstained.get(person, 0)}
+            yield subject, not issue.declines(chosen), scores
 
     def _list_rejected(self) -> Iterator[str]:
         """Name each option that could not win once, under the first reason that applies."""

@@ -34,7 +34,7 @@ class PublicMessage(Public):
 
 
 class OwnPart(Public):
-    """The reader's position and confidential note. Only the mediator reads the note, or a position until it is posted."""
+    """The reader's position and confidential note. What is not posted goes only to the mediator."""
 
     mode: SpeakingMode
     position: PublicMessage | None

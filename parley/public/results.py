@@ -40,7 +40,7 @@ class PublicBallot(Public):
 
 
 class OptionTotal(Public):
-    """All ballots on one option. `mean_score` (0 to 5) has the precision `step`, and is None if it would reveal one."""
+    """All ballots on one option. `mean_score` (0 to 5) is rounded to `step`, or None if it reveals one."""
 
     option: str
     ruled_out: bool
@@ -119,7 +119,7 @@ class PublicMember(Public):
 
 
 class PublicAttendance(Public):
-    """An option that is possible without those who `cannot_come`. If it `misses_others`, their votes are not public."""
+    """An option that is possible without those who `cannot_come`. If it `misses_others`, they are not named."""
 
     option: str
     label: str
