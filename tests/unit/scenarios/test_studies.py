@@ -150,7 +150,8 @@ def test_plugin_parameter_is_swept_with_the_same_random_numbers() -> None:
     baseline = {"mode": "poll", "policy": {"use": "lab:Noisy", "score": 0}}
     found = run_study(make_study(size=2, baseline=baseline, sweep={"policy.score": [1, 2.5]}), "out")
     scores = {(x["policy.score"], x["person"]): x["score"] for x in found.ballots.to_pylist() if not x["veto"]}
-    assert scores[2.5, "p0"] == pytest.approx(2.5 * scores[1, "p0"]) and scores[1, "p0"] != scores[1, "p1"]
+    assert scores[2.5, "p0"] == pytest.approx(2.5 * scores[1, "p0"], abs=0.002)  # the count rounds to three decimals
+    assert scores[1, "p0"] != scores[1, "p1"]
     assert set(found.differences["policy.score"].to_pylist()) == {2.5}
 
 
