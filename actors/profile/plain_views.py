@@ -13,7 +13,9 @@ def is_releasable(statement: Statement) -> bool:
     if statement.origin == "llm" or statement.audience != "self" or statement.private:
         return False
     value = statement.value
-    return isinstance(value, Skill) or (isinstance(value, Leaning) and not _may_concern_person(value))
+    if isinstance(value, Leaning):
+        return not (value.condition or _may_concern_person(value))  # A condition is free text.
+    return isinstance(value, Skill)
 
 
 def release_plain_view(statement: Statement) -> Statement:

@@ -119,7 +119,8 @@ def test_correction_applies_to_every_twins_answers(client: ApiClient, change: st
     assert (scores(recommend(client, ana))["Sushi"] > 2.5) == (change == "private")
     if change != "not_me":
         correct(client, ana, "sushi", "group" if change == "private" else "confirm")
-        assert mentions_sushi() == [True, True, True]
+        is_shared = change != "private"  # A wider audience releases the wording, not the file's sentence.
+        assert mentions_sushi() == [True, is_shared, is_shared]
 
 
 def test_stronger_raises_a_score_and_a_rating_tunes_the_voice(client: ApiClient) -> None:

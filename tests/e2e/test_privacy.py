@@ -12,6 +12,7 @@ from zipfile import ZipFile
 
 import pytest
 
+from parley.profile.base import Audience
 from serving.auth.tokens import issue_local_token
 from tests.e2e import stores
 from tests.e2e.conftest import NO_COMPACTION, NO_ENTITIES
@@ -25,7 +26,7 @@ from tests.e2e.server import (
     wait_for,
 )
 from tests.e2e.test_export import fetch_export, post_import
-from tests.fakes.echo import PROSE, echo_answer, echo_calls
+from tests.fakes.echo import PROSE, echo_answer
 from tests.fakes.extraction import answer_extraction, claim
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.judgements import judge_all
@@ -60,6 +61,13 @@ class Club:
         path = f"/people/{self.uid('ana')}/projects/{self.project}/disclosure"
         self.ana.http.patch(path, json=change).raise_for_status()
 
+    def set_audience(self, words: str, audience: Audience) -> None:
+        self.ana.api.correct_entry(self.uid("ana"), self.find_entry(words), change=audience)
+
+    def speak_of(self, words: str) -> None:
+        self.allow(mode="speak_for_me")
+        self.set_audience(words, "group")
+
     def find_entry(self, words: str) -> str:
         return next(each["id"] for each in self.ana.profile(self.uid("ana"))["entries"] if words in each["description"])
 
@@ -81,10 +89,9 @@ class Club:
         paths = [f"/rooms/{room}/events", f"/rooms/{room}.ics", f"/proposals/{state['proposal_id']}/status"]
         paths += [
             f"/rooms/{room}/record",
-            f"/rooms/{room}/record.md?sources=true",
-            f"/rooms/{room}/drafts/{self.uid('ana')}",
+            f"/rooms/{room}/record.md",
         ]
-        paths += [f"/rooms/{room}/questions/{self.uid(name)}" for name in ("ana", "ben")]
+        paths += [f"/people/{self.uid(name)}/questions?room={room}" for name in ("ana", "ben")]
         paths += [f"/rooms/{room}/ballots/{self.uid(name)}?reasons=true" for name in ("ana", "ben")]
         responses = [reader.http.get(path) for path in paths]
         assert not [each.url for each in responses if each.status_code in (404, 405)]  # a wrong path proves nothing
@@ -150,11 +157,10 @@ def create_club(server: RunningServer, diary: str, bens: str = "I love pizza.") 
 
 def repeat_prompt(request: Request) -> ChatReply:
     """A scripted model that puts all that it was shown wherever its answer has room for text."""
-    if "stay_silent" in request.tool_names:
-        return ChatReply("", calls=echo_calls(request.prompt, request.tool_names, MARKERS))
     if request.tool_names:  # after a reply without a call, the server would stop offering tools
         return ChatReply("", calls=[(request.tool_names[0], {})])
-    if answer := echo_answer(request.prompt, request.schema_name, MARKERS):
+    prompt = "\n".join(each["content"] for each in request.body["messages"])
+    if request.schema_name != "Judgements" and (answer := echo_answer(prompt, request.schema_name, MARKERS)):
         return ChatReply(answer)
     if request.schema_name == "ExtractionResponse":
         found = re.finditer(r"I (love|hate|am allergic to) ([\w ]+)", request.body["messages"][-1]["content"])
@@ -167,22 +173,15 @@ def repeat_prompt(request: Request) -> ChatReply:
             {"ideas": [{"label": "A picnic", "text": f"Meet at {OWN_EYES} park.", "notes": [1]}]},
         )
     marks = " ".join(sorted(set(re.findall(r"zqx[a-z]+", request.prompt))))
-    if request.schema_name == "UnrelatedItems":
-        return ChatReply({"unrelated": []})
     if request.schema_name == "WrittenValues":
         return ChatReply({"values": [{"text": f"{OWN_EYES} {marks}", "cites": [1]}]})
-    if request.schema_name not in ("Ideas", "Judgements", "JudgementsAndChanges"):
+    if request.schema_name != "Judgements":
         return ChatReply(request.prompt, words_per_piece=50)
     data = json.loads(request.body["messages"][-1]["content"])
     shown = " ".join(str(text) for source in data.get("evidence", {}).values() for text in source.values()) or "Nothing"
-    if request.schema_name.startswith("Judgements"):
-        judgements = judge_all(data, weigh=lambda *_: 0.6)["judgements"]
-        reasons = cycle(shown[start : start + 250] for start in range(0, len(shown), 200))
-        return ChatReply(
-            {"judgements": [each | {"reason": f"{OWN_EYES} {marks} {next(reasons)}"} for each in judgements]},
-        )
-    pieces = [shown[start : start + 70] for start in range(0, len(shown), 50)]
-    return ChatReply({"ideas": [{"label": each, "contains": pieces[:10]} for each in pieces]})
+    judgements = judge_all(data, weigh=lambda *_: 0.6)["judgements"]
+    reasons = cycle(shown[start : start + 250] for start in range(0, len(shown), 200))
+    return ChatReply({"judgements": [each | {"reason": f"{OWN_EYES} {marks} {next(reasons)}"} for each in judgements]})
 
 
 @pytest.fixture(scope="module")
@@ -203,7 +202,7 @@ def repeating(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServe
         model = {"OPENAI_BASE_URL": endpoint.base_url, "OPENAI_API_KEY": "any", "PARLEY_MODEL__NAME": "repeater"}
         with running_server(tmp_path_factory.mktemp("privacy-llm"), **SETTINGS, **model) as server:
             yield server
-        assert {"Ideas", "Judgements", None} <= {each.schema_name for each in endpoint.requests}
+        assert {"Speech", "MediatorText", "Judgements"} <= {each.schema_name for each in endpoint.requests}
 
 
 MARKED_DIARY = """\
@@ -213,7 +212,7 @@ I hate quenchik sushi.
 
 I can't stand Vexmoor.
 
-I am allergic to drupelix.
+I am allergic to celery, because of drupelix.
 
 I think that dinner with Yarrowin should be short.
 
@@ -249,9 +248,9 @@ def test_no_marker_in_unshared_text_reaches_anybody_else(
 ) -> None:
     with create_club(request.getfixturevalue(mode), MARKED_DIARY) as club:
         ana = club.uid("ana")
-        club.ana.ask(ana, "I love wendigar curry.")
+        club.ana.ask(ana, "I love curry, because of wendigar.")
         club.planner.http.post(f"/projects/{club.project}/webhooks", json={"url": receiver.base_url}).raise_for_status()
-        club.allow(mode="speak_for_me", entries={club.find_entry("allowedmark"): "quoted"})
+        club.speak_of("allowedmark")
         rooms = list[str]()
         for case in ROOM_CASES:
             club.allow(mode=case.speaking)
@@ -277,7 +276,7 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
 ) -> None:
     with create_club(repeating, "I love zorblatt.\n\nI love sushi, because it reminds me of Plimsor.") as club:
         ana, http = club.uid("ana"), club.ana.http
-        club.allow(mode="speak_for_me", entries={club.find_entry("zorblatt"): "quoted"})
+        club.speak_of("zorblatt")
         club.ben.api.add_context(club.project, text="We meet outdoors.")
         room = club.decide("Sushi", "Pizza")
         asked = {"person": ana, "project": club.project, "context": "What shall we do?"}
@@ -320,7 +319,7 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
 
 @pytest.mark.parametrize("erased", ["file", "note"])
 def test_withdrawal_reaches_every_route_and_erasure_every_store(repeating: RunningServer, erased: str) -> None:
-    with create_club(repeating, "Dear diary.") as club:  # The model cites only the oldest source.
+    with create_club(repeating, "Dear diary.") as club:
         ana, ben, http, marker = club.uid("ana"), club.uid("ben"), club.ana.http, f"zqxgone{erased}"
         sentence, context = f"I love sushi with {marker}.", f"/projects/{club.project}/context"
         if erased == "note":
@@ -334,61 +333,52 @@ def test_withdrawal_reaches_every_route_and_erasure_every_store(repeating: Runni
         room = club.decide("Sushi", "Pizza")
         assert f"{PROSE} {marker}" in club.ben.http.get(f"/rooms/{room}/record.md").text
         club.ben.ask(ben, "What did we decide?")
-        club.ana.api.post_comment(room, text="See you at zqxtyped.")
+        club.ana.api.post_room_message(room, text="See you at zqxtyped.")
         exported = str(fetch_export(club.ana, ana))
         assert "zqxtyped" in exported and f"{PROSE} {marker}" in exported
 
         if erased == "file":
-            for remark in club.ana.room(room)["conversation"]:
-                if remark["is_yours"]:
-                    club.ana.api.withdraw_remark(room, remark["id"])
+            for message in club.ana.room(room)["conversation"]:
+                if message["is_yours"]:
+                    club.ana.api.withdraw_room_message(room, message["id"])
             assert re.findall(r".{80}zqx\w+", club.read_room(club.ben, room) + club.read_bens_export()) == []
 
         assert http.delete(path).raise_for_status().json()["remains"]
         club.ben.wait_for_projections()
         kept = [stores.events(repeating, each) for each in (f"room/{room}", f"twin/{ben}", f"twin/{ana}")]
         assert re.findall(f".{{80}}{marker}", str([kept, stores.memories(repeating, ben)])) == []
-        assert "i love pizza" in club.read_room(club.ben, room)
+        assert club.ben.room(room)["winner"]
 
 
-def test_an_erased_file_leaves_drafts_and_reviews(repeating: RunningServer) -> None:
+def test_an_erased_file_leaves_an_unsent_position(repeating: RunningServer) -> None:
     with create_club(repeating, "I love tea.") as club:
         ana = club.uid("ana")
         upload = club.ana.post_upload(ana, {"more.md": "I love sushi with zqxdrafted."}).json()["upload_id"]
         club.ana.wait_for_upload(upload)
-        entry, room = club.find_entry("sushi"), club.decide("Sushi", "Pizza")
-        assert "zqxdrafted" in club.ana.api.get_draft(room, ana).text
-        club.allow(mode="speak_for_me")
-
-        def read_reviews() -> str:
-            return str([each for each in stores.events(repeating, f"twin/{ana}") if "is_relevant" in str(each)])
-
-        assert entry in read_reviews()
+        club.set_audience("sushi", "group")
+        room = club.decide("Sushi", "Pizza")
+        assert "zqxdrafted" in str(club.ana.room(room)["own"]["position"])
         club.ana.http.delete(f"/uploads/{upload}").raise_for_status()
-        assert "zqxdrafted" not in str(stores.events(repeating, f"twin/{ana}"))
-        assert entry not in read_reviews() and club.find_entry("tea") in read_reviews()
+        assert "zqxdrafted" not in str([stores.events(repeating, each) for each in (f"twin/{ana}", f"room/{room}")])
 
 
 def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(offline: RunningServer) -> None:
     with create_club(offline, "I love sushi.\n\nI hate pizza.\n\nI am allergic to peanuts.\n") as club:
-        club.allow(mode="speak_for_me", entries={club.find_entry("pizza"): "counts"})
+        club.speak_of("sushi")
         room = club.decide("Sushi", "Pizza", "Peanut curry")
         ballot = club.ana.http.get(f"/rooms/{room}/ballots/{club.uid('ana')}?reasons=true").json()
         own = {each["label"]: each for each in ballot["ratings"]}
         assert "I hate pizza." in [each["evidence"]["quote"] for each in own["Pizza"]["reasons"]]
-        assert (own["Pizza"]["disclosed"], own["Sushi"]["disclosed"]) == ([], ["likes sushi"])
         (logged,) = club.read_own("disclosures")
-        assert (logged["audience"], logged["open_ballot"]) == ([club.uid("ben")], True)
-        assert (
-            ["sushi" in each for each in logged["named"]] == ["peanut" in each for each in logged["checked"]] == [True]
-        )
+        assert logged["audience"] == [club.uid("ben")]
+        assert (logged["named"], logged["checked"]) == (["Allergic to peanut", "Loves sushi"], ["Allergic to peanut"])
         assert_problem(club.ben.http.get(f"/rooms/{room}", params={"person": club.uid("ana")}), 403)
 
 
 def test_reasons_are_limited_to_participants_and_can_be_withdrawn(offline: RunningServer) -> None:
     with create_club(offline, "I love sushi with wasabi.") as club:
         entry = club.find_entry("wasabi")
-        club.allow(mode="speak_for_me", entries={entry: "quoted"})
+        club.speak_of("wasabi")
         room = club.decide("Sushi", "Pizza")
         club.cleo.http.put(f"/projects/{club.project}/members/{club.uid('cleo')}").raise_for_status()
         club.ben.wait_for_projections()
@@ -398,41 +388,29 @@ def test_reasons_are_limited_to_participants_and_can_be_withdrawn(offline: Runni
         assert "wasabi" not in club.read_everything([room])
 
 
-def test_an_export_has_neither_the_evidence_nor_the_withdrawn_proposals_of_others(offline: RunningServer) -> None:
+def test_an_export_has_neither_the_evidence_nor_the_withdrawn_words_of_others(offline: RunningServer) -> None:
     diary = "I love sushi with wasabi.\n\nI am allergic to walnuts.\n"
     with create_club(offline, diary, bens="I love walnut cake.\n\nI like pizza.\n\nI hate sushi.\n") as club:
         sushi, allergy, ben = club.find_entry("wasabi"), club.find_entry("walnut"), club.uid("ben")
         club.ben.opt_in(ben, club.project)
-        club.allow(entries={sushi: "quoted"})
+        club.speak_of("wasabi")
         club.decide("Walnut cake", "Pizza")
-        room = club.decide()
+        room = club.decide("Sushi", "Pizza")
         exported = club.read_bens_export()
-        assert "wasabi" in exported and allergy not in exported
+        assert "wasabi" in club.read_room(club.ben, room) and allergy not in exported
         club.ana.http.patch(f"/twin/{club.uid('ana')}/profile/{sushi}", json={"change": "private"}).raise_for_status()
         assert "wasabi" not in club.read_everything([room])
 
 
-def test_only_what_is_sent_of_a_draft_gets_out(offline: RunningServer) -> None:
-    with create_club(offline, "I love sushi.\n\nI love tacos.\n", bens="I hate pizza.") as club:
-        room, ana, ben = club.decide(), club.uid("ana"), club.uid("ben")
-        path = f"/rooms/{room}/drafts/{ana}"
-        assert club.ben.http.get(path).status_code == 403
-        assert club.ana.http.post(path, json={}).status_code == 409  # she has not read it
-        lines = club.ana.api.get_draft(room, ana).text.splitlines()
-        assert {"I propose: Sushi", "I propose: Tacos"} <= set(lines)
-        assert "sushi" not in club.read_room(club.ben, room)
-        assert club.ben.room(room)["unsent_drafts"] == 2
-        wait_for(lambda: "position is not sent" in str(club.ben.api.list_notifications(ben)), "the reminder")
-
-        club.ben.api.discard_draft(room, ben)
-        assert "position is not sent" not in str(club.ben.api.list_notifications(ben))
-        assert club.ben.api.get_draft(room, ben).status == "discarded"
-        edited = "\n".join(line for line in lines if "tacos" not in line.lower())
-        sent = club.ana.api.send_draft(room, ana, text=edited)
-        assert "tacos" not in club.read_room(club.ben, room)
-        assert [club.ben.room(room)[each] for each in ("winner", "unsent_drafts")] == ["Sushi", 0]
-        assert club.ana.api.send_draft(room, ana, text=edited) == sent
-        assert club.ana.http.post(path, json={}).status_code == 409  # it would undo her edit
+def test_only_what_is_sent_of_a_position_gets_out(offline: RunningServer) -> None:
+    with create_club(offline, "I love sushi with wasabi.") as club:
+        club.set_audience("wasabi", "group")
+        room, ana = club.decide("Sushi", "Pizza", wait_for_people=True, mode="deliberate"), club.uid("ana")
+        assert "wasabi" in str(club.ana.room(room)["own"]["position"])
+        assert_problem(club.ben.http.put(f"/rooms/{room}/positions/{ana}", json={}), 403)
+        club.ana.api.send_position(room, ana, text="Sushi, with ginger.")
+        seen = club.read_room(club.ben, room)
+        assert "ginger" in seen and "wasabi" not in seen
 
 
 def test_owner_is_notified_of_conflicts(offline: RunningServer) -> None:
@@ -480,7 +458,7 @@ def test_a_deleted_room_is_gone_from_twins_too_but_not_from_the_disclosure_log(o
 
 def test_erasing_a_person_hides_their_ballots_and_the_receipt_says_what_rooms_keep(offline: RunningServer) -> None:
     with create_club(offline, "I love sushi with wasabi.") as club:
-        club.allow(mode="speak_for_me", entries={club.find_entry("wasabi"): "quoted"})
+        club.speak_of("wasabi")
         room = club.decide("Sushi", "Pizza")
         receipt = club.ana.http.delete(f"/people/{club.uid('ana')}").raise_for_status().json()
         assert any("In earlier rooms" in each for each in receipt["remains"])
@@ -538,7 +516,7 @@ def test_values_reach_nobody_and_keep_nothing_of_an_erased_file(repeating: Runni
         assert ("zqxdiary" in kept, "zqxwhy" in kept) == (False, True)
 
 
-def test_only_the_person_chooses_and_each_import_says_what_it_added(offline: RunningServer) -> None:
+def test_only_the_person_chooses_and_releases_an_import(offline: RunningServer) -> None:
     with create_club(offline, "I love sushi.") as club:
         ana, ben = club.uid("ana"), club.uid("ben")
         path = f"/people/{ben}/projects/{club.project}/disclosure"
@@ -548,5 +526,10 @@ def test_only_the_person_chooses_and_each_import_says_what_it_added(offline: Run
         club.allow(mode="speak_for_me")
         upload = club.ana.post_upload(ana, {"more.md": "I love pizza.\n\nI am allergic to eggs."}).json()["upload_id"]
         club.ana.wait_for_upload(upload)
-        (added,) = club.ana.api.get_upload(upload).added
-        assert (added.project, added.words) == (club.project, ("I love pizza.",))
+        review = club.ana.api.review_upload(upload)
+        texts = [[each.text for each in part] for part in (review.group, review.mediator, review.releasable)]
+        assert texts == [[], ["I cannot have any egg."], ["I love pizza."]]
+        assert_problem(club.ben.http.post(f"/uploads/{upload}/release"), 403)
+        released, again = (club.ana.api.release_upload(upload) for _ in range(2))
+        assert (released.group, released.releasable, again) == (review.releasable, [], released)
+        assert "i love pizza" in club.read_as_planner() and "sushi" not in club.read_as_planner()

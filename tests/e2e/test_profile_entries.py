@@ -44,6 +44,7 @@ def test_every_type_is_saved_once_and_survives_an_export(client: ApiClient) -> N
     "invalid",
     [
         allergy(" "),
+        allergy("kiwi", wording="For whom?"),
         allergy("a\x00b"),
         allergy("egg", audience="self"),
         allergy("kiwi", valid_until="2001-01-01T00:00:00Z"),
@@ -62,7 +63,7 @@ def test_an_edit_is_safe_to_retry_keeps_privacy_and_does_not_come_back(client: A
 
     (old,) = add(client, ana, allergy("egg", audience="self"))
     new, retried = (post(client, ana, allergy("kiwi"), replaces=old["id"]).json()["entries"][0] for _ in range(2))
-    assert new == retried and new["private"]
+    assert new == retried and (new["audience"], new["wording"]) == ("self", "I cannot have any kiwi.")
     assert list_current(client, ana) == ["Allergic to kiwi"]
     assert_problem(post(client, ana, allergy("soy"), replaces=old["id"]), 409)
     assert_problem(post(client, ana, allergy("soy"), replaces="unknown"), 404)
@@ -111,3 +112,10 @@ def test_an_entry_can_be_tied_only_to_an_open_room(client: ApiClient) -> None:
     assert_problem(client.http.post(path, json={"entries": [{"value": value, "only_for": ["nowhere"]}]}), 422)
     saved = client.http.post(path, json={"entries": [{"value": value, "only_for": [room]}]}).json()
     assert saved["entries"][0]["only_for"] == [room]
+
+
+def test_the_group_hears_only_a_plain_view_and_never_its_reason(client: ApiClient) -> None:
+    taste = {"type": "preference", "subject": "soup", "score": 1}
+    entries = [{"value": taste, "reason": "of my teeth"}, {"value": taste | {"condition": "my boss stays away"}}]
+    plain, conditional = add(client, client.create_person("ana-is-heard"), *entries)
+    assert (plain["audience"], plain["wording"], conditional["audience"]) == ("group", "I love soup.", "self")

@@ -140,3 +140,20 @@ async def test_an_upload_warns_of_what_was_read_with_caution(harness: TwinHarnes
     assert "has no date" in str((await harness.upload(uid, "a.md", "I can't do next Friday.")).warning)
     model = ScriptedExtraction([claim("allergy", text, "lactose", soft=True)])
     assert "counts as strict" in str((await import_file(harness, uid, build_file("note", uid, text), model)).warning)
+
+
+@pytest.mark.parametrize(("others", "kind"), [(0, "in the file a.md"), (1, "one-to-one chat"), (2, "group chat")])
+async def test_the_llm_is_told_the_kind_of_source_and_each_wording_is_kept(
+    harness: TwinHarness, others: int, kind: str
+) -> None:
+    uid = await harness.person(f"heard{others}")
+    file = build_file("note", uid, TEXT)
+    if others:
+        replies = [message(number, name, "Hello.") for number, name in enumerate(["Ben", "Cleo"][:others], 2)]
+        data = telegram(message(1, uid.title(), TEXT), *replies)
+        file = NewFile(name="result.json", media_type="application/json", data=data)
+    wordings = {"group": "Sushi is fresh.", "mediator": "I want sushi, unnoticed."}
+    model = ScriptedExtraction([SUSHI | {"audience": audience, "wording": text} for audience, text in wordings.items()])
+    await import_file(harness, uid, file, model)
+    assert kind in model.prompts[0].partition("<source>")[2].partition("</source>")[0]
+    assert {each.audience: each.wording for each in await load_statements(harness, uid)} == wordings

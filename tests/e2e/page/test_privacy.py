@@ -3,7 +3,7 @@
 from playwright.sync_api import expect
 
 from tests.e2e.page.tab import Tab
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options
+from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options, wait_for
 
 
 def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client: ApiClient, tab: Tab) -> None:
@@ -29,14 +29,14 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
             search.fill(uid.title())
         page.get_by_label(uid.title(), exact=True).check()
     tab.press("Save")
-    tab.follow("decide later")
-    tab.follow("See the choices")
     expect(page.get_by_role("radio", name="Speak for me")).to_be_checked()
     tab.check_layout("sharing", height=1400)
-    page.get_by_label("I love curry.").uncheck()
-    tab.press("Release 1 sentence")
-    expect(page.get_by_label("trains stop at ten")).to_be_checked()
-    expect(page.get_by_label("I love curry.")).not_to_be_checked()
+    expect(page.get_by_label("I cannot have any peanut")).to_have_value("mediator")
+    page.get_by_label("I love curry.").select_option(label="Only my twin")
+    page.get_by_text("Only your twin knows").click()
+    expect(page.get_by_label("I love curry.")).to_have_value("self")
+    expect(page.get_by_label("I love pizza.")).to_have_value("group")
+    expect(page.get_by_text("trains stop at ten")).to_have_count(0)
     page.get_by_role("radio", name="Show me first").check()
     tab.press("Continue")
     tab.follow("What my twin may share here")
@@ -44,7 +44,8 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     client.http.patch(f"/twin/rosa/profile/{allergy}", json={"change": "do_not_use"}).raise_for_status()
     expect(page.get_by_role("heading", name="Privacy in Secret supper")).to_be_visible()
     project = page.url.rpartition("/")[2]
-    client.opt_in("tess", project)
+    for uid in ("sam", "ugo"):
+        client.api.change_disclosure(uid, project, mode="only_vote")
     page.goto(f"{server.url}/#/projects/{project}")
     tab.press("Get the brief")
     tab.expect_text("No decision stands yet.")
@@ -58,15 +59,7 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     room = client.decide(project, "What shall we eat?", ["rosa", *others], issues=issues)["room_id"]
     page.goto(f"{server.url}/#/rooms/{room}")
     tab.expect_text("A decision may not work for you")
-    tab.unfold("Scores")
-    expect(page.get_by_role("row", name="Shrimp salad").get_by_role("cell").first).to_have_text("ruled out")
-    secret = page.get_by_role("row", name="Soup").get_by_role("cell", name="secret")
-    expect(secret).to_have_count(2)
-    page.get_by_role("heading", name="reasons").click()
-    expect(tab.item("Pizza with peanuts")).to_contain_text("I love pizza")
     tab.check_layout("secret-room")
-    client.http.patch(f"/people/tess/projects/{project}/disclosure", json={"mode": "show_me_first"}).raise_for_status()
-    expect(secret).to_have_count(3)
 
     tab.follow("My twin")
     tab.expect_text("Open the room")
@@ -77,8 +70,7 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     client.http.patch(f"/twin/rosa/profile/{allergy}", json={"change": "use"}).raise_for_status()
     page.goto(f"{server.url}/#/rooms/{room}")
     tab.press("Reopen the decision")
-    expect(page.get_by_role("definition")).to_have_text("Pizza")
-    tab.expect_text("Somebody's twin proposed this option in the debate.")
+    wait_for(lambda: client.room(room)["winner"] != "Pizza with peanuts", "the allergy counts")
     expect(page.get_by_text("A decision may not work for you")).to_have_count(0)
 
     tab.press("Cancel the room")

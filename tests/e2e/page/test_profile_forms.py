@@ -111,7 +111,8 @@ def test_every_type_can_be_created_and_edited(server: RunningServer, client: Api
         elif name == "knowledge":
             tab.page.get_by_label("Can it be chosen?").select_option(label="No: closed or sold out")
         elif name == "offer":
-            tab.page.get_by_label("without asking me").check()
+            tab.page.get_by_label("Who may hear it").select_option(label="The group")
+            tab.type("In these words", "I have three free seats.")
             tab.check_layout("offer-editor")
         save_entry(tab, REQUIRED_FIELDS[name])
     tab.change_entry("kiwi", "Edit")
@@ -122,7 +123,8 @@ def test_every_type_can_be_created_and_edited(server: RunningServer, client: Api
     assert sorted(value["type"] for value in values) == sorted(types)
     assert {"type": "allergy", "allergen": "mango", "soft": False} in values
     by_type = {value["type"]: value for value in values}
-    assert (by_type["knowledge"]["available"], by_type["offer"]["delegated"]) == (False, True)
+    assert by_type["knowledge"]["available"] is False
+    expect(tab.page.get_by_label("Who may hear “I have three free seats.”")).to_have_value("group")
 
 
 @pytest.mark.slow

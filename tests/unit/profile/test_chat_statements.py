@@ -53,5 +53,5 @@ async def test_an_allergy_from_a_file_ends_only_when_its_person_says_so(message:
 async def test_a_constraint_from_chat_vetoes_in_the_next_room(message: str, dish: str) -> None:
     await chat(world := TwinWorld({"ana": "Ana", "ben": "Ben"}), message)
     await world.decide("What do we eat?", dish, "Apples")
-    position = RoomHistory(await world.journal.read("room/r1")).current.positions["ana"]
-    assert [each.option for each in position.ratings[0].ratings if each.veto] == [dish.lower()]
+    ballot = RoomHistory(await world.journal.read("room/r1")).current.ballots["ana"]
+    assert [each.option for each in ballot.ratings[0].ratings if each.veto] == [dish.lower()]

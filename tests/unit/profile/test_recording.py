@@ -94,7 +94,7 @@ async def test_extraction_resumes_after_crash(world: TwinWorld, extractor: Scrip
     assert [entry.quote for entry in (await (await world.twin("ana")).profile()).entries] == ["egg"]
 
 
-async def test_a_reply_is_read_with_its_question_and_only_earlier_turns(
+async def test_a_reply_is_read_with_its_question_and_only_the_persons_earlier_turns(
     world: TwinWorld, extractor: ScriptedExtractor
 ) -> None:
     asked = make_chat_turn("Noted. Any allergies?", "twin", session_id="s")
@@ -103,8 +103,8 @@ async def test_a_reply_is_read_with_its_question_and_only_earlier_turns(
     await send(world, "kiwi")
     await world.twin("ana")
     assert [(source.question, source.context) for source in extractor.texts] == [
-        ("Any allergies?", "Twin: Noted. Any allergies?"),
-        ("", "Twin: Noted. Any allergies?\nAna: egg"),
+        ("Any allergies?", ""),
+        ("", "Ana: egg"),
     ]
 
 

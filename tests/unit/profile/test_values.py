@@ -37,7 +37,7 @@ VALUE = "I put zqxvalue before speed."
 
 
 class ScriptedModel:
-    """Extracts `claims` once, writes `values`, releases no wording, and fails other jobs. It keeps `prompts`."""
+    """Extracts `claims` once, writes `values`, and fails other jobs. It keeps `prompts`."""
 
     def __init__(self) -> None:
         self.claims: list[dict[str, Any]] = []
@@ -50,11 +50,6 @@ class ScriptedModel:
         if schema.__name__ == "ExtractionResponse":
             claims, self.claims = self.claims, []
             return json.dumps({"statements": claims})
-        if schema.__name__ == "UnrelatedItems":
-            return json.dumps({"unrelated": []})
-        if schema.__name__ == "ScreenedItems":
-            numbers = list(range(1, len(json.loads(messages[-1].content)["items"]) + 1))
-            return json.dumps({"sensitive": [], "sensitive_wording": numbers, "harmless": []})
         if self.meanwhile:
             await self.meanwhile()
         if schema.__name__ != "WrittenValues":
@@ -159,18 +154,14 @@ async def test_a_reason_must_be_in_the_persons_adjacent_words(pair: Pair, rest: 
     assert (entry.value.describe(), entry.reason) == ("Does not mind darts", None)
 
 
-async def test_a_sensitive_reason_is_hidden_without_losing_the_taste(pair: Pair) -> None:
+async def test_a_sensitive_reason_counts_in_the_ballot_but_not_in_the_values(pair: Pair) -> None:
     more = [{"because": "it eases my zqxpain"}]
-    told = await pair.say("Pizza, because it eases my zqxpain.", kind="like", object="pizza", private=True, more=more)
-    assert "does not count" not in told
+    await pair.say("Pizza, because it eases my zqxpain.", kind="like", object="pizza", private=True, more=more)
     await pair.ana.refresh_values()
-    assert await pair.score_pizza() > 4
-    assert "zqxpain" not in str(pair.model.prompts["Judgements"] + pair.model.prompts["WrittenValues"])
-
-
-async def test_a_person_is_told_that_a_private_taste_does_not_count(pair: Pair) -> None:
-    answer = await pair.say("No bars, because I am in recovery.", kind="dislike", object="bars", private=True)
-    assert "does not count in group decisions" in answer
+    assert await pair.score_pizza() == 4
+    assert "zqxpain" in str(pair.model.prompts.pop("Judgements")) and "zqxpain" not in str(
+        pair.model.prompts["WrittenValues"]
+    )
 
 
 @pytest.mark.parametrize(
@@ -188,17 +179,6 @@ async def test_a_repetition_keeps_the_reason(pair: Pair, kind: str, private: boo
     assert ["zqxreason" in str(each) for each in shown] == [is_kept] * 3
 
 
-async def test_a_condition_that_nobody_has_judged_is_not_named_in_bulk(pair: Pair) -> None:
-    pair.world.dependencies = replace(pair.world.dependencies, model=None)
-    await pair.restart()
-    await pair.enter(Preference(subject="sushi", score=1), reason="it is light")
-    await pair.enter(Preference(subject="soup", score=1, condition="my boss zqxname stays away"))
-    await pair.allow("ana", mode="speak_for_me")
-    public = await pair.read_everything(await pair.decide("Sushi", "Soup"), "ben")
-    public += (await pair.ana.brief(PROJECT, "dinner")).model_dump_json()
-    assert "likes sushi" in public and "zqx" not in public
-
-
 async def test_a_secret_vote_stays_out_of_the_account(pair: Pair) -> None:
     options = [{"label": "Zqxchair", "score": 5}]
     vote = Decision(subject="room/r#chair", question="Who?", options=options, at=NOW, why="Fair.", is_secret=True)
@@ -209,7 +189,7 @@ async def test_a_secret_vote_stays_out_of_the_account(pair: Pair) -> None:
 
 
 async def test_unreleased_reasons_and_values_reach_only_their_person_and_the_judge(pair: Pair) -> None:
-    await pair.enter(Preference(subject="sushi", score=1), reason="of zqxreason")
+    await pair.enter(Preference(subject="sushi", score=1), reason="of zqxreason", audience="group")
     await pair.ana.edit_values(None, "I want zqxown.", "own")
     await pair.ana.refresh_values()
     await pair.allow("ana", mode="speak_for_me")
@@ -219,7 +199,7 @@ async def test_unreleased_reasons_and_values_reach_only_their_person_and_the_jud
 
     public = [await pair.say("What do you value, and why sushi?", asker="ben"), str(pair.world.graph.stored)]
     public.append((await pair.ana.brief(PROJECT, "dinner")).model_dump_json())
-    public.append(str(await pair.world.journal.read(f"room/{await pair.decide()}")))
+    public.append(str(await pair.world.journal.read(f"room/{await pair.decide('sushi', 'soup')}")))
     private.append(str(pair.model.prompts.pop("Judgements")))
 
     assert all(marker in text for marker in ("zqxreason", "zqxown", "zqxvalue") for text in private)

@@ -27,7 +27,9 @@ def world() -> TwinWorld:
 
 
 async def list_private(world: TwinWorld) -> set[str]:
-    return {entry.value.describe() for entry in (await (await world.twin("ana")).profile()).current if entry.private}
+    return {
+        entry.value.describe() for entry in (await (await world.twin("ana")).profile()).current if entry.confidential
+    }
 
 
 def find_number(answer: Answer, description: str) -> str:
@@ -105,7 +107,9 @@ async def test_a_secret_that_gave_no_entry_is_sent_to_the_form(world: TwinWorld)
 
 
 async def test_forget_it_before_a_plain_statement_is_a_figure_of_speech(world: TwinWorld) -> None:
-    assert (await send(world, "I like hiking.", "forget it, I love karaoke now")).text == "Recorded: Loves karaoke."
+    assert (
+        await send(world, "I like hiking.", "forget it, I love karaoke now")
+    ).text == "Recorded: Loves karaoke. The group may hear: “I love karaoke.”"
     assert (await send(world, "forget it, I was joking")).pick_list
 
 
