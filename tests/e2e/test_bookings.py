@@ -51,7 +51,7 @@ class Team:
         return self.wait(room)
 
     def answer(self, room: State, person: str, answer: str) -> State:
-        question, *_ = self.client.http.get(f"/rooms/{room['room_id']}/questions/{person}").json()
+        question, *_ = self.client.http.get(f"/people/{person}/questions?room={room['room_id']}").json()
         return self.send(room, "POST", f"answers/{person}", question=question["id"], answer=answer)
 
     def block(self, person: str, day: int) -> None:
@@ -187,7 +187,7 @@ def test_optional_person_blocks_no_time_until_they_are_required(team: Team) -> N
 
 def test_optional_person_may_decline_a_time_but_keeps_other_vetoes(team: Team) -> None:
     room = team.decide(EARLY, NEXT_DAY, optional=[team.ben])
-    [card] = team.client.http.get(f"/rooms/{room['room_id']}/questions/{team.ben}").json()
+    [card] = team.client.http.get(f"/people/{team.ben}/questions?room={room['room_id']}").json()
     declined = team.send(room, "POST", f"answers/{team.ben}", question=card["id"], ratings={room["winner"]: "no"})
     assert declined["winner"] != room["winner"] and declined["verdict"]["ruled_out"] == []
     team.client.ask(team.ben, "I am allergic to peanuts.")

@@ -54,12 +54,12 @@ def test_budget_reaches_an_open_room_a_plan_and_advice_until_erased(client: ApiC
     people = create_group(client, "summer", *["I love Disneyland."] * 2)
     note = add(client, "summer", text="Our budget is now £2000 at most.")
     room = client.decide("summer", TRIP, people, wait_for_people=True)
-    assert room["verdict"]["provisional"] and "now £2000" in room["verdict"]["explanation"]
+    assert room["verdict"]["provisional"] and "now £2000" in str(room["record"])
 
     entry = add(client, "summer", value=budget(2000), supersedes=note)
     wait_for(lambda: "Cornwall" in client.room(room["room_id"])["winner"], "the room is recounted")
     verdict = client.room(room["room_id"])["verdict"]
-    assert not verdict["provisional"] and "at most 2000 GBP" in verdict["explanation"]
+    assert not verdict["provisional"] and "at most 2000 GBP" in str(verdict["context"])
     assert "now £2000" not in client.ask(people[0], "What is our budget?")["answer"]
     assert client.decide("summer", "Should we go to Disneyland for £2600?", people)["winner"] == "no"
     advice = recommend(client, people[0], "summer", "Holiday", "Disneyland (£2600)", "Cornwall (£1500)")
@@ -86,6 +86,6 @@ def test_shortlist_supplies_options_and_later_rooms_cite_the_verdict(client: Api
     client.wait_for_projections()  # They check the decision for conflicts, although its list is gone.
 
     later = client.decide("listed", "Where next: Brittany or Tuscany?", people)
-    assert f"{question} Decided: Brittany" in later["verdict"]["explanation"]
+    assert f"{question} Decided: Brittany" in str(later["record"])
     client.http.delete(f"/rooms/{room['room_id']}").raise_for_status()
     assert question not in str(client.room(later["room_id"]))

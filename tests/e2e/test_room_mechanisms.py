@@ -1,4 +1,4 @@
-"""Assigning tasks, and the owner's certificate, with twins that have read their people's files."""
+"""Assigning tasks, and the owner's result, with twins that have read their people's files."""
 
 from typing import Any
 
@@ -38,9 +38,9 @@ def test_veto_evidence_is_visible_only_to_its_owner(
 ) -> None:
     room = f"/rooms/{dinner['room_id']}"
     ana, ben = (client.http.get(f"{room}/ballots/{uid}?reasons=true").json() for uid in people)
-    certificate = client.http.get(room, params={"person": people[1]}).json()["verdict"]["certificate"]
+    result = client.http.get(room, params={"person": people[1]}).json()["verdict"]
     [evidence] = [each["evidence"] for each in ana["vetoes"]]
     assert (evidence["source_file"], evidence["quote"]) == ("food.md", "I am allergic to peanuts.")
-    assert [each["veto"]["reason"] for each in certificate["vetoes"]] == ["a dealbreaker about food"]
-    assert not any(word in str([ben["vetoes"], certificate, dinner]) for word in ("allergic", "food.md"))
+    assert len(result["ruled_out"]) == 1
+    assert not any(word in str([ben["vetoes"], result, dinner]) for word in ("allergic", "food.md"))
     assert "allergic" not in str(ben)

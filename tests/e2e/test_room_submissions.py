@@ -38,7 +38,7 @@ def test_parsed_option_attributes_are_checked_against_constraints(client: ApiCli
     body = {"project": "workshop", "question": question, "participants": people}
     preview = client.http.post("/rooms/preview", json=body).json()
     state = client.decide("workshop", question, people, mode="poll")
-    assert (state["winner"], state["debate"]) == ("Pottery · Thursday 16 July", [])
+    assert (state["winner"], state["conversation"]) == ("Pottery · Thursday 16 July", [])
     assert "Climbing (outdoors, from €55)" in state["understanding"]["text"]
     assert preview["understanding"] == state["understanding"]
 
@@ -171,7 +171,7 @@ def test_an_answer_makes_a_verdict_firm_and_holds_until_a_constraint_is_added(cl
     )
     room = first["room_id"]
     assert first["verdict"]["open_questions"] == ["Is it possible for Ana?"]
-    [question] = client.http.get(f"/rooms/{room}/questions/{ana}").json()
+    [question] = client.http.get(f"/people/{ana}/questions?room={room}").json()
     assert "peanut" in question["text"] and "peanut" not in str([first, *client.events(room)])
     client.http.post(f"/people/{ana}/answers", json={"question": question["id"], "answer": "yes"}).raise_for_status()
     assert not any(wait_for_recount(client, each["room_id"])["verdict"]["provisional"] for each in (first, parallel))
@@ -195,7 +195,9 @@ def enter_values(client: ApiClient, person: str, *values: dict[str, Any]) -> Non
 
 
 def approve(client: ApiClient, room: str, person: str, words: str) -> None:
-    [question] = [each for each in client.http.get(f"/rooms/{room}/questions/{person}").json() if words in each["text"]]
+    [question] = [
+        each for each in client.http.get(f"/people/{person}/questions?room={room}").json() if words in each["text"]
+    ]
     answer = {"question": question["id"], "answer": "yes"}
     client.http.post(f"/people/{person}/answers", json=answer).raise_for_status()
 

@@ -41,6 +41,6 @@ def test_a_majority_cannot_choose_somebodys_night_until_they_agree(client: ApiCl
     wait_for(lambda: local in client.http.get(f"/people/{ben}/notifications").text, "Ben is told his own time")
     url = f"/rooms/{room['room_id']}"
     client.http.get(f"{url}/ballots/{ben}?reasons=true").raise_for_status()
-    asked: Any = next(x for x in client.http.get(f"{url}/questions/{ben}").json() if "at night" in x["text"])
+    asked: Any = next(x for x in client.http.get(f"/people/{ben}/questions").json() if "at night" in x["text"])
     client.http.post(f"/people/{ben}/answers", json={"question": asked["id"], "answer": "yes"}).raise_for_status()
     wait_for(lambda: "11:00" in (client.room(room["room_id"])["winner"] or ""), "the room moves to the morning")

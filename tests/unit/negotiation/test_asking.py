@@ -3,19 +3,19 @@
 from typing import Any
 
 import pytest
-from parley.counted import Ballot, CountedBallot, IssueRatings, Rating
 
 from negotiation.options.opinions import Opinions
 from negotiation.outcomes.regret import list_useful_ratings, rests_on_disputed_veto
 from negotiation.outcomes.winner import TallyInput, find_winner
 from negotiation.questions import parse_ratings, read_ratings
 from negotiation.rules.methods import build_matrix
+from parley.ballots import Ballot, CountedBallot, IssueRatings, Rating
 from parley.errors import RequestError
 from parley.outcomes import Question
 from parley.profile.food import Allergy
 from parley.questions.request import IssueRequest
 from parley.rooms.pool import Pool
-from parley.rooms.submissions import CardSkipped, CloseRequested, IssuesReviewed
+from parley.rooms.submissions import CardSkipped, CloseRequested, IssuesReviewed, ProfileChanged
 from serving.notifications.rules import derive_notifications
 from serving.services.room_submissions import build_ballot_paper
 from tests.fakes.room_people import issue, make_config, make_options, veto
@@ -194,6 +194,7 @@ async def test_rating_lifts_no_veto() -> None:
     poll = await Poll.open(FOOD)
     cards = await list_cards(poll)
     await add_entry(poll.group, "ana", Allergy(allergen="peanut"))
+    await poll.submit(ProfileChanged(person="ana"))
     await rate(poll, cards["ben"], satay="yes")
     await rate(poll, cards["ana"], satay="yes")
     assert list_ruled_out(await poll.read("ben")) == ["satay"]
@@ -205,6 +206,7 @@ async def test_yes_settles_only_the_doubts_on_its_card(rating: int, is_later: bo
     cards = await list_cards(poll)
     if is_later:
         await add_entry(poll.group, "ana", Allergy(allergen="sesame"))
+        await poll.submit(ProfileChanged(person="ana"))
     await rate(poll, cards["ana"], zorblax=rating, quux=0)
     await rate(poll, cards["ben"], zorblax=5, quux=0)
     questions = (await poll.group.get_history(poll.room)).list_open_questions("ana")

@@ -24,7 +24,7 @@ from parley.journal import select
 from parley.options import Goal
 from parley.ports import ChatMessage
 from parley.questions.request import IssueRequest, OptionRequest
-from parley.rooms.submissions import IssuesReviewed, Removed
+from parley.rooms.submissions import CloseRequested, IssuesReviewed, Removed
 from serving.schemas.rooms import RoomState
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.world import PROJECT
@@ -121,7 +121,8 @@ async def test_a_correction_keeps_the_goal_and_moves_no_vote_to_another_option(g
     options = (OptionRequest(label="tacos"), OptionRequest(label="sushi"))
     edit = IssueRequest(name=state.issues[0].name, options=options)
     parsed = await read_correction(await group.get_history(room), [edit], build_parser(None))
-    assert (await group.submit(room, IssuesReviewed(issues=parsed.issues))).winner.label == 'dropping "sushi"'
+    result = await group.submit(room, IssuesReviewed(issues=parsed.issues), CloseRequested())
+    assert result.winner.label == 'dropping "sushi"'
 
 
 async def test_minority_cannot_drop_what_most_want_to_keep(group: Group) -> None:

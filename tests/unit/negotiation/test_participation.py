@@ -9,7 +9,7 @@ from parley.errors import RequestError
 from parley.events.twin import Retracted, VerdictRemembered
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Joined, Left, Submission
-from serving.erasure.redaction import RoomRedaction
+from serving.erasure.redaction import Pseudonym
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 
 CHOICE = {"issues": [issue("meal", "a", "b")], "mode": "poll"}
@@ -52,8 +52,8 @@ async def test_erasure_finds_a_late_joiner() -> None:
     await harness.submit(join("cleo"))
     await harness.room(*(ScriptedTwin(each, {"a": 5}) for each in ("ana", "ben", "cleo"))).run()
     events = await harness.events()
-    redaction = RoomRedaction(events, "cleo", lambda _: False, "former-0123456789ab")
-    assert "Cleo" in str(events) and "Cleo" not in str([redaction.redact(each.event) for each in events])
+    redaction = Pseudonym(await harness.history(), "cleo", "former-0123456789ab")
+    assert "Cleo" in str(events) and "Cleo" not in str([redaction.apply(each.event) for each in events])
 
 
 @pytest.mark.parametrize(("quorum", "afterwards"), [(None, 3), (2, 2)])

@@ -13,11 +13,12 @@ from negotiation.room import Room
 from parley.attributes import OptionAttributes
 from parley.events.room import ResultReached
 from parley.journal import select
+from parley.messages import Withdrawal
 from parley.options import Candidate
 from parley.outcomes import PendingCheck
 from parley.results import Result
 from parley.rooms.submissions import CandidateAnswer, IssuesReviewed, Mark, ProfileChanged
-from serving.erasure.redaction import RoomRedaction
+from serving.erasure.redaction import HiddenWords, Pseudonym
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_candidates, make_config
 from tests.unit.negotiation.test_result import read_record
 from tests.unit.negotiation.test_room_faults import CrashingJournal, SimulatedCrash
@@ -172,7 +173,7 @@ async def test_a_provisional_verdict_is_readable_after_its_person_is_erased() ->
     harness = make_harness()
     await harness.room(UNSURE, *FANS).run()
     events = await harness.events()
-    tally = RoomRedaction(events, "ana", lambda _: True, "former").redact(select(events, ResultReached)[0].event)
+    tally = Pseudonym(await harness.history(), "ana", "former").apply(select(events, ResultReached)[0].event)
     assert tally.verdict.pending == (PendingCheck(kind="constraint", person="former"),)
     assert "Ana" not in tally.model_dump_json()
 
@@ -186,8 +187,9 @@ async def test_an_erased_persons_proposal_loses_its_ingredients_with_its_name() 
     idea = Candidate(id="stew", label="Stew", attributes=OptionAttributes(contains=("okra",)))
     harness = make_harness(rules={"other_options_welcome": True})
     await harness.room(ScriptedTwin("ana", proposes={"film": (idea,)}), *FANS).run()
-    events = await harness.events()
-    redacted = [RoomRedaction(events, "ana", lambda _: True, "former").redact(each.event) for each in events]
+    await harness.submit(Withdrawal(person="ana", by_twin=True), reopen=False)
+    events, hidden = await harness.events(), HiddenWords(await harness.history(), "ana")
+    redacted = [hidden.redact(each) for each in events]
     assert ("okra" in str(events), "okra" in str(redacted)) == (True, False)
 
 

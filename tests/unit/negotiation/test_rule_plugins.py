@@ -14,6 +14,7 @@ from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.games import build_issues, build_utility_table
 from scenarios.simulation.room import simulate_room
 from tests.fakes.room_people import issue, make_config
+from tests.unit.negotiation.test_result import read_record
 
 NASH = "examples.studies.nash:nash_product"
 
@@ -39,7 +40,7 @@ async def test_plugin_decides_a_room_and_is_certified() -> None:
     people = [Delegate(name, build_utility_table([row])) for name, row in rows.items()]
     run = await simulate_room(people, issues=build_issues(people[0]), rule=NASH)
     assert run.picks == {"A": "1"} and run.verdict.certificate.rule == NASH
-    assert "It came first under the rule “Nash product”." in run.verdict.explanation
+    assert "It came first under the rule “Nash product”." in read_record(run.events)
 
 
 @pytest.mark.parametrize(

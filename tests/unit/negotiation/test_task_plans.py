@@ -25,7 +25,7 @@ from parley.rooms.config import RoomConfig
 from parley.rooms.pool import Pool
 from parley.rooms.submissions import IssuesReviewed, Reopened
 from parley.schedule import Period, Recurrence, load_zone, span_days
-from serving.erasure.redaction import RoomRedaction
+from serving.erasure.redaction import Pseudonym
 from serving.schemas.rooms import RoomState
 from tests.unit.privacy.group import Group
 
@@ -117,9 +117,9 @@ async def test_a_period_can_be_added_later_and_a_no_moves_the_task() -> None:
     assert list_rows(await group.read(room, "ben")) == [("backend", "ben", 7, 18)]
 
     episodes = (await group.view(room, "ben")).episodes
-    erasure = RoomRedaction(episodes, "ben", lambda _: False, "gone")
+    erasure = Pseudonym(await group.get_history(room), "ben", "gone")
     assert any("1.8,1.8" in each.event.model_dump_json() for each in episodes)
-    assert not any("1.8,1.8" in erasure.redact(each.event).model_dump_json() for each in episodes)
+    assert not any("1.8,1.8" in erasure.apply(each.event).model_dump_json() for each in episodes)
 
 
 @pytest.mark.parametrize(("weekly", "hours", "last_day"), [(6, 10, 17), (7, 10, 17), (7, 14, 18)])

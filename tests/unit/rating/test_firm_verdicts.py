@@ -82,7 +82,7 @@ async def test_a_chosen_budget_is_not_added_to_a_price(ceiling: float | None, st
 
 async def check_total(option: Option, *issues: Issue) -> str:
     proposal, own = make_proposal(*issues), OwnVote("ana", RoomHistory().get_submissions())
-    ballot = await make_twin("ana", LIMIT).cast_ballot(proposal)
+    ballot = await make_twin("ana", LIMIT.value).cast_ballot(proposal)
     return count_ballot("ana", own, Opinions(proposal, {"ana": ballot}), [option]).ratings[0].status
 
 

@@ -210,8 +210,8 @@ async def test_a_no_to_a_whole_option_stays_with_its_time() -> None:
     await vote(group, room, "vera", {f"{first} · Rice": 0})
     await edit(group, room, (*list_options(second, name="day"), *list_options("Rice")))
     await edit(group, room, issues)
-    await vote(group, room, "omar", {first: 5, second: 3})
-    assert summarise(await vote(group, room, "ida", {first: 5, second: 3}))[0] == f"{second} · Rice"
+    await vote(group, room, "omar", {first: 5, second: 3, "Rice": 3})
+    assert summarise(await vote(group, room, "ida", {first: 5, second: 3, "Rice": 3}))[0] == f"{second} · Rice"
 
 
 async def test_a_no_to_a_time_outlasts_a_partial_vote_and_a_new_label_but_not_a_new_day() -> None:
