@@ -270,11 +270,12 @@ class Speaker:
         """Return new candidates by the name of each open issue, and the IDs of the entries behind them."""
         profile, proposed, sources = self.policy.profile, {}, []
         worded = [(each, _word_entry(each).text) for each in self._entries]
+        listed = [each for issue in self.proposal.issues for each in list_match_options(issue).values()]
+        request = build_bare_request(profile, self.proposal).replace(options=listed)
         for issue in self.proposal.open_issues:
             if issue.subject_kind != "option":
                 continue
             liked = find_likes(worded, issue.name, self.proposal.question)
-            request = build_bare_request(profile, self.proposal).replace(options=[*list_match_options(issue).values()])
             if candidates := select_candidates(request, issue.name, liked, issue.max_suggestions):
                 proposed[issue.name] = candidates
                 sources += [liked[each] for each in candidates]
