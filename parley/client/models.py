@@ -13,13 +13,9 @@ import parley.attributes
 import parley.context
 import parley.cost
 import parley.decisions
-import parley.disclosure
 import parley.messages
 import parley.options
 import parley.outcomes
-import parley.public.ballots
-import parley.public.moves
-import parley.public.verdicts
 import parley.records
 import parley.schedule
 from parley.client.calls import Model
@@ -112,7 +108,6 @@ class AssignmentIssue(Model):
 
     name: str
     candidates: list[parley.options.Candidate] = Field(default_factory=list)
-    attendees: list[str] = Field(default_factory=list)
     goal: Literal["take", "give_up"] = "take"
     subject: parley.options.Candidate
     kind: Literal["assignment"] = "assignment"
@@ -161,6 +156,16 @@ class Availability(Model):
     routine: Literal["sleep", "work"] | None = None
 
 
+class BallotProposal(Model):
+    """The mediator's proposal, which is answered as a whole."""
+
+    id: str
+    label: str
+    wording: str
+    answer: Literal["yes", "if_need_be", "no", "cannot"] | None
+    """What the person answered."""
+
+
 class BallotRow(Model):
     """One thing to answer."""
 
@@ -172,7 +177,7 @@ class BallotRow(Model):
 
 
 class BallotSection(Model):
-    """The rows of one issue. A task and a yes/no question have a single row, plus one for each compromise."""
+    """The rows of one issue. A task and a yes/no question have a single row."""
 
     issue: str
     kind: Literal["choice", "subset", "day", "assignment", "yes_no"] | Literal["plan"]
@@ -199,11 +204,10 @@ class Brief(Model):
 
 
 class BriefEntry(Model):
-    """A profile entry with the person's own `words` and reason, as far as they may be repeated."""
+    """A profile entry in the `words` that the group may hear."""
 
     id: str
-    description: str
-    words: str = ""
+    words: str
     value: (
         Allergy
         | Diet
@@ -220,8 +224,9 @@ class BriefEntry(Model):
         | PersonalFact
         | KnowledgeOutput
         | Offer
-    )
-    valid_until: datetime | None = None
+        | None
+    ) = None
+    """Only if it says no more than the words."""
 
 
 class BriefPoint(Model):
@@ -236,7 +241,7 @@ class BriefPoint(Model):
 
 
 class BriefSide(Model):
-    """A position, and the words of those who hold it. An LLM's `view` is empty if they do not bear it out."""
+    """A position, and the words of those who hold it."""
 
     view: str
     quotes: list[PublicQuote]
@@ -322,7 +327,6 @@ class ChoiceIssue(Model):
 
     name: str
     candidates: list[parley.options.Candidate] = Field(default_factory=list)
-    attendees: list[str] = Field(default_factory=list)
     goal: Literal["take", "give_up"] = "take"
     budget: float | None = None
     occasion: parley.schedule.Interval | parley.schedule.Recurrence | None = None
@@ -391,33 +395,11 @@ class CompletionUsage(Model):
 
 
 class Conditional(Model):
-    """The `subject` ("the lake") is possible only if the `condition` ("somebody drives me") holds.
-
-    `needs` is the kind of help with which another person can meet the condition.
-    """
+    """The `subject` ("the lake") is possible only if the `condition` ("somebody drives me") holds."""
 
     type: Literal["conditional"] = "conditional"
     subject: str
     condition: str
-    needs: Literal["lift", "lodging", "childcare", "equipment", "other"] | None = None
-
-
-class Conflict(Model):
-    """What speaks against a room's decision, or against your vote in it. Nobody else sees it."""
-
-    room: str
-    question: str
-    label: str
-    """The part that is affected."""
-    text: str
-    is_hard: bool
-    """A hard constraint is violated, or may be."""
-    against: Literal["decision", "vote"]
-    may_reopen: bool
-    """You may call POST /rooms/{id}/reopen."""
-    may_ask: bool
-    """You may not, but can call PUT /rooms/{id}/reopen-requests/{uid}."""
-    evidence: list[parley.records.Evidence]
 
 
 class ConnectionOut(Model):
@@ -463,12 +445,34 @@ class CorrectionOut(Model):
 
     id: str
     change: Literal[
-        "confirm", "not_me", "not_any_more", "stronger", "weaker", "private", "not_private", "do_not_use", "use"
+        "confirm",
+        "not_me",
+        "not_any_more",
+        "stronger",
+        "weaker",
+        "group",
+        "mediator",
+        "self",
+        "private",
+        "do_not_use",
+        "use",
     ]
     entry: ProfileEntryOut | None
     """The updated entry, or null if it was removed."""
-    conflicts: list[Conflict]
+    conflicts: list[parley.outcomes.Question]
     """With decisions or own votes. Show them: they count as told."""
+
+
+class DatedTask(Model):
+    """A task that `person` does from `start` to `end`, both included, once the tasks in `after` are finished."""
+
+    task: str
+    person: str
+    name: str
+    hours: float | None
+    start: date
+    end: date
+    after: list[str]
 
 
 class DeadLetterOut(Model):
@@ -488,18 +492,18 @@ class DeadLetterOut(Model):
 class DecisionRecord(Model):
     """What a room decided and why. It holds nothing that only its reader may know.
 
-    Attributes:     byline: The date and the participants.     sources: In the order of their first citation,
-    which gives their numbers from 1.     is_summarised: An LLM worded the points that cite remarks. Otherwise
-    they are quotes.     is_pending: An LLM is still writing, so the wording will change. The decision will not.
+    Attributes:     byline: The date and the participants.     headline: Any crossed red line, then the result
+    and how firm it is, or what leads and what the room waits for.     count: One line on the ballots. Empty if
+    none are counted.     written_by: Who wrote the sections. Code always writes `open_points` and `notes`.
     """
 
     question: str
     status: Literal["draft", "open", "closed", "cancelled"]
     byline: str
+    headline: str
+    count: str
     sections: list[RecordSection]
-    sources: list[RecordSource]
-    is_summarised: bool
-    is_pending: bool
+    written_by: Literal["mediator", "code"]
 
 
 class Diet(Model):
@@ -515,11 +519,18 @@ class Diet(Model):
 
 
 class DisclosureOut(Model):
-    """A person's settings for a project, and each entry's level."""
+    """How a twin represents its person in a project, and who may hear which of their entries there."""
 
-    settings: parley.disclosure.DisclosureSettings
-    entries: list[EntryDisclosure]
-    unknown: list[parley.messages.Source]
+    project: str
+    mode: Literal["speak_for_me", "show_me_first", "only_vote"]
+    has_chosen: bool
+    """False while `mode` is only the default."""
+    group: list[parley.messages.Source]
+    """What their position and replies may be written from."""
+    mediator: list[parley.messages.Source]
+    """What the mediator may be told in confidence."""
+    kept: list[parley.messages.Source]
+    """The `self` entries, worded as they would be for a wider audience."""
 
 
 class EmailSettingsOut(Model):
@@ -556,7 +567,7 @@ class EntriesOut(Model):
     """The saved entries, in the order of the request."""
 
     entries: list[ProfileEntryOut]
-    conflicts: list[Conflict]
+    conflicts: list[parley.outcomes.Question]
     """With decisions or own votes. Show them: they count as told."""
 
 
@@ -568,21 +579,6 @@ class EntryChoice(Model):
     """From 0 to 5, where 2.5 means no opinion."""
     weight: float
     """How much the choice counts, from 0 to 1. Corrections change it."""
-
-
-class EntryDisclosure(Model):
-    """How one entry is treated in one project.
-
-    Attributes:     level: The level that applies now.     chosen: The person has ticked or unticked it.
-    listed: With `speak_for_me`, the twin may repeat it.     words: Exactly what it may repeat then or, if the
-    entry is not listed, once it is set to `quoted`.
-    """
-
-    id: str
-    level: Literal["named", "counts", "unused"]
-    chosen: bool
-    listed: bool = False
-    words: str = ""
 
 
 class EntryIn(Model):
@@ -606,17 +602,19 @@ class EntryIn(Model):
         | Offer
     )
     reason: str | None = None
-    """Why they hold this view. `speak_for_me` may cover it."""
+    """Why they hold this view. Only their own twin reads it."""
     only_for: list[str] | None = None
     """Null if it is lasting. For “only this time”, the IDs of its rooms, or none for the person's next decision."""
     valid_from: datetime | None = None
     """Defaults to now."""
     valid_until: datetime | None = None
     """Exclusive. Defaults to no end."""
-    private: bool | None = None
-    """A private entry is never named to others; a private hard constraint still counts in rooms. Sensitive topics
-    are always saved as private. If omitted, an edited entry keeps its privacy.
+    audience: Literal["self", "mediator", "group"] | None = None
+    """Who may hear it. By default: `mediator` for a hard limit, `group` for a plain taste, skill or opinion, and
+    otherwise `self`. An edit then gets no wider audience than the entry that it replaces.
     """
+    wording: str = ""
+    """What that audience gets. By default, the bare value."""
 
 
 class ErasureReceipt(Model):
@@ -780,12 +778,7 @@ class GridCell(Model):
 
 
 class GridRow(Model):
-    """One row of the ballot, with how many people gave each answer.
-
-    Attributes:     issue: The issue's name. Empty for a combination that somebody scored as a whole.
-    option: The row's ID on the ballot, or the combination's ID.     votes: By person ID. It lacks those who
-    left the row to their twin, or answered before it was edited.
-    """
+    """One row of the ballot, with its `votes` by person ID. `issue` is empty for an option scored as a whole."""
 
     issue: str
     option: str
@@ -911,7 +904,6 @@ class IssueRequest(Model):
     """If there are none, the twins propose some."""
     goal: Literal["take", "give_up"] | None = None
     """`give_up` if the winner is to be dropped or cancelled."""
-    attendees: list[str] = Field(default_factory=list)
     hours: float | None = None
     """For a task: how long it takes."""
     period: parley.schedule.Period | None = None
@@ -936,11 +928,10 @@ class ItemFinding(Model):
     label: str
     blocks: bool
     """It prevents acceptance. The same for every reader."""
-    causes: list[Literal["opposed", "constraint", "hours", "unavailable", "decision", "context"]]
+    causes: list[Literal["opposed", "constraint", "unavailable", "decision", "context"]]
     summary: str
     """Why it blocks, or what is to be checked."""
     objections: list[PublicObjection]
-    """Those of the ballots that you may see."""
     citations: list[parley.context.ContextCheck]
     """The context that it breaks, or may break."""
     change: str
@@ -1097,9 +1088,8 @@ class LoggedDisclosure(Model):
     """Not a room, but one day's briefs or, with a `question`, an inquiry."""
     audience: list[str]
     """Who could read it, beside a planner that opened the room."""
-    open_ballot: bool
     named: list[str]
-    """The entries that were given as a reason or proposed."""
+    """The entries that were read to write a position, note, reply or brief."""
     checked: list[str]
     """The constraints that options were checked against, without being named."""
 
@@ -1118,9 +1108,9 @@ class MemberBrief(Model):
     person: str
     name: str
     mode: Literal["speak_for_me", "show_me_first", "only_vote"] | None = None
-    """Null until they choose."""
+    """Null if their twin could not be reached."""
     needs: list[BriefEntry] = Field(default_factory=list)
-    """Hard constraints, whatever the topic."""
+    """The hard limits that they let the group hear."""
     skills: list[BriefEntry] = Field(default_factory=list)
     hours: list[BriefEntry] = Field(default_factory=list)
     """The most work that they can take on."""
@@ -1129,7 +1119,7 @@ class MemberBrief(Model):
     wants: list[BriefEntry] = Field(default_factory=list)
     """Tastes and opinions, the most relevant first."""
     posts: list[parley.messages.Source] = Field(default_factory=list)
-    """What else they wrote to the project."""
+    """What they wrote to the project."""
     left_out: int = 0
     """How many disclosed wants and posts were less relevant."""
     available: bool = True
@@ -1157,28 +1147,18 @@ class ModelUsage(Model):
     """Usage over the last 31 days. Days without any are omitted."""
 
 
-class MoveOut(Model):
-    """A move of the debate in one round. `led_to` is the number of the version that it brought about."""
-
-    round: int
-    at: datetime
-    move: parley.public.moves.PublicMove
-    led_to: int | None
-
-
 class Notice(Model):
     """A warning that only this person can see.
 
     `conflict`: a room chose an option that may break a constraint which was not allowed to count there.
-    `overruled`: a room chose an option against their veto. `moved`: a fact or an offer changed their twin's
-    mind.
+    `overruled`: a room chose an option against their veto.
     """
 
-    kind: Literal["conflict", "overruled", "moved"]
+    kind: Literal["conflict", "overruled"]
     room_id: str
     project: str
     entry: str
-    """The ID of the constraint or the reason."""
+    """The ID of the constraint."""
     text: str
 
 
@@ -1216,17 +1196,13 @@ class NotificationOut(Model):
 class Offer(Model):
     """Help that the person can give to others.
 
-    Attributes:     text: What they can do, such as "drive people in my van".     kind: The kind of need that it
-    meets.     subject: The only option that it is for, if any.     capacity: How many people they can help at
-    once.     delegated: Their twin may promise it without asking. This counts only in a confirmed entry.
+    Attributes:     text: What they can do, such as "drive people in my van".     subject: The only option that
+    it is for, if any.
     """
 
     type: Literal["offer"] = "offer"
     text: str
-    kind: Literal["lift", "lodging", "childcare", "equipment", "other"] = "other"
     subject: str | None = None
-    capacity: int | None = None
-    delegated: bool = False
 
 
 class Omission(Model):
@@ -1283,10 +1259,21 @@ class OptionRequest(Model):
     """Takes precedence over the label and the facts."""
 
 
+class OptionTotal(Model):
+    """All ballots on one option. `mean_score` (0 to 5) is rounded to `step`, or None if it reveals one."""
+
+    option: str
+    ruled_out: bool
+    mean_score: float | None
+    step: float
+
+
 class OwnBallot(Model):
     """One person's ballot. Nobody else can read it."""
 
     sections: list[BallotSection]
+    proposal: BallotProposal | None = None
+    """The mediator's proposal, if one stands."""
     version: int
     """How often the options have been edited. Send it back with the vote."""
     secret: bool
@@ -1295,28 +1282,16 @@ class OwnBallot(Model):
     ratings: list[OwnRating] | None = None
     """With `reasons`: the twin's score for each candidate."""
     vetoes: list[OwnVeto] | None = None
-    """With `reasons`: the person's vetoes in the latest verdict."""
+    """With `reasons`: the person's vetoes in the latest result."""
 
 
-class OwnDraft(Model):
-    """Your position in a room. Nobody else sees it until you send it."""
+class OwnPart(Model):
+    """The reader's position and confidential note. What is not posted goes only to the mediator."""
 
-    status: Literal["unsent", "sent", "empty", "discarded", "off"]
-    """`empty`: your twin knows nothing on this. `off`: your mode has no drafts, or it is too late."""
-    text: str = ""
-    """The draft, or what you sent. One point per line."""
-    may_send: bool
-    """The room takes a position from you now, also one that you write yourself."""
-    notice: str
-    """What sending does. Show it with the text."""
-
-
-class OwnReason(Model):
-    """One piece of evidence behind a score."""
-
-    description: str
-    """The profile entry in words; empty for a passage or an appointment."""
-    evidence: parley.records.Evidence
+    mode: Literal["speak_for_me", "show_me_first", "only_vote"]
+    position: PublicMessage | None
+    is_posted: bool
+    note: str
 
 
 class OwnRating(Model):
@@ -1335,16 +1310,21 @@ class OwnRating(Model):
     """The twin's reason. Forgetting or an erasure empties it until the next count."""
     status: Literal["met", "violated", "unknown"]
     reasons: list[OwnReason]
-    disclosed: list[str]
-    """The reasons that others were given."""
+
+
+class OwnReason(Model):
+    """One piece of evidence behind a score."""
+
+    description: str
+    """The profile entry in words; empty for a passage or an appointment."""
+    evidence: parley.records.Evidence
 
 
 class OwnVeto(Model):
-    """One of your vetoes. Others see at most `reason`. `evidence` is null if you vetoed in person."""
+    """One of your vetoes. Nobody else learns whose it is. `evidence` is null if you vetoed in person."""
 
     option: str
     label: str
-    reason: str
     evidence: parley.records.Evidence | None
 
 
@@ -1405,7 +1385,6 @@ class PlanIssue(Model):
 
     name: str
     candidates: list[parley.options.Candidate] = Field(default_factory=list)
-    attendees: list[str] = Field(default_factory=list)
     goal: Literal["take", "give_up"] = "take"
     subject: parley.options.Candidate
     kind: Literal["plan"] = "plan"
@@ -1428,11 +1407,8 @@ class PlanReview(Model):
     findings: list[ItemFinding] = Field(default_factory=list)
     """One for each item, once they are counted."""
     omissions: list[Omission] = Field(default_factory=list)
-    responses: list[TwinResponse] = Field(default_factory=list)
-    blocked: list[PublicObjection] = Field(default_factory=list)
-    """The items that people's objections block, without names. See `findings`."""
     explanation: str = ""
-    """The room's verdict, which cites the project's context."""
+    """The headline and the open points of the room's record."""
     report: list[str] = Field(default_factory=list)
     """The findings and omissions as lines of text."""
 
@@ -1540,7 +1516,12 @@ class ProfileEntryOut(Model):
     """Why, in the person's words."""
     only_for: list[str] | None = None
     """Null if it is lasting. For “only this time”, the IDs of its rooms, or none for the person's next decision."""
+    audience: Literal["self", "mediator", "group"] = "self"
+    """Who may hear `wording`."""
+    wording: str = ""
+    """All that the group or the mediator would get of it."""
     private: bool
+    """Its sentence is withheld even from a project with which its file is shared."""
     unused: bool = False
     """Its person said not to use it, so it counts in no room."""
     valid_from: datetime
@@ -1549,7 +1530,6 @@ class ProfileEntryOut(Model):
     superseded: bool
     superseded_at: datetime | None
     evidence: parley.records.Evidence
-    private_about: Literal["health", "money", "beliefs", "law", "other"] | None = None
 
 
 class ProfileOut(Model):
@@ -1610,26 +1590,15 @@ class ProjectDetails(Model):
 
 
 class ProjectMessage(Model):
-    """A remark in a project's conversation. `rooms` has the IDs of the rooms whose question it became."""
+    """A message in a project's conversation. `rooms` has the IDs of the rooms whose question it became."""
 
     id: str
     author: str
-    voice: Literal["person", "twin", "mediator", "planner"]
+    voice: Literal["person", "twin", "planner"]
     label: str
-    kind: (
-        Literal["propose", "amend", "argue", "inform", "ask", "answer", "object", "offer", "accept"]
-        | Literal["comment", "position"]
-    )
-    headline: str
+    kind: Literal["comment", "position", "reply"]
     text: str
-    quotes: list[str]
-    sources: list[str]
-    proposals: list[Wording]
-    option: str | None
-    candidates: list[str]
-    replies_to: list[str]
-    part_of: str | None
-    version: int | None
+    replies_to: str | None
     is_yours: bool
     is_withdrawn: bool
     at: datetime
@@ -1710,7 +1679,7 @@ class ProjectionLag(Model):
 
 
 class ProposalStatus(Model):
-    """A proposal's outcome, version, and visible votes and moves at one point in time."""
+    """A proposal's outcome and visible votes at one point in time."""
 
     proposal_id: str
     room_id: str
@@ -1720,9 +1689,32 @@ class ProposalStatus(Model):
     best_guess: bool
     as_of: datetime
     votes: list[VoteOut]
-    version: VersionOut | None
-    moves: list[MoveOut]
     winner: str | None
+
+
+class PublicAbsence(Model):
+    """A twin's failure to cast a ballot."""
+
+    person: str
+    code: Literal["INGESTION_ERROR", "NER_ERROR", "RETRIEVAL_ERROR", "LLM_ERROR", "VOTE_ERROR", "SYNC_ERROR"]
+    reason: str
+
+
+class PublicAttendance(Model):
+    """An option that is possible without those who `cannot_come`. If it `misses_others`, they are not named."""
+
+    option: str
+    label: str
+    cannot_come: list[str]
+    misses_others: bool
+
+
+class PublicBallot(Model):
+    """The reader's ballot as it was counted. An `own` ballot includes their own vote or answer."""
+
+    person: str
+    ratings: list[PublicRating]
+    own: bool
 
 
 class PublicConfig(Model):
@@ -1744,27 +1736,62 @@ class PublicConfig(Model):
     confirm: bool
     answer_s: float
     deadline_s: float
-    speeches: int
-    debate_tokens: int
     model: str | None
     read_by: Literal["planner", "rules", "model"]
     unused: list[str]
     redacted_from: str | None
 
 
-class PublicObjection(Model):
-    """What speaks against one item. It has words only if the person lets their twin name them."""
+class PublicIneligible(Model):
+    """A candidate of `issue` that cannot win, or a whole option if that is empty."""
 
-    item: str
-    """The item's ID."""
+    issue: str
+    id: str
     label: str
+    reason: Literal["past", "refused", "unrated"]
+
+
+class PublicMember(Model):
+    """The result for one item of a `subset` issue. An `optional` one is offered to those who want it."""
+
+    issue: str
+    id: str
+    label: str
+    status: Literal["in", "optional", "out"]
+
+
+class PublicMessage(Model):
+    """A position, reply or comment.
+
+    Attributes:     author: The ID of who speaks or is spoken for.     voice: Who chose the words.     label:
+    The speaker in words, such as "Ana" or "Ana's twin".     is_yours: The reader or their twin said it, so they
+    may withdraw it.     is_withdrawn: Its author has taken it back, so it has no text.
+    """
+
+    id: str
+    author: str
+    voice: Literal["person", "twin", "planner"]
+    label: str
+    kind: Literal["comment", "position", "reply"]
+    text: str
+    replies_to: str | None
+    is_yours: bool
+    is_withdrawn: bool
+
+
+class PublicObjection(Model):
+    """One of the reader's own objections, or a dislike that a twin may tell the group in these `words`."""
+
+    person: str
     kind: Literal["violated", "hours", "unknown", "unavailable", "dislike"]
-    person: str | None
-    reason: str
     words: str
-    """The reason in the person's own words."""
-    change: str
-    """The smallest change that removes this objection."""
+
+
+class PublicPendingCheck(Model):
+    """Why a result is provisional. A doubt has no `person`, unless that is the reader."""
+
+    kind: Literal["constraint", "import", "absent", "unrated", "unused", "context", "unchecked", "unread"]
+    person: str | None
 
 
 class PublicProposal(Model):
@@ -1784,13 +1811,85 @@ class PublicProposal(Model):
     names: dict[str, str]
     hours: dict[str, float]
     rules: parley.attributes.RoomRules
+    admits_guests: bool
 
 
 class PublicQuote(Model):
-    """Words that a person lets their twin repeat."""
+    """What a twin may tell the group for its person."""
 
     person: str
     text: str
+
+
+class PublicRating(Model):
+    """The reader's `score` (0 to 5, neutral at 2.5) for an option, which may violate the `unknown_constraints`."""
+
+    option: str
+    score: float
+    confidence: float
+    basis: Literal["stated", "inferred", "unknown"]
+    evidence: list[str]
+    veto: PublicVeto | None
+    unknown_constraints: list[str]
+
+
+class PublicResult(Model):
+    """The result of one round, as typed values. The record has it in words.
+
+    Attributes:     provisional: The winner may be impossible for somebody. `pending` says why, and never whose
+    doubt it is.     best_guess: Plausible errors in the twins' guesses would change the winner.     questions:
+    What the round asked the reader.     ruled_out: The labels of what is not possible for somebody.
+    best_attended: If no time suits everybody, what the organiser may accept. The winner is then `accepted`.
+    """
+
+    round: int
+    outcome: Literal[
+        "decided",
+        "decided_by_few",
+        "tied",
+        "no_opinion",
+        "no_candidates",
+        "all_vetoed",
+        "none_acceptable",
+        "no_quorum",
+        "incomplete",
+        "failed",
+        "cancelled",
+    ]
+    winner: parley.options.Option | None
+    certificate: PublicTally
+    turnout: parley.outcomes.Turnout | None
+    provisional: bool
+    best_guess: bool
+    pending: list[PublicPendingCheck]
+    llm_failure: Literal["unavailable", "failed"] | None
+    questions: list[parley.outcomes.Question]
+    members: list[PublicMember]
+    ruled_out: list[str]
+    ineligible: list[PublicIneligible]
+    best_attended: list[PublicAttendance]
+    accepted: PublicAttendance | None
+    context: list[parley.context.ContextCheck]
+    tasks: list[TaskShare]
+    timeline: list[DatedTask]
+
+
+class PublicTally(Model):
+    """How the count was made: from `present` ballots, of which `quorum` are required."""
+
+    rule: str
+    absences: list[PublicAbsence]
+    quorum: int
+    present: int
+    seed: int
+    config_hash: str
+
+
+class PublicVeto(Model):
+    """Why the reader cannot accept an option."""
+
+    kind: Literal["dealbreaker", "calendar"]
+    evidence_id: str
 
 
 class RatingOut(Model):
@@ -1867,34 +1966,12 @@ class ReconciliationReport(Model):
     consistent: bool
 
 
-class RecordPoint(Model):
-    """One statement of a record, in plain text.
-
-    Attributes:     subject: The options or people that it is about, if the section does not say.     remarks:
-    The IDs of the remarks on which it rests. Without any, code wrote it from the ballots and their count.
-    is_wording: It is the full text of the proposal that won.
-    """
-
-    subject: str
-    text: str
-    remarks: list[str]
-    is_wording: bool
-
-
 class RecordSection(Model):
-    """One or more points under a heading."""
+    """Statements in plain text, under a heading."""
 
-    name: Literal["decision", "reasons", "alternatives", "dissent", "open_points", "also_said", "vote"]
+    name: Literal["decision", "reasons", "alternatives", "dissent", "next_steps", "positions", "open_points", "notes"]
     title: str
-    points: list[RecordPoint]
-
-
-class RecordSource(Model):
-    """A cited remark: its ID in the room's conversation, its speaker and the words that it quotes or says."""
-
-    remark: str
-    label: str
-    excerpt: str
+    lines: list[str]
 
 
 class RedriveOut(Model):
@@ -1909,45 +1986,6 @@ class Relationship(Model):
     type: Literal["relationship"] = "relationship"
     relation: str
     name: str | None = None
-
-
-class Remark(Model):
-    """One move or comment, as far as the reader may see it.
-
-    Attributes:     id: Stays the same when the room counts again.     author: The ID of who speaks or is spoken
-    for. Empty for the mediator, a planner or an anonymous move.     voice: Who chose the words.     label: The
-    speaker in words, such as "Ana", "Ana's twin", "A twin" or "Mediator".     headline: What the move does,
-    worded by code. Only this can commit somebody.     text: A person's comment, or an LLM's argument.
-    quotes: The person's own words on which a twin's argument rests.     sources: The IDs of the entries and
-    comments behind a move, for its own person only.     proposals: The written proposals that it puts forward.
-    option: The ID of the option that it is about or puts forward.     candidates: The IDs of the candidates
-    that it is about or puts forward.     replies_to: The IDs of the earlier remarks that it answers or builds
-    on.     part_of: For a fact, the ID of the argument or comment that already has its source. Show it folded
-    under that.     version: The number of the ballot that a move follows, from 1. None for a comment.
-    is_yours: The reader or their twin said it, so they may withdraw or correct it.     is_withdrawn: Its author
-    has taken it back, so it has no content.
-    """
-
-    id: str
-    author: str
-    voice: Literal["person", "twin", "mediator", "planner"]
-    label: str
-    kind: (
-        Literal["propose", "amend", "argue", "inform", "ask", "answer", "object", "offer", "accept"]
-        | Literal["comment", "position"]
-    )
-    headline: str
-    text: str
-    quotes: list[str]
-    sources: list[str]
-    proposals: list[Wording]
-    option: str | None
-    candidates: list[str]
-    replies_to: list[str]
-    part_of: str | None
-    version: int | None
-    is_yours: bool
-    is_withdrawn: bool
 
 
 class ReportItem(Model):
@@ -2015,8 +2053,6 @@ class RoomState(Model):
     """Why the room is closed, if it is."""
     turnout: parley.outcomes.Turnout | None
     """Null if the room does not wait for people."""
-    unsent_drafts: int | None = None
-    """How many people have a draft to send. Null during a count, and with `as_of`."""
     may_manage: bool = False
     """You may edit, close and cancel the room."""
     may_reopen: bool = False
@@ -2036,9 +2072,10 @@ class RoomState(Model):
     voted: list[str] = Field(default_factory=list)
     """Who has voted in person. In a secret poll, at most you."""
     secret: bool
-    """A secret poll. Until it closes, it has no new verdict, totals or debate."""
+    """A secret poll. Until it closes, it has no new result or totals."""
     headline: str
-    """Where the room stands: what was decided, or what leads and what it waits for."""
+    """That of the record: what was decided, or what leads and what it waits for."""
+    record: DecisionRecord
     sequel: str = ""
     """Says if later decisions have superseded the result. Not with `as_of`."""
     grid: VoteGrid | None
@@ -2047,19 +2084,17 @@ class RoomState(Model):
     config: PublicConfig
     config_hash: str
     options: list[parley.options.Option]
-    ballots: list[parley.public.ballots.PublicBallot]
-    """Your own ballot and the open ones, once all are cast."""
-    ballots_cast: int = 0
-    """The number of ballots so far, including secret ones."""
-    totals: list[parley.public.ballots.OptionTotal] = Field(default_factory=list)
-    """Totals over all ballots, including secret ones."""
-    absences: list[parley.public.ballots.PublicAbsence]
-    versions: list[parley.public.moves.PublicVersion] = Field(default_factory=list)
-    """How the debate changed the proposal, oldest first"""
-    debate: list[parley.public.moves.PublicMove]
-    conversation: list[Remark] = Field(default_factory=list)
-    """The moves and people's comments, oldest first."""
-    verdict: parley.public.verdicts.PublicVerdict | None
+    ballots: list[PublicBallot]
+    """Only your own, once it is counted."""
+    totals: list[OptionTotal] = Field(default_factory=list)
+    """Coarse totals over all ballots."""
+    conversation: list[PublicMessage]
+    """Positions, replies and comments, oldest first."""
+    own: OwnPart | None
+    """Null unless you take part, and the room has a debate."""
+    passes_left: int
+    """How many more passes participants can start. The organiser has no limit."""
+    verdict: PublicResult | None
     winner: str | None
     """The winning option's label, or null if there is none."""
     labels: dict[str, str]
@@ -2068,12 +2103,12 @@ class RoomState(Model):
     """When things happened, oldest first."""
     understanding: Understanding
     round: int
-    """The number of the round shown, which is that of the latest verdict."""
+    """The number of the round shown, which is that of the latest result."""
     history: list[RoundSummary]
     actions: list[ActionOut]
     """What was done about the decision, oldest first."""
     review: PlanReview | None = None
-    """Each twin's response, if the room is about a plan."""
+    """The findings by item, if the room is about a plan."""
     cost: parley.cost.PricedCost | None = None
     """The LLM usage of all rounds, for those who manage the room."""
     waiting_for: Literal["llm", "text"] | None = None
@@ -2087,8 +2122,6 @@ class RoomStep(Model):
     """The event's name in the room's event stream."""
     round: int
     """The round, from 1."""
-    person: str | None
-    """Whose twin sent the candidates, position or ballot."""
     at: datetime
 
 
@@ -2144,7 +2177,6 @@ class RoundSummary(Model):
     winner: str | None
     closed_by: Literal["twins", "answered", "organiser", "deadline"] | None
     """Set if it closed the room. The last such round is the decision."""
-    changed: str
 
 
 class ScannableLink(Model):
@@ -2152,14 +2184,6 @@ class ScannableLink(Model):
 
     url: str
     qr_code: str
-
-
-class SeatRequestOut(Model):
-    """Somebody who waits for a seat, under the name that they would have in the room."""
-
-    person: str
-    name: str
-    has_voted: bool
 
 
 class ServerOut(Model):
@@ -2267,13 +2291,21 @@ class SubsetIssue(Model):
 
     name: str
     candidates: list[parley.options.Candidate] = Field(default_factory=list)
-    attendees: list[str] = Field(default_factory=list)
     goal: Literal["take", "give_up"] = "take"
     budget: float | None = None
     occasion: parley.schedule.Interval | parley.schedule.Recurrence | None = None
     kind: Literal["subset"] = "subset"
     seats: int | None = None
     personal: bool = False
+
+
+class TaskShare(Model):
+    """One person's part of a task split. `hours` is None unless the effort of all their tasks is known."""
+
+    person: str
+    name: str
+    tasks: list[str]
+    hours: float | None
 
 
 class TextConstraint(Model):
@@ -2300,7 +2332,6 @@ class TimeIssue(Model):
 
     name: str
     candidates: list[parley.options.Candidate] = Field(default_factory=list)
-    attendees: list[str] = Field(default_factory=list)
     goal: Literal["take", "give_up"] = "take"
     budget: float | None = None
     occasion: parley.schedule.Interval | parley.schedule.Recurrence | None = None
@@ -2357,20 +2388,6 @@ class TwinModels(Model):
 
     data: list[TwinModel]
     object: Literal["list"] = "list"
-
-
-class TwinResponse(Model):
-    """One twin's response.
-
-    `accept_if`: it has nothing against the plan once each objection's `change` is made. `no_opinion`: the plan
-    breaks no constraint, and the twin is neither for it nor against it.
-    """
-
-    person: str
-    response: Literal["accept", "accept_if", "reject", "no_opinion", "unknown", "secret"]
-    objections: list[PublicObjection]
-    asked: bool
-    """The person has a question to answer."""
 
 
 class Understanding(Model):
@@ -2431,6 +2448,12 @@ class UploadReview(Model):
     """Whose words were read. Open questions come first."""
     learned: list[ProfileEntryOut]
     """The most important entries, hard constraints first."""
+    group: list[parley.messages.Source]
+    """All that the group may hear from these files, by entry ID."""
+    mediator: list[parley.messages.Source]
+    """All that the mediator may be told in confidence."""
+    releasable: list[parley.messages.Source]
+    """Plain views that no LLM has judged. `release_upload` releases them."""
     unread: list[UnreadSentence]
     """Enter those that state a limit, and then dismiss them."""
     notice: str
@@ -2457,8 +2480,6 @@ class UploadStatus(Model):
     left_out: list[str] = Field(default_factory=list)
     """Zip members that were skipped, with reasons."""
     files: list[FileStatus]
-    added: list[parley.disclosure.ListAddition] | None = None
-    """What the twin may now repeat, by project. Null until `done`, or if it cannot be reached."""
     cost: parley.cost.PricedCost | None = None
 
 
@@ -2482,18 +2503,8 @@ class ValuesOut(Model):
     values: list[ValueStatement]
 
 
-class VersionOut(Model):
-    """A version of a proposal in one round, with its options' labels by ID and its period of validity."""
-
-    round: int
-    number: int
-    options: dict[str, str]
-    valid_from: datetime
-    invalid_at: datetime | None
-
-
 class VoteGrid(Model):
-    """Who answered what."""
+    """Who answered what by hand, in a public poll."""
 
     voters: list[str]
     rows: list[GridRow]
@@ -2512,6 +2523,10 @@ class VoteIn(Model):
     """The ballot, by issue name and option ID. They score 5, 3 and 0."""
     ideas: dict[str, str] = Field(default_factory=dict)
     """A new option by issue name."""
+    proposal: Literal["yes", "if_need_be", "no", "cannot"] | None = None
+    """On the mediator's proposal. `cannot` is a veto."""
+    proposal_id: str | None = None
+    """That of the ballot. If it was replaced: 409."""
     version: int | None = None
     """That of the ballot. If the options have been edited since: 409."""
     why: str | None = None
@@ -2554,19 +2569,11 @@ class WebhookOut(Model):
     """The signing secret, for any Standard Webhooks library."""
 
 
-class Wording(Model):
-    """A written proposal: its title and its paragraph."""
-
-    label: str
-    text: str
-
-
 class YesNoIssue(Model):
-    """Whether to do one thing, which is its `subject`. A written proposal is a third answer, and its own subject."""
+    """Whether to do one thing, which is its `subject`."""
 
     name: str
     candidates: list[parley.options.Candidate] = Field(default_factory=list)
-    attendees: list[str] = Field(default_factory=list)
     goal: Literal["take", "give_up"] = "take"
     subject: parley.options.Candidate
     kind: Literal["yes_no"] = "yes_no"

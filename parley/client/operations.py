@@ -80,7 +80,11 @@ class Operations:
 
     @operation("POST", "/projects/{id}/links")
     def create_link(self, id: str, *, room: str | None = NOT_GIVEN, days: float = NOT_GIVEN) -> models.LinkOut:
-        """Create a link that makes a guest of a room or, without one, a member of the project."""
+        """Create a link that makes a guest of a room or, without one, a member of the project.
+
+        Unless a room was opened with `admits_guests`, its first link hides what its twins and mediator have
+        written, because that may repeat what only members know. An open room then debates again.
+        """
 
     @operation("GET", "/projects/{id}/links")
     def list_links(self, id: str) -> list[models.LinkOut]:
@@ -287,6 +291,10 @@ class Operations:
         DELETE /uploads/{id} undoes the import.
         """
 
+    @operation("POST", "/uploads/{id}/release")
+    def release_upload(self, id: str) -> models.UploadReview:
+        """Let the group hear what an upload's review lists as `releasable`, and return the review. Safe to retry."""
+
     @operation("PUT", "/people/{uid}/documents/{sha256}/speaker")
     def set_speaker(self, uid: str, sha256: str, *, names: Sequence[str]) -> None:
         """Say which of a file's authors you are, or that you are none of them. Other files follow the answer.
@@ -483,14 +491,20 @@ class Operations:
         entry: str,
         *,
         change: Literal[
-            "confirm", "not_me", "not_any_more", "stronger", "weaker", "private", "not_private", "do_not_use", "use"
+            "confirm",
+            "not_me",
+            "not_any_more",
+            "stronger",
+            "weaker",
+            "group",
+            "mediator",
+            "self",
+            "private",
+            "do_not_use",
+            "use",
         ],
     ) -> models.CorrectionOut:
-        """Correct an entry and its repetitions. Answers change at once, and open rooms are recounted."""
-
-    @operation("POST", "/twin/{uid}/unread/dismiss")
-    def dismiss_unread(self, uid: str, *, ids: Sequence[str]) -> list[models.UnreadSentence]:
-        """Take unread sentences off your list, and return the others. Open rooms are recounted. Safe to retry."""
+        """Correct an entry and its repetitions, or set its audience. Answers change at once, and rooms follow."""
 
     @operation("POST", "/twin/{uid}/values")
     def add_value(self, uid: str, *, text: str, replaces: str | None = NOT_GIVEN) -> models.ValuesOut:
@@ -580,6 +594,7 @@ class Operations:
         rule: str | None = NOT_GIVEN,
         quorum: int | None = NOT_GIVEN,
         secret: bool = NOT_GIVEN,
+        admits_guests: bool = NOT_GIVEN,
         hours: Mapping[str, float] = NOT_GIVEN,
         period: parley.schedule.Period | None = NOT_GIVEN,
         rules: parley.attributes.RoomRules | None = NOT_GIVEN,
@@ -610,6 +625,7 @@ class Operations:
         rule: str | None = NOT_GIVEN,
         quorum: int | None = NOT_GIVEN,
         secret: bool = NOT_GIVEN,
+        admits_guests: bool = NOT_GIVEN,
         hours: Mapping[str, float] = NOT_GIVEN,
         period: parley.schedule.Period | None = NOT_GIVEN,
         rules: parley.attributes.RoomRules | None = NOT_GIVEN,
@@ -623,11 +639,11 @@ class Operations:
     def get_room(
         self, id: str, *, as_of: datetime | None = NOT_GIVEN, person: str | None = NOT_GIVEN, wait_s: float = NOT_GIVEN
     ) -> models.RoomState:
-        """Get a room's status, options, totals, visible ballots, debate and verdict, and the `review` of a plan."""
+        """Get a room's status, options, conversation, result and record, and the `review` of a plan."""
 
     @operation("DELETE", "/rooms/{id}")
     def delete_room(self, id: str) -> models.ErasureReceipt:
-        """Erase a room with its ballots, debate and verdicts."""
+        """Erase a room with its ballots, debate and results."""
 
     @operation("PATCH", "/rooms/{id}")
     def change_room(
@@ -650,13 +666,13 @@ class Operations:
     def stream_room_events(self, id: str, *, last_event_id: int = NOT_GIVEN) -> ServerEvent:
         """Stream a room's visible events as server-sent events, from `Last-Event-ID` until all is counted."""
 
-    @operation("GET", "/rooms/{id}/record", query=["wait_s"])
-    def get_record(self, id: str, *, wait_s: float = NOT_GIVEN) -> models.DecisionRecord:
+    @operation("GET", "/rooms/{id}/record")
+    def get_record(self, id: str) -> models.DecisionRecord:
         """Get a room's decision with its reasons, rejected alternatives, dissent and open points."""
 
-    @operation("GET", "/rooms/{id}/record.md", query=["sources"])
-    def get_record_markdown(self, id: str, *, sources: bool = NOT_GIVEN) -> str:
-        """Get a room's decision record as Markdown, with the remarks behind each point if `sources` is set."""
+    @operation("GET", "/rooms/{id}/record.md")
+    def get_record_markdown(self, id: str) -> str:
+        """Get a room's decision record as Markdown."""
 
     @operation("PUT", "/rooms/{id}/votes/{uid}")
     def cast_vote(
@@ -668,6 +684,8 @@ class Operations:
         scores: Mapping[str, float] = NOT_GIVEN,
         answers: Mapping[str, Mapping[str, Literal["yes", "if_need_be", "no"]]] = NOT_GIVEN,
         ideas: Mapping[str, str] = NOT_GIVEN,
+        proposal: Literal["yes", "if_need_be", "no", "cannot"] | None = NOT_GIVEN,
+        proposal_id: str | None = NOT_GIVEN,
         version: int | None = NOT_GIVEN,
         why: str | None = NOT_GIVEN,
         post_why: bool = NOT_GIVEN,
@@ -680,41 +698,28 @@ class Operations:
 
     @operation("GET", "/rooms/{id}/questions/{uid}")
     def list_room_questions(self, id: str, uid: str) -> list[parley.outcomes.Question]:
-        """List the room's open questions for this person. Only this route names their constraints."""
+        """List only those of your questions on which a room's count depends: doubts, cards and opinions."""
 
-    @operation("POST", "/rooms/{id}/answers/{uid}")
-    def answer_room(
-        self,
-        id: str,
-        uid: str,
-        *,
-        question: str,
-        answer: str = NOT_GIVEN,
-        ratings: Mapping[str, Literal["yes", "if_need_be", "no", "cannot"] | float] = NOT_GIVEN,
-    ) -> models.SubmissionOut:
-        """Answer a room's question, or change an answer. This reopens a closed room."""
+    @operation("POST", "/rooms/{id}/passes")
+    def request_pass(self, id: str) -> None:
+        """Have the twins debate again, with what has been said since. Requests during a pass share the next one.
 
-    @operation("GET", "/rooms/{id}/drafts/{uid}", query=["redraft"])
-    def get_draft(self, id: str, uid: str, *, redraft: bool = NOT_GIVEN) -> models.OwnDraft:
-        """Read the position that your twin has drafted for you, or the one that you sent.
-
-        It is written when you first look. `redraft` asks for a new one, also after you have sent or discarded
-        one.
+        Any participant may ask. After three passes, only the organiser may.
         """
 
-    @operation("POST", "/rooms/{id}/drafts/{uid}")
-    def send_draft(self, id: str, uid: str, *, text: str | None = NOT_GIVEN) -> models.SubmissionOut:
-        """Send your position under your name, as drafted or in your own words. It replaces your earlier one.
+    @operation("PUT", "/rooms/{id}/positions/{uid}")
+    def send_position(self, id: str, uid: str, *, text: str | None = NOT_GIVEN) -> models.PublicMessage:
+        """Post your position under your name, as your twin wrote it or in your own words.
 
-        Your first one reopens a room that the twins closed alone.
+        It starts a pass, if any is left. Your first one reopens a room that the twins closed alone.
         """
 
-    @operation("DELETE", "/rooms/{id}/drafts/{uid}")
-    def discard_draft(self, id: str, uid: str) -> None:
-        """Discard your twin's draft. A position that you have sent stays until you withdraw it."""
+    @operation("PUT", "/rooms/{id}/notes/{uid}")
+    def correct_note(self, id: str, uid: str, *, text: str) -> None:
+        """Replace what your twin tells the mediator in confidence in this room. It starts a pass, if any is left."""
 
-    @operation("POST", "/rooms/{id}/comments", headers=["idempotency_key"])
-    def post_comment(
+    @operation("POST", "/rooms/{id}/messages", headers=["idempotency_key"])
+    def post_room_message(
         self,
         id: str,
         *,
@@ -722,21 +727,17 @@ class Operations:
         idempotency_key: str | None = NOT_GIVEN,
         person: str | None = NOT_GIVEN,
         replies_to: str | None = NOT_GIVEN,
-    ) -> models.Remark:
-        """Say something to a room in which you have a seat. Your twin may argue from it.
+    ) -> models.PublicMessage:
+        """Say something to a room in which you have a seat. The twins and the mediator read it in their next pass.
 
-        Repeating your latest comment, or a request with the same `Idempotency-Key`, adds nothing.
+        Repeating your latest message, or a request with the same `Idempotency-Key`, adds nothing.
         """
 
-    @operation("PUT", "/rooms/{id}/remarks/{remark}")
-    def correct_remark(self, id: str, remark: str, *, text: str) -> models.Remark:
-        """Withdraw your comment or what your twin said, and post your own words instead. Both happen, or neither."""
+    @operation("DELETE", "/rooms/{id}/messages/{message}")
+    def withdraw_room_message(self, id: str, message: str) -> None:
+        """Take back what you or your twin wrote, also after you have left or the room has ended.
 
-    @operation("DELETE", "/rooms/{id}/remarks/{remark}")
-    def withdraw_remark(self, id: str, remark: str) -> None:
-        """Take back your comment or what your twin said, also after you have left or the room has ended.
-
-        Your twin no longer argues from the same words in this room. Its vote, and a decision that was made,
+        What an LLM wrote after it is hidden too, and the record is written again. Votes and an adopted decision
         stay.
         """
 
@@ -781,13 +782,6 @@ class Operations:
 
         A removed person's vetoes still count. `discard_vetoes` drops them, which the result and the person are
         told. Without sign-in, `voluntary` says that the person leaves of their own accord.
-        """
-
-    @operation("GET", "/rooms/{id}/seat-requests")
-    def list_seat_requests(self, id: str) -> list[models.SeatRequestOut]:
-        """List who waits for a seat, oldest first.
-
-        PUT /rooms/{id}/participants/{uid} approves a request, and DELETE declines it.
         """
 
     @operation("GET", "/rooms/{id}/ballots/{uid}", query=["reasons"])
@@ -840,7 +834,7 @@ class Operations:
     ) -> models.PlanReview:
         """Put a whole plan, or a revision of one, to the twins. Returns once the plan has been read.
 
-        Each version is a room, in which people can vote and answer questions. GET /rooms/{id} has the responses
+        Each version is a room, in which people can vote and answer questions. GET /rooms/{id} has the findings
         in `review`. Repeating a request with the same `Idempotency-Key` returns the same room.
         """
 
@@ -848,28 +842,25 @@ class Operations:
     def list_open_proposals(self, *, project: str | None = NOT_GIVEN) -> list[models.OpenProposal]:
         """List the proposals of open rooms, oldest first: in all your projects or in one."""
 
-    @operation("GET", "/proposals/{pid}/status", query=["as_of"])
-    def get_proposal_status(self, pid: str, *, as_of: datetime | None = NOT_GIVEN) -> models.ProposalStatus:
-        """Get a proposal's outcome, version, and visible votes and moves, now or at an earlier time."""
+    @operation("GET", "/proposals/{pid}/status", query=["as_of", "person"])
+    def get_proposal_status(
+        self, pid: str, *, as_of: datetime | None = NOT_GIVEN, person: str | None = NOT_GIVEN
+    ) -> models.ProposalStatus:
+        """Get a proposal's outcome, and your own vote from the graph, now or at an earlier time."""
 
-    @operation("GET", "/people/{uid}/projects/{id}/disclosure", query=["review"])
-    def get_disclosure(self, uid: str, id: str, *, review: bool = NOT_GIVEN) -> models.DisclosureOut:
-        """Get a person's mode in a project, and the words that `speak_for_me` covers or would cover there."""
+    @operation("GET", "/people/{uid}/projects/{id}/disclosure")
+    def get_disclosure(self, uid: str, id: str) -> models.DisclosureOut:
+        """Get your mode in a project, and what the group and the mediator may hear."""
 
     @operation("PATCH", "/people/{uid}/projects/{id}/disclosure")
     def change_disclosure(
-        self,
-        uid: str,
-        id: str,
-        *,
-        mode: Literal["speak_for_me", "show_me_first", "only_vote"] | None = NOT_GIVEN,
-        entries: Mapping[str, Literal["quoted", "counts"] | None] = NOT_GIVEN,
+        self, uid: str, id: str, *, mode: Literal["speak_for_me", "show_me_first", "only_vote"]
     ) -> models.DisclosureOut:
-        """Choose how your twin represents you in a project, or tick and untick single entries.
+        """Choose how your twin represents you in a project.
 
-        `speak_for_me` opens your ballot, and lets members, planners and a room's guests read what is relevant
-        and not sensitive, including later entries. `show_me_first` holds until you choose. Withdrawing a
-        permission also hides the information in earlier rooms.
+        With `speak_for_me` it posts your position, and planners may read your `group` entries. With
+        `show_me_first` only the mediator reads your position until you send it. With `only_vote` your twin only
+        casts sealed ballots.
         """
 
     @operation("GET", "/people/{uid}/disclosures", query=["limit", "offset"])
@@ -878,16 +869,9 @@ class Operations:
     ) -> list[models.LoggedDisclosure]:
         """List what a twin has disclosed and to whom, newest room first. Deleted rooms are included."""
 
-    @operation("GET", "/people/{uid}/conflicts", query=["room"])
-    def list_conflicts(self, uid: str, *, room: str | None = NOT_GIVEN) -> list[models.Conflict]:
-        """List the decisions and own votes that conflict with what your twin has learned, one for each room.
-
-        Without `room`, your latest 50 rooms are checked, and a decision without a date only for 30 days.
-        """
-
     @operation("GET", "/people/{uid}/notices")
     def list_notices(self, uid: str) -> list[models.Notice]:
-        """List your twin's changes of mind, and decisions against your veto or an unused constraint."""
+        """List the decisions that went against your veto or an unused constraint."""
 
     @operation("GET", "/people/{uid}/export")
     def export_person(self, uid: str) -> bytes:
@@ -965,6 +949,21 @@ class Operations:
         self, *, measure: Literal["golden_recall", "entity_f1"], values: Mapping[str, float]
     ) -> None:
         """Publish evaluation results, which /metrics shows until they are replaced."""
+
+    @operation("GET", "/people/{uid}/questions", query=["room"])
+    def list_questions(self, uid: str, *, room: str | None = NOT_GIVEN) -> list[parley.outcomes.Question]:
+        """List what waits for you in your latest 50 rooms, 10 uploads and your profile, or in one `room`."""
+
+    @operation("POST", "/people/{uid}/answers")
+    def answer_question(
+        self,
+        uid: str,
+        *,
+        question: str,
+        answer: str = NOT_GIVEN,
+        ratings: Mapping[str, Literal["yes", "if_need_be", "no", "cannot"] | float] = NOT_GIVEN,
+    ) -> models.SubmissionOut:
+        """Answer one of your questions. An answer that counts can be changed, and reopens a closed room."""
 
     @operation("GET", "/people/{uid}/notifications", query=["limit", "offset"])
     def list_notifications(self, uid: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> models.Inbox:

@@ -44,7 +44,7 @@ _UNDESCRIBED = "A post of yours, an appointment, or something since removed"
 
 @operation(is_self("uid"))
 async def get_disclosure(replica: Replica, access: Access, uid: Uid, id: Uid) -> DisclosureOut:
-    """Get your mode in a project, and what the group and the mediator may hear. `correct_entry` sets an audience."""
+    """Get your mode in a project, and what the group and the mediator may hear."""
     await replica.adapters.registry.get_person(uid)
     return await replica.twin(uid).call(Twin.get_disclosure, id)
 

@@ -54,7 +54,7 @@ _UNREAD = "Your twin could not read this. If it states a limit, enter that in yo
 
 @operation(is_self("uid") & if_present(in_room, "room"))
 async def list_questions(replica: Replica, access: Access, uid: Uid, room: Uid | None = None) -> list[Question]:
-    """List what waits for you in your latest 50 rooms, your latest 10 uploads and your profile, or in one `room`."""
+    """List what waits for you in your latest 50 rooms, 10 uploads and your profile, or in one `room`."""
     await replica.adapters.registry.get_person(uid)
     journal = replica.adapters.journal
     if room:
@@ -82,7 +82,7 @@ async def list_room_questions(replica: Replica, access: Access, id: Uid, uid: Ui
 
 @operation(is_self("uid"))
 async def answer_question(replica: Replica, access: Access, uid: Uid, body: AnswerIn) -> SubmissionOut:
-    """Answer one of your questions. An answer on which a count depends can be changed, and reopens a closed room."""
+    """Answer one of your questions. An answer that counts can be changed, and reopens a closed room."""
     await replica.adapters.registry.get_person(uid)
     match body.question.split(":"):
         case ["twin", "unread", *id]:

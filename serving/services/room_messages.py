@@ -45,7 +45,7 @@ async def withdraw_room_message(replica: Replica, access: Access, id: Uid, messa
 
 @operation(is_self("uid") & in_room("id"), limit="comments")
 async def send_position(replica: Replica, access: Access, id: Uid, uid: Uid, body: PositionIn) -> PublicMessage:
-    """Post your position under your name, as your twin wrote it or in your own words. It replaces the earlier one.
+    """Post your position under your name, as your twin wrote it or in your own words.
 
     It starts a pass, if any is left. Your first one reopens a room that the twins closed alone.
     """
