@@ -58,6 +58,10 @@ class _Journal:
             self._writes_left -= 1
         return await self._journal.append(drafts, transaction, fence=fence)
 
+    async def read_summaries(self, streams: Sequence[str]) -> list[Episode]:
+        episodes = await read_stream(self._journal, _STREAM)
+        return episodes[:1] + episodes[-1:]  # a result counts only if nothing follows it
+
     async def list_person_rooms(self, person: str, limit: int) -> list[str]:
         return [_STREAM]
 
@@ -124,7 +128,7 @@ class System:
         self.crash_after: int | None = None
         self.restarts, self.has_mediator = 0, False
         self._keys, self._followed = (f"key{number}" for number in count()), 0
-        self._conflicts = ConflictNotifier(self.inbox, self.clock, self.twins.get)
+        self._conflicts = ConflictNotifier(self.inbox, _Journal(self._world), self.clock, self.twins.get)
         self._recounts = RecountScheduler(_Journal(self._world), self.clock, self.twins.get, self._conflicts)
 
     async def open(self, **terms: Any) -> None:
@@ -180,7 +184,7 @@ class System:
             self.twins[down].is_down = False
         await self._catch_up()
         if self.episodes[self._followed :]:
-            await self._conflicts.follow_room(self.history, self.episodes[self._followed :])
+            await self._conflicts.follow_room(self.episodes[self._followed :])
         self._followed = len(self.episodes)
 
     async def read(self, uid: str) -> RoomState:

@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from pydantic import ValidationError
 
-from negotiation.options.candidates import fill_open_issues
+from negotiation.options.candidates import fill_issues
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.understanding import describe_understanding
 from parley.errors import RequestError
@@ -172,7 +172,7 @@ def test_name_cannot_inject_verdict_text(name: str, shown: str) -> None:
 def test_a_proposed_option_gets_its_price_and_the_time_of_the_occasion() -> None:
     proposal = make_config(PEOPLE, {"question": "Where do we eat on 13 June at 19:00?"}).proposal
     [roma] = (
-        complete_proposal(fill_open_issues(proposal, [{"place": make_candidates("Roma, €30")}]), proposal.issues)
+        complete_proposal(fill_issues(proposal, [{"place": make_candidates("Roma, €30")}]), proposal.issues)
         .issues[0]
         .candidates
     )

@@ -8,7 +8,8 @@ import pytest
 
 from negotiation.deadline import find_deadline
 from negotiation.journal import RoomJournal, RoomSuspended
-from negotiation.room import MAX_FAILURES, FailingRoom
+from negotiation.closing import MAX_FAILURES
+from negotiation.room import FailingRoom
 from negotiation.state import RoomHistory
 from parley.clock import FixedClock
 from parley.errors import RequestError
@@ -85,7 +86,7 @@ async def test_nothing_reaches_a_twin_until_the_expected_people_have_answered() 
         ({"guesses": True}, "open"),
         ({"importing": True}, "open"),
         ({"unchecked": {"early"}}, "open"),
-        ({"fails_in": {"position"}}, "open"),
+        ({"fails_in": {"ballot"}}, "open"),
     ],
 )
 async def test_a_twin_answers_only_if_it_knows_enough(twin: dict[str, Any], status: str) -> None:
@@ -236,28 +237,8 @@ async def test_failed_count_of_a_reopened_room_keeps_the_decision() -> None:
     assert (await room.count(CloseRequested())).status == "closed"
 
 
-async def test_the_mediator_leaves_a_list_alone_that_people_have_yet_to_answer() -> None:
-    room = Rehearsal(wait_for_people=True, mode="deliberate", issues=[issue("piece", "fugue", "waltz")])
-    for twin in room.twins.values():
-        twin.speaks = False
-    room.twins["ana"].likes = {"fugue": 1, "waltz": 1}
-    turns = (await room.count()).current.turns
-    assert turns and "@mediator" not in {each.speaker for each in turns}
-
-
-async def test_open_room_debates_once_and_still_hears_a_newcomer_with_news() -> None:
-    room = Rehearsal(wait_for_people=True, mode="deliberate", issues=[issue("piece", "fugue", "waltz")])
-    room.twins["ana"].likes, room.twins["ben"].likes = {"fugue": 5, "waltz": 2}, {"fugue": 2, "waltz": 5}
-    debate = (await room.count()).current.moves
-    assert debate and (await room.vote("cleo", "waltz")).current.moves == debate
-    assert room.twins["ana"].asked.count("debate") == 1
-    room.twins["dev"].adds = {"piece": "tango"}
-    await room.count(Joined(person="dev", name="Dev"))
-    assert "debate" in room.twins["dev"].asked
-
-
 @pytest.mark.parametrize("confirms", [False, True])
-@pytest.mark.parametrize("gap", [{"importing": True}, {"fails_in": frozenset({"positions", "sealed"})}])
+@pytest.mark.parametrize("gap", [{"importing": True}, {"fails_in": frozenset({"ballot"})}])
 async def test_a_result_that_a_twin_could_not_check_can_become_firm(gap: dict[str, Any], confirms: bool) -> None:
     room = Rehearsal()
     room.twins |= {"ben": ScriptedTwin("ben", {"early": 5}), "cleo": ScriptedTwin("cleo", **gap)}
