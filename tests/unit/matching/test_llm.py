@@ -294,6 +294,8 @@ async def test_capacity_also_binds_an_option_that_is_work_for_everybody() -> Non
         (PEANUT, "Serve brownies.", "unknown"),
     ],
 )
-async def test_a_written_proposal_may_share_words_with_a_principle(value: ProfileValue, text: str, status: str) -> None:
-    result = await match(always("met"), make_request(make_profile(value), make_option("Evenings", text=text)))
+async def test_a_mediators_wording_may_share_words_with_a_principle(
+    value: ProfileValue, text: str, status: str
+) -> None:
+    result = await match(always("met"), make_request(make_profile(value), make_option("Evenings", issue="", text=text)))
     assert [check.status for check in result.assessments[0].checks] == [status]

@@ -33,7 +33,7 @@ LIMITS: dict[str, ProfileValue] = {
 
 
 def check(proposal: Proposal, label: str, *values: ProfileValue) -> tuple[ConstraintCheck, ...]:
-    (option,) = (each for each in list_match_options(proposal.issues[0]) if each.candidate.label == label)
+    (option,) = (each for each in list_match_options(proposal.issues[0]).values() if each.candidate.label == label)
     request = make_request(make_profile(*values), question=proposal.question, topics=find_topics_by_issue(proposal))
     return screen_option(request, option, request.profile.constraints).checks
 

@@ -1,6 +1,7 @@
 """A scripted matcher, so that no test of voting depends on how language is understood."""
 
 from collections.abc import Sequence
+from datetime import timedelta
 
 from pydantic import TypeAdapter
 
@@ -84,7 +85,11 @@ def make_evaluator() -> Evaluator:
 
 
 def make_policy(*known: ProfileEntry | Busy, mode: SpeakingMode = "speak_for_me") -> DisclosurePolicy:
-    events = [build_episode(build_profile_draft("ana", str(at), each), NOW, at) for at, each in enumerate(known, 1)]
+    """The entries are stated in this order, a second apart."""
+    events = []
+    for at, each in enumerate(known, 1):
+        dated = each if isinstance(each, Busy) else each.replace(stated_at=NOW + timedelta(seconds=at))
+        events.append(build_episode(build_profile_draft("ana", str(at), dated), NOW, at))
     fold = ProfileFold("ana", "Ana", "UTC")
     fold.read(events)
     return DisclosurePolicy(fold, "trip", default_mode=mode)

@@ -122,7 +122,9 @@ async def test_an_answer_that_is_not_about_the_lines_passes_nothing(answer: obje
     ],
 )
 async def test_code_vetoes_what_a_wording_adds(model: ScriptedModel | None, limit: ProfileValue, wording: str) -> None:
-    assert (await cast(model, propose(wording), limit)).mediated.veto
+    assert (
+        await cast(model, propose(wording).replace(question="Where shall we eat?", topics=["place"]), limit)
+    ).mediated.veto
 
 
 @pytest.mark.parametrize("model", [None, ScriptedModel(obey), ScriptedModel(fail)])

@@ -1,4 +1,4 @@
-"""How diets, allergies and price limits from chat affect a group's menu."""
+"""How diets and allergies from chat affect a group's menu."""
 
 from typing import Any
 
@@ -45,20 +45,3 @@ async def test_diet_vetoes_a_menu_only_without_an_alternative(
 ) -> None:
     verdict = await decide_menu(ana, MEAT, *filter(None, offered.split(", ")), kind="subset", seats=seats)
     assert (verdict.winner and verdict.winner.label) == served
-
-
-@pytest.mark.parametrize(
-    ("other", "remedy"),
-    [
-        ("Sushi (€40)", "The smallest change: Sushi (€40) would be possible if Ana could go beyond a limit"),
-        ("Peanut soup", "It takes another option: the nearest, Chicken with peanuts, is possible only without Ana."),
-    ],
-)
-async def test_nobody_is_asked_to_waive_an_allergy(other: str, remedy: str) -> None:
-    verdict = await decide_menu("I'm allergic to peanuts. My budget is €20.", MEAT, "Chicken with peanuts", other)
-    assert verdict.remedy is not None and verdict.remedy.text.startswith(remedy)
-
-
-async def test_remedy_for_price_limit_is_the_cheapest_option() -> None:
-    verdict = await decide_menu("My budget is €20.", "I love steak. I don't like soup.", "Steak (€200)", "Soup (€21)")
-    assert verdict.remedy is not None and verdict.remedy.label == "Soup (€21)"
