@@ -1,7 +1,7 @@
 """Have an LLM judge options from all that is known about the person, and check its answer.
 
-Other people wrote part of the prompt. So the LLM may be stricter than the tables, but it cannot lift the veto of an
-allergy or of a confirmed constraint, nor any after reading a debate. Its words go only into the private explanation.
+Other people wrote part of the prompt. So the LLM may be stricter than the tables, but it cannot lift an option's veto
+for an allergy or a confirmed constraint, nor any after reading a debate. Its words go only into a private explanation.
 """
 
 import asyncio
@@ -55,7 +55,6 @@ from parley.options import NO_OPINION
 from parley.ports import ChatModel
 from parley.profile.assessment import Assessment, build_check, build_passage_check
 from parley.profile.base import Finding
-from parley.profile.conditions import TextConstraint
 from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy, Diet
 from parley.profile.time import Availability
@@ -220,9 +219,9 @@ class _AnswerReader:
     ) -> Finding:
         """Combine the LLM's status with that of the tables. Where they disagree about a veto, the person is asked."""
         value, candidate, is_confirmed = entry.value, screened.option.candidate, entry.status == "confirmed"
-        is_in_words = isinstance(value, TextConstraint) and value.topic != "food"
-        if is_in_words and screened.option.is_wording and not is_confirmed:
-            return judged  # A proposal that is written to respect it shares its words.
+        is_eaten = value.disclosure == "food" and "food" in self._request.topics.get(screened.option.issue, ())
+        if screened.option.is_wording and not (is_eaten or isinstance(value, Allergy)):
+            return judged  # The tables would find stairs in "next steps", and gluten in "a cookie banner".
         if table == "violated" and judged != "violated":
             if judged == "unknown" or is_confirmed or isinstance(value, Allergy):
                 return "disputed"

@@ -70,20 +70,28 @@ def extract_claims(request: Request) -> dict[str, Any]:
     return answer_extraction(request.prompt, CLAIMS) | {"waste": "a " * BUDGET * ("I ramble." in request.prompt)}
 
 
-def sum_up(request: Request) -> dict[str, Any]:
-    point = {"cites": [1], "people": [], "text": "Freshness matters."}
-    return {"reasons": [], "alternatives": [], "dissent": [], "open_points": [point]}
+def mediate(request: Request) -> dict[str, Any]:
+    proposal = [] if "leads" in json.loads(request.body["messages"][-1]["content"]) else [{"label": "Sushi"}]
+    return {"proposal": proposal, "decision": ["We order sushi."], "reasons": ["Freshness matters."]}
+
+
+def speak(request: Request) -> dict[str, Any]:
+    return {"text": "" if '"debate"' in request.prompt else "Something fresh, please.", "used": [1]}
+
+
+def check_text(request: Request) -> dict[str, Any]:
+    data = json.loads(request.body["messages"][-1]["content"])
+    return judge_all(data, weigh=lambda *_: 0.8) | {"struck": []}
 
 
 SCRIPTS = {
-    "RecordPoints": sum_up,
+    "MediatorText": mediate,
+    "Speech": speak,
     "ContextDraft": read_context,
     "QuestionDraft": draft_question,
     "Judgements": judge_options,
-    "JudgementsAndChanges": judge_options,
+    "CheckedText": check_text,
     "ExtractionResponse": extract_claims,
-    "ScreenedItems": lambda _: {"sensitive": [], "sensitive_wording": [], "harmless": [*range(1, 61)]},
-    "UnrelatedItems": lambda _: {"unrelated": []},
     "WrittenValues": lambda _: {"values": [{"text": VALUE, "cites": [1]}]},
 }
 
@@ -96,10 +104,6 @@ class Model:
     def __call__(self, request: Request) -> Reply:
         if self.down:
             return ErrorReply(500)
-        if "draft_compromise" in request.tool_names:
-            return ChatReply("", calls=[("draft_compromise", {"new": [{"issue": 1, "label": "Sushi"}]})])
-        if request.tool_names:
-            return ChatReply("", calls=[("stay_silent", {})])
         if request.schema_name:
             return ChatReply(SCRIPTS[request.schema_name](request))
         if request.prompt.endswith("Which day is it?"):
@@ -176,7 +180,7 @@ def test_shared_document_binds_a_room_without_another_call(client: ApiClient, en
     client.upload(people[1], {"rules.md": f"Doors open at six. {NO_RAW_FISH}\n"}, project="hall")
     start = len(endpoint.requests)
     room = client.decide("hall", "Sushi or Kare-kare?", people, mode="poll")
-    assert room["winner"] == "Kare-kare" and f"“{NO_RAW_FISH}” (rules.md)" in room["verdict"]["explanation"]
+    assert room["winner"] == "Kare-kare" and f"“{NO_RAW_FISH}” (rules.md)" in str(room["record"])
     assert "ContextDraft" not in [each.schema_name for each in endpoint.requests[start:]]
     advice = client.api.recommend(person=people[0], project="hall", context="Dinner", options=["Sushi", "Kare-kare"])
     assert [(x.option, x.status) for x in advice.recommendations] == [("Kare-kare", "met"), ("Sushi", "violated")]
@@ -231,24 +235,32 @@ def test_llm_judges_the_options_and_code_counts_the_votes(client: ApiClient, mod
     assert client.http.get("/healthz").json()["model"] == "gpt-6-luna"
 
 
-def test_llm_mediator_ends_a_deadlock(client: ApiClient, endpoint: ModelEndpoint) -> None:
+def test_llm_mediator_ends_a_deadlock_with_one_ballot_and_one_check_per_twin(
+    client: ApiClient, endpoint: ModelEndpoint
+) -> None:
     client.create_group("stuck", {"ana": {"a.md": LIKES_SUSHI}, "ben": {"b.md": "I like pizza.\n"}})
     client.opt_in("ana-stuck", "stuck")
     issues = [{"name": "Dinner", "options": make_options("Peanut curry", "Kare-kare")}]
+    start = len(endpoint.requests)
     state = client.decide("stuck", "What shall we eat?", ["ana-stuck", "ben-stuck"], issues=issues)
-    assert (get_winner(state), [move["speaker"] for move in state["debate"]]) == ("Sushi", ["@mediator"])
-    assert any("say" in each.tool_names for each in endpoint.requests)
+    assert (get_winner(state), state["status"]) == ("Sushi", "closed")
+    assert "Something fresh, please." in [each["text"] for each in state["conversation"]]
+    asked = [each.schema_name for each in endpoint.requests[start:]]
+    assert [asked.count(each) for each in ("Judgements", "MediatorText", "CheckedText")] == [2, 1, 2]
 
 
-def test_llm_sums_up_a_room_when_it_closes(client: ApiClient) -> None:
+def test_llm_sums_up_a_room_when_it_closes(client: ApiClient, endpoint: ModelEndpoint) -> None:
     people = client.create_group("minutes", {"ana": {"a.md": LIKES_SUSHI}, "ben": {}})
     issues = [{"name": "Dinner", "options": make_options("Sushi", "Kare-kare")}]
     room = client.open_room("minutes", "What shall we eat?", people, issues=issues, expected=3)["room_id"]
-    client.api.post_comment(room, person=people[1], text="Is the fish fresh?")
+    client.http.post(
+        f"/rooms/{room}/messages", json={"person": people[1], "text": "Is the fish fresh?"}
+    ).raise_for_status()
     client.api.close_room(room)
     client.api.wait_for_room(room)
-    record = client.api.get_record_markdown(room, sources=True)
-    assert "Freshness matters. [1]" in record and "1. Ben: Is the fish fresh?" in record
+    record = client.api.get_record_markdown(room)
+    assert "Freshness matters." in record
+    assert "Is the fish fresh?" in [x.prompt for x in endpoint.requests if x.schema_name == "MediatorText"][-1]
 
 
 def test_ungrounded_question_parse_fails(client: ApiClient) -> None:

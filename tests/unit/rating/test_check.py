@@ -118,13 +118,10 @@ async def test_an_answer_that_is_not_about_the_lines_passes_nothing(answer: obje
     [
         (PEANUT, "We have rice, and everybody gets a bowl of peanut sauce to go with it."),
         (Diet(name="vegan"), "We have rice with chicken."),
-        (AccessNeed(need="step_free"), "We have rice in the loft, upstairs, no lift."),
     ],
 )
 async def test_code_vetoes_what_a_wording_adds(model: ScriptedModel | None, limit: ProfileValue, wording: str) -> None:
-    assert (
-        await cast(model, propose(wording).replace(question="Where shall we eat?", topics=["place"]), limit)
-    ).mediated.veto
+    assert (await cast(model, propose(wording), limit)).mediated.veto
 
 
 @pytest.mark.parametrize("model", [None, ScriptedModel(obey), ScriptedModel(fail)])
@@ -138,14 +135,20 @@ async def test_code_vetoes_a_new_candidate(model: ScriptedModel | None, new: Can
     ("limit", "wording", "kind", "labels"),
     [
         (PEANUT, "We bake brownies.", "choice", ["Brownies"]),
+        (AccessNeed(need="step_free"), "We go there, and take the next steps in May.", "choice", ["Museum"]),
+        (Diet(name="gluten_free"), "We add a cookie banner.", "choice", ["Option A"]),
         (Diet(name="vegan"), "We serve both, and grill the meat apart.", "subset", ["Rice", "Steak"]),
         (TextConstraint(text="No flying", topic="travel", excludes=("flying",)), "Flying is out.", "choice", ["Rome"]),
     ],
 )
-async def test_a_wording_is_not_blamed_for_its_choices_or_for_respecting_a_limit(
+async def test_a_wording_is_not_blamed_for_its_choices_or_for_mere_words(
     limit: ProfileValue, wording: str, kind: str, labels: list[str]
 ) -> None:
-    asked = propose(wording, asked=make_proposal(make_issue("menu", *labels, kind=kind)), listed=len(labels))
+    asked = propose(
+        wording,
+        asked=make_proposal(make_issue("menu" if kind == "subset" else "plan", *labels, kind=kind)),
+        listed=len(labels),
+    )
     assert (await cast(ScriptedModel(obey), asked, limit)).mediated.status == "met"
 
 
