@@ -108,8 +108,7 @@ class _VisibleText:
         ended = [entry for entry in settled if profile.corrected.get(entry.id) == "not_any_more"]
         subjects = (entry.value.subject for entry in (*private, *ended) if isinstance(entry.value, Preference))
         self._hidden = {*map(_normalise, subjects), *_collect_sentences(private)} - {""}
-        corrected = [id for id, change in profile.corrected.items() if change != "private" or use != "ballot"]
-        self._withheld_turns = {*fold.unextracted, *fold.state.set_aside, *corrected}
+        self._withheld_turns = {*fold.unextracted, *fold.state.set_aside, *profile.corrected}
         self._confidential_transactions = fold.state.confidential_transactions
         self._is_importing = fold.is_importing
         unread = [each for each in fold.statements.values() if each.is_unread]

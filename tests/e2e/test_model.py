@@ -229,7 +229,7 @@ def test_llm_judges_the_options_and_code_counts_the_votes(client: ApiClient, mod
         client.opt_in(uid, "dinner")
     state = client.decide("dinner", "What shall we have for dinner?", people, **asked)
     assert get_winner(state) == "Sushi"
-    assert {each["label"] for each in state["verdict"]["certificate"]["vetoes"]} == {"Peanut curry", "Kare-kare"}
+    assert set(state["verdict"]["ruled_out"]) == {"Peanut curry", "Kare-kare"}
     assert state["cost"]["calls"] > 0
     assert state["config"]["model"] == "gpt-6-luna"
     assert client.http.get("/healthz").json()["model"] == "gpt-6-luna"

@@ -42,7 +42,6 @@ async def test_it_sees_the_name_the_question_the_project_and_chat_turns(world: T
     "messages",
     [
         [f"Between us: {REMARK}"],
-        [REMARK, "Please don't tell anyone."],
         ["Between us, I am allergic to peanuts since the launches."],
     ],
 )
@@ -54,6 +53,7 @@ async def test_it_sees_what_is_confidential(world: TwinWorld, messages: list[str
 @pytest.mark.parametrize(
     "messages",
     [
+        [REMARK, "Please don't tell anyone."],
         [REMARK, "Do not use that."],
         [f"{REMARK} Do not use this in group decisions."],
         [REMARK, "Forget that.", "1"],

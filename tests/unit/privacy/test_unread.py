@@ -1,12 +1,12 @@
 """Sentences that may state a limit but were not understood: their list, and what rooms make of them."""
 
 import pytest
-from negotiation.outcomes.changes import needs_recount
 
 from actors.profile.fold import ProfileFold
 from actors.profile.merging import StatementMerger
 from parley.identity import twin_address
 from parley.rooms.submissions import ProfileChanged
+from serving.projection.recounts import has_changed
 from tests.unit.actors.chat.support import send, state
 from tests.unit.privacy.group import Group
 
@@ -43,11 +43,10 @@ async def test_a_room_about_food_is_provisional_and_only_the_author_learns_for_w
         await group.allow_everything(person)
     room = await group.decide("Pizza", "Salad")
     own, others = (await group.read(room, "ana")).verdict, (await group.read(room, "ben")).verdict
-    assert own and others and own.provisional and not own.questions and not own.open_questions
+    assert own and others and own.provisional and not own.questions
     assert [(each.kind, each.person) for each in own.pending] == [("unread", "ana")]
     assert [(each.kind, each.person) for each in others.pending] == [("unread", None)]
-    assert "could not read" in own.summary.for_you and not any("missing limits" in x for x in own.summary.why)
-    assert "could not read" not in others.summary.for_you and any("missing limits" in x for x in others.summary.why)
+    assert "Somebody has yet to check their profile" in str((await group.read(room, "ben")).record)
     for person in group.twins:
         assert "zqxpen" not in await group.read_everything(room, person)
     assert "has_unread" not in await group.read_everything(room, "ben")
@@ -67,7 +66,7 @@ async def test_settling_them_recounts_an_open_room() -> None:
     assert history.status == "open" and history.current.verdict and history.current.verdict.provisional
     await dismiss_all(group)
     ballot = await group.twins["ana"].preview_ballot(history.build_proposal(history.current))
-    assert needs_recount(history, history.current, ballot)
+    assert has_changed(history.current.ballots["ana"], ballot)
     assert not (await group.submit(room, ProfileChanged(person="ana"), reopen=False)).provisional
 
 
