@@ -174,6 +174,5 @@ async def _load_environment(room: str, request: RoomRequest, replica: Replica) -
         answer_s=replica.settings.room.answer_s,
         deadline_s=LLM_DEADLINE_S if adapters.model else DEADLINE_S,
         concurrent_twins=replica.settings.room.concurrent_twins,
-        speeches=replica.settings.room.speeches,
         model=replica.adapters.llm.name,
     )
