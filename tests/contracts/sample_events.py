@@ -40,7 +40,7 @@ from parley.events.twin import (
     VerdictRemembered,
     WordsPosted,
 )
-from parley.journal import Episode, select_events
+from parley.journal import Episode
 from parley.messages import Message
 from parley.profile.money import PriceLimit
 from parley.rooms.submissions import Reopened
@@ -69,18 +69,16 @@ async def run_sample_room() -> list[Episode]:
 
 async def list_room_events() -> list[JournalEvent]:
     played = await run_sample_room()
-    moves = [each.move for each in select_events(played, room.MoveMade)]
     return [
         *(each.event for each in played),
         room.ContextRead(context={"unread": [{"source": ID, "quote": "No late nights."}]}),
-        room.CandidatesProposed(proposed={"person": "ana", "candidates": {"film": [{"id": "c", "label": "c"}]}}),
-        room.SlateDrafted(candidates={"dinner": played[0].event.config.proposal.issues[0].candidates}),
+        room.DaysProposed(person="ana", candidates={"film": [{"id": "c", "label": "c"}]}),
         room.CandidatesParsed(issues=played[0].event.config.proposal.issues),
-        room.TwinAbsent(absence={"person": "ben", "phase": "ballots", "code": "VOTE_ERROR", "reason": "late"}),
-        room.ProposalAmended(version={"number": 2, "changes": moves}),
+        room.TwinAbsent(absence={"person": "ben", "code": "VOTE_ERROR", "reason": "late"}),
         room.RoundFailed(code="INTERNAL", error="KeyError"),
         room.PlanAdvised(),
-        room.RecordWritten(),
+        room.TwinReplied(person="ana", message=Message(kind="reply", id=ID, person="ana", text="It is short.")),
+        room.TextDrafted(text={"option": None, "lines": [{"section": "decision", "text": "No film."}]}),
         room.SupersessionConfirmed(decision="earlier", replaces=True),
         room.ActionRecorded(status="accepted", person="ana"),
         room.Submitted(submission=Reopened()),

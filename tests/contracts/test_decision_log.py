@@ -14,10 +14,10 @@ from tests.graph_fixtures import WordsEmbedder
 def make_page(id: str, question: str, month: int, replaces: str = "", **fields: object) -> LogPage:
     decision = LoggedDecision(id=id, room_id=id, question=question, result="yes", valid_at=day(month), **fields)
     replaced = [Supersession(decision=replaces, at=day(month))] if replaces else []
-    return LogPage(version=1, entries=[LogEntry(decision=decision, replaces=replaced, reasons=[f"remark-{id}"])])
+    return LogPage(version=1, entries=[LogEntry(decision=decision, replaces=replaced)])
 
 
-async def test_decisions_reasons_and_supersessions_are_temporal_facts(graph: GraphitiGraph) -> None:
+async def test_decisions_and_supersessions_are_temporal_facts(graph: GraphitiGraph) -> None:
     async def list_facts(month: int) -> set[str]:
         return {f"{each.relation} {each.target.key}" for each in await graph.list_facts("project-trip", day(month))}
 
@@ -26,15 +26,14 @@ async def test_decisions_reasons_and_supersessions_are_temporal_facts(graph: Gra
     for end in (None, day(3)):
         pages["room/b"] = make_page("b", "Keep pictures optional?", 2, "a", invalid_at=end)
         await stored.write_pages(await stored.read_pages(), pages)
-    assert await list_facts(1) == await list_facts(3) == {"DECIDED a", "BECAUSE remark-a"}
-    assert await list_facts(2) == {"DECIDED b", "BECAUSE remark-b", "SUPERSEDES a"}
+    assert await list_facts(1) == await list_facts(3) == {"DECIDED a"}
+    assert await list_facts(2) == {"DECIDED b", "SUPERSEDES a"}
     log = ProjectLog(join_pages((await stored.read_pages()).values()), [], stored, WordsEmbedder())
     assert [each.id for each in await log.search("photo", day(2), 1)] == ["b"]
-    assert await log.read_reasons(["a"]) == {"a": ["remark-a"]}
 
     pages["room/b"] = make_page("b", "Keep pictures optional?", 2)
     await stored.write_pages(await stored.read_pages(), pages)
-    assert await list_facts(2) == {"DECIDED a", "BECAUSE remark-a", "DECIDED b", "BECAUSE remark-b"}
+    assert await list_facts(2) == {"DECIDED a", "DECIDED b"}
     assert await stored.read_pages() == pages
 
 

@@ -18,12 +18,12 @@ def test_a_decision_is_explained_superseded_and_restored(server: RunningServer, 
     assert f"revisits a standing decision: “{DINNER}" in preview.understanding.text
 
     room = client.decide("log", LUNCH, people)
-    assert "Does this replace it?" in room["verdict"]["explanation"] and len(client.api.list_decisions("log")) == 2
+    assert "Does this replace it?" in str(room["record"]) and len(client.api.list_decisions("log")) == 2
     related = [each.related for each in client.api.list_decisions("log")]
     assert related == [(f"{DINNER} Decided: pizza",), (f"{LUNCH} Decided: pizza",)]
     assert_problem(client.http.post(f"/rooms/{room['room_id']}/supersessions", json={"decision": "another"}), 409)
     client.api.confirm_supersession(room["room_id"], decision=first.id, replaces=True)
-    assert "This supersedes an earlier decision" in client.api.wait_for_room(room["room_id"]).verdict.explanation
+    assert "This supersedes an earlier decision" in client.api.wait_for_room(room["room_id"]).record.model_dump_json()
     [second] = client.api.list_decisions("log", q=DINNER)
     assert (second.question, list(second.supersedes)) == (LUNCH, [first.id])
     assert f"has replaced it: “{LUNCH}" in client.room(first.room_id)["sequel"]
@@ -32,8 +32,8 @@ def test_a_decision_is_explained_superseded_and_restored(server: RunningServer, 
 
     client.wait_for_projections()
     stored = facts(server, "project-log")
-    assert {"DECIDED", "BECAUSE", "SUPERSEDES"} <= {each["relation"] for each in stored}
-    assert client.api.list_decisions("log", superseded=True)[-1].remarks == first.remarks != ()
+    assert {"DECIDED", "SUPERSEDES"} <= {each["relation"] for each in stored}
+    assert client.api.list_decisions("log", superseded=True)[-1].reasons == first.reasons != ()
     for person in people:
         client.api.change_disclosure(person, "log", mode="only_vote")
     assert "easy to share" not in str([stored, client.api.list_decisions("log", superseded=True)])
@@ -68,6 +68,6 @@ def test_a_deleted_decision_leaves_the_chat_answers_on_its_successor(server: Run
     client.ask(people[1], "I love pizza. I hate sushi.")
     first = client.decide("log-erase", "Numbat day: pizza or sushi?", people)["room_id"]
     client.decide("log-erase", LUNCH, people)
-    assert "Numbat" in client.ask(people[0], "Why?", tool={"name": "explain_decision"})["answer"]
+    assert "Numbat" in client.ask(people[0], "What is waiting?", tool={"name": "list_waiting"})["answer"]
     client.api.delete_room(first)
     assert "Numbat" not in str([events(server, f"twin/{people[0]}"), facts(server, "project-log-erase")])

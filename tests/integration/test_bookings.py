@@ -1,6 +1,7 @@
 """Postgres refuses a booking that its twin could not have checked, and the room then counts again."""
 
 import asyncio
+from collections.abc import Sequence
 from typing import override
 from uuid import uuid4
 
@@ -53,19 +54,15 @@ async def test_room_that_loses_its_time_asks_the_twins_again(postgres: Postgres,
 
     class OvertakenTwin(ScriptedTwin):
         @override
-        async def take_position(self, proposal: Proposal) -> Ballot:
+        async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
             if known := await journal.head(f"twin/{ana}"):
                 self.likes = {"15": 5}
             else:
                 await book(journal, ana, "rival", 10)
-            return (await super().take_position(proposal)).model_copy(update={"booking_version": known})
+            return (await super().cast_ballot(proposal)).model_copy(update={"booking_version": known})
 
     options = [{"id": str(hour), "label": f"at {hour}", **make_slot(hour)} for hour in (10, 15)]
     room = RoomHarness(make_config([ana], {"issues": [{"name": "when", "options": options}]}, room=ana))
     room.journal, room.leases = journal, PostgresLeases(postgres)
     verdict = await room.room(OvertakenTwin(ana, {"10": 5})).run()
-    assert (verdict.winner.label, (await room.history()).current.number, await room.describe_change()) == (
-        "at 15",
-        2,
-        "",
-    )
+    assert (verdict.winner.label, (await room.history()).current.number) == ("at 15", 2)

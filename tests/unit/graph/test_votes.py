@@ -4,13 +4,13 @@ from collections.abc import Sequence
 
 from graph import ontology
 from graph.projection import build_project_facts, build_proposal_nodes
-from negotiation.outcomes.winner import build_blank_certificate
+from negotiation.state import RoomHistory
+from negotiation.tally import build_blank_result
 from parley.ballots import CountedBallot, Rating, Veto
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened, RoundStarted
 from parley.journal import Episode, select
 from parley.options import Candidate, Choice, Option
 from parley.records import Fact
-from parley.results import Result
 from parley.rooms.pool import Pool
 from tests.fakes.room_people import issue, make_config, make_room_stream
 
@@ -76,8 +76,8 @@ def test_a_twin_that_accepts_nothing_votes_for_none() -> None:
 
 
 def test_opening_and_verdict_set_proposal_status() -> None:
-    verdict = Result(outcome="decided", winner=SEA, certificate=build_blank_certificate(CONFIG, (), 1))
-    closing = ResultReached(verdict=verdict, closed_by="twins")
+    result = build_blank_result(RoomHistory(ROOM), "decided").replace(winner=SEA)
+    closing = ResultReached(verdict=result, closed_by="twins")
     before, after = build_proposal_nodes(make_room_stream(OPENING, closing))
     assert (before.key, before.name, before.attributes["status"]) == ("p1", "Where?", "open")
     assert (after.key, after.attributes["status"], after.attributes["winner"]) == ("p1", "decided", "The sea")

@@ -7,10 +7,10 @@ from typing import Any
 import pytest
 
 from actors.rating.evaluation import Evaluator
-from negotiation.outcomes.changes import needs_recount
 from negotiation.outcomes.conflicts import RoomConflict, find_conflict, is_current
 from parley.profile.bookings import derive_event_uid
 from parley.rooms.submissions import CloseRequested, Joined, ProfileChanged, Reopened
+from serving.projection.recounts import has_changed
 from tests.unit.privacy.group import Group
 
 FRIDAY = {"label": "Friday", "start": "2026-06-12T18:00:00Z", "end": "2026-06-12T20:00:00Z"}
@@ -181,8 +181,8 @@ async def test_a_day_and_an_hour_are_checked_together(group: Group) -> None:
 async def test_only_relevant_news_recounts_an_open_room(group: Group, issues: Any, remark: str, recounts: bool) -> None:
     history = await group.get_history(await open_room(group, *issues))
     await tell(group, "ana", remark)
-    position = await group.twins["ana"].preview_position(history.build_proposal(history.current))
-    assert needs_recount(history, history.current, position) is recounts
+    ballot = await group.twins["ana"].preview_ballot(history.build_proposal(history.current))
+    assert has_changed(history.current.ballots["ana"], ballot) is recounts
 
 
 @pytest.mark.parametrize(("remark", "label"), [(ALLERGY, "peanuts"), ("I'm vegetarian.", None)])
