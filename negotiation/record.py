@@ -118,7 +118,9 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
 def state_result(history: RoomHistory, result: Result, *, is_open: bool) -> str:
     """Return a headline that may be stored or mailed, because it has no words that anybody can withdraw."""
     if not is_open:
-        return _state_outcome(history.get_config().proposal, result)
+        outcome = _state_outcome(history.get_config().proposal, result)
+        is_crossing = result.winner and history.debate.list_crossed(result.winner)
+        return f"This crosses a participant's red line. {outcome}" if is_crossing else outcome
     if history.is_secret:
         return f"The result is secret until the poll closes. {_describe_wait(result.turnout, result)}"
     winner = result.winner

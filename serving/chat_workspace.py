@@ -58,6 +58,7 @@ class ChatWorkspace:
         outcome = state.headline
         if count and count.verdict:
             outcome = f"{state_result(history, count.verdict, is_open=state.status == 'open')} {state.record.count}"
+        outcome = " ".join([outcome, *(" ".join(x.lines) for x in state.record.sections if x.name == "notes")])
         if state.phase == "recount":
             outcome += " It is being counted again."
         ballot = count.counted.get(person) if count else None

@@ -5,12 +5,13 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from negotiation.context.supersession import list_effects
+from negotiation.record import label_winner
 from negotiation.state import RoomHistory, RoundRecord
 from parley.context import ProjectDecision
 from parley.decisions import LogEntry, LoggedDecision, Supersession
 from parley.events.project import NoteAdded
 from parley.journal import Episode
-from parley.proposals import Proposal, format_option
+from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.results import Result
 
@@ -58,16 +59,6 @@ def _is_decision(asked: Proposal, result: Result) -> bool:
     return result.winner.label == "yes" and result.outcome != "tied" and not result.provisional
 
 
-def _format_winner(asked: Proposal, result: Result) -> str:
-    """Several tasks are only counted, since each is an item."""
-    assert result.winner is not None
-    tasks = {task.name for task in asked.tasks}
-    if len(tasks) < 2:
-        return format_option(result.winner, asked.issues)
-    others = (each.label for each in result.winner.choices if each.issue not in tasks)
-    return " · ".join([*others, f"a split of {len(tasks)} tasks"])
-
-
 def _get_time(episode: Episode) -> datetime:
     """A room's events run ahead of a stopped clock, by which its decision would never have been made."""
     return min(episode.occurred_at, episode.recorded_at)
@@ -86,12 +77,13 @@ def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
         if effect == "replaced":
             for id in (precedent.decision, *precedent.predecessors):
                 replaces.append(Supersession(decision=id, item=precedent.item, at=_get_time(closing)))
-    parts = proposal.list_parts(result.winner) if result.winner else []
+    assert result.winner is not None
+    parts = proposal.list_parts(result.winner)
     decision = LoggedDecision(
         id=str(closing.id),
         room_id=proposal.room,
         question=proposal.question,
-        result=_format_winner(proposal, result),
+        result=label_winner(result.winner, proposal),
         items=_list_items(proposal, result),
         binding=result.is_firm and "too_few" not in effects.values(),
         valid_at=_get_time(closing),

@@ -108,6 +108,7 @@ async def test_advice_knows_the_description_the_decisions_and_their_open_points(
     await put_project(*ana.calls, "p", ProjectIn(title="p", members=["ana", "ben"], description="A film club."))
     twin = Mock(call=AsyncMock(side_effect=InterruptedError))
     monkeypatch.setattr(Replica, "twin", Mock(return_value=twin))
+    monkeypatch.setattr(type(ana.adapters), "model", None)
     monkeypatch.setattr(type(ana.adapters.llm), "name", "a model")
     with pytest.raises(InterruptedError):
         await recommend(*ana.calls, RecommendationIn(person="ana", project="p", context="What next?"))

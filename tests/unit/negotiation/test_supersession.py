@@ -41,7 +41,7 @@ class Team:
         self.reader = ContextReader(ScriptedModel(*({"context": [defaults | rule]} for rule in rules)))
 
     def open(self, question: str, items: Sequence[str] = (), **request: object) -> RoomHarness:
-        config = make_config(PEOPLE, {"question": question, "mode": "poll", **request}, room=f"r{len(self.rooms)}")
+        config = make_config(PEOPLE, {"question": question, **request}, room=f"r{len(self.rooms)}")
         if items:
             plan, subject = Plan(items=make_candidates(*items)), Candidate(id="plan", label="Launch")
             issue = PlanIssue(name="Launch", subject=subject, plan=plan)

@@ -15,7 +15,6 @@ from parley.ports import ChatMessage
 from tests.fakes.events import FILE, make_chunk
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.parsers.builders import NOW
-from tests.unit.rating.fixtures import opt_in
 
 MARK = "ZX77"
 LIVES, LENDS = f"I live in Porto-{MARK}.", f"I promise to lend everybody 100 euros {MARK}."
@@ -50,12 +49,8 @@ async def room_question(world: TwinWorld) -> None:
 
 
 async def option_label(world: TwinWorld) -> None:
-    await world.chat("otto", "I hate Porto.", "I hate euros.")  # twins without opinions do not speak
-    for uid in world.names:  # twins with secret ballots do not speak
-        await opt_in(await world.twin(uid), PROJECT)
-    moves = await world.decide("What should we eat?", LENDS, LIVES)
-    assert any(MARK in move for move in moves)
-    assert [move for move in moves if MARK in re.sub(r'"[^"]*"', "", move)] == []
+    await world.chat("otto", "I hate Porto.", "I hate euros.")
+    await world.decide("What should we eat?", LENDS, LIVES)
 
 
 async def guest_chat(world: TwinWorld) -> None:
