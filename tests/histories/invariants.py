@@ -6,6 +6,7 @@ from itertools import product
 from negotiation.turns import MAX_SPEAKERS
 from parley.events.room import RoundFailed
 from parley.journal import select
+from parley.options import MEDIATED
 from parley.results import Result
 from parley.rooms.submissions import RoomAnswer
 from serving.notifications.rules import derive_notifications
@@ -85,12 +86,20 @@ class Referee:
     def _list_winners(self, verdict: Result | None) -> list[Item]:
         return [self.find_item(id) for _, id in verdict.winner.parts] if verdict and verdict.winner else []
 
+    def _list_answering(self, verdict: Result, *, is_possible: bool) -> set[str]:
+        """Return who has said this of a winner that the mediator proposed."""
+        id, people = verdict.winner.id if verdict.winner else "", self._group.people
+        return {uid for uid in self._group.seated if people[uid].proposals.get(id) is is_possible}
+
     def _check_winner(self, verdict: Result) -> None:
         """Nothing wins or leads, even provisionally, against a veto, a majority or the clock."""
         group = self._group
+        assert not self._list_answering(verdict, is_possible=False), "a proposal wins against a veto"
         for item in self._list_winners(verdict):
             excused = self.accepted_absences if item.is_time and verdict.accepted else set()
-            assert group.list_vetoers(item) <= excused, f"{item} wins against a veto"
+            assert group.list_vetoers(item) <= excused | self._list_answering(verdict, is_possible=True), (
+                f"{item} wins against a veto"
+            )
             assert 2 * group.count_answers(item, "no") <= len(group.seated), f"{item} wins although most refuse it"
             assert not item.is_time or item.hazard >= self._system.clock.now(), f"{item} wins although it is past"
 
@@ -101,7 +110,7 @@ class Referee:
         for card in filter(lambda each: each.kind == "rating", asked):
             assert verdict.is_best_guess or not verdict.winner, "a firm result asks for ratings"
             assert 1 <= len(card.parts) <= 3
-            for part in card.parts:
+            for part in (each for each in card.parts if each.issue != MEDIATED):
                 item = self.find_item(part.candidate)
                 assert not self._group.list_vetoers(item), f"a card has {item}, which is vetoed"
                 assert item not in self._group.people[card.person].vote, f"a card has {item}, which is rated"
@@ -134,7 +143,7 @@ class Referee:
         solved = {item.issue for item in group.items if group.suits_everybody(item, now)}
         if solved == {item.issue for item in group.items}:
             assert verdict.winner, "nothing won, although an option suits everybody"
-        for uid in group.seated:
+        for uid in set(group.seated) - self._list_answering(verdict, is_possible=True):
             if any(map(group.people[uid].doubts, self._list_winners(verdict))):
                 assert verdict.provisional and self._history.list_open_questions(uid), "firm despite an unknown limit"
                 self.seen.add("provisional for an unknown limit")
@@ -154,6 +163,8 @@ class Referee:
             assert not any(uid.upper() in said for uid in group.seated[1:]), "a secret voter is named"
             return
         for row in state.grid.rows if state.grid else ():
+            if row.issue not in ("dish", "when"):  # the mediator's proposal
+                continue
             item = self.find_item(row.option)
             for uid, cell in row.votes.items():
                 assert group.people[uid].vote.get(item, cell.answer) == cell.answer, "the grid shows another vote"

@@ -21,6 +21,7 @@ from negotiation.questions import parse_ratings
 from parley.errors import RequestError
 from parley.identity import derive_id
 from parley.messages import Message, Withdrawal
+from parley.options import MEDIATED
 from parley.profile.food import Allergy
 from parley.profile.time import Availability
 from parley.questions.request import IssueRequest, OptionRequest
@@ -158,6 +159,9 @@ class RoomMachine(RuleBasedStateMachine):
         if self._submit(submission):
             person = self.group.people[question.person]
             for mark in submission.marks:
+                if mark.issue == MEDIATED:
+                    person.proposals[mark.candidate] = answer == "yes"
+                    continue
                 item = self.referee.find_item(mark.candidate)
                 if answer == "no":
                     person.ruled_out.add(item)
@@ -176,7 +180,7 @@ class RoomMachine(RuleBasedStateMachine):
             self.add_limit(self.group.seated.index(card.person), new_limit, confidential=False)
         rated = list(zip(card.parts, ratings, strict=False))
         if self._submit(parse_ratings(self.system.history, card, {part.label: answer for part, answer in rated})):
-            for part, answer in rated:
+            for part, answer in (each for each in rated if each[0].issue != MEDIATED):
                 self.group.people[card.person].rate(self.referee.find_item(part.candidate), answer, part.evidence)
             self.referee.seen.add("card rated")
         self._settle(may_open=True)

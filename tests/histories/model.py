@@ -46,6 +46,7 @@ class Person:
         waived: The items that they accepted although they had a limit against them.
         ruled_out: The items that they called impossible when the room asked.
         risked: The allergies despite which they accepted a dish of unknown contents.
+        proposals: Whether they called each of the mediator's proposals possible, by its ID.
     """
 
     limits: dict[Hazard, str] = field(default_factory=dict)
@@ -53,6 +54,7 @@ class Person:
     waived: set[Item] = field(default_factory=set)
     ruled_out: set[Item] = field(default_factory=set)
     risked: set[Hazard] = field(default_factory=set)
+    proposals: dict[str, bool] = field(default_factory=dict)
 
     def accept(self, item: Item) -> None:
         self.ruled_out.discard(item)
