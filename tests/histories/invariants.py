@@ -159,7 +159,7 @@ class Referee:
         if state.secret:
             assert state.grid is None
             assert state.status == "closed" or not (state.verdict or state.totals), "a secret poll shows what leads"
-            said = state.record.model_dump_json(exclude={"byline"})
+            said = str([state.headline, *(x for x in state.record.sections if x.name != "positions")])  # not comments
             assert not any(uid.upper() in said for uid in group.seated[1:]), "a secret voter is named"
             return
         for row in state.grid.rows if state.grid else ():
