@@ -40,16 +40,13 @@ def test_decide_prints_the_result_and_what_is_still_open(parley: Parley) -> None
         parley(f"people add {person}")
         parley(f"chat {person} '{message}'")
     group = "--with cli-ana --with cli-ben"
-    assert parley(f"decide 'Dinner: satay or pizza?' {group}").splitlines() == [
-        "Decided: pizza.",
-        "As far as is known, it is possible for both.",
-        "It is the only option that nobody ruled out.",
-        "Not possible for somebody: satay.",
-        "Assumed: the best-liked option wins.",
-    ]
+    decided = parley(f"decide 'Dinner: satay or pizza?' {group}")
+    assert decided.startswith("Decided: pizza.\n2 ballots were counted")
+    assert "\nRejected alternatives\n- Not possible for somebody: satay.\n" in decided
+    assert "peanut" not in decided
 
     parley("chat cli-ben 'I love Thai food.'")
     provisional = parley(f"decide Dinner? --option satay --option 'Thai food' {group}")
-    assert provisional.startswith("Provisional: Thai food.\n") and "Open question: " in provisional
+    assert provisional.startswith("Provisional: Thai food.\n") and "Open points\n- It may not be possible" in provisional
     assert "The room is open until" in parley(f"decide 'Film: Up or Heat?' {group} --wait")
     assert parley(f"decide 'Film: Up or Alien?' {group} --wait --secret").startswith("The result is secret")

@@ -289,21 +289,55 @@ async def test_mcp_planner_sees_a_best_guess_until_people_answer_their_cards(
     async with connect_mcp(server, tokens["planner"]) as planner:
         room = {"room_id": (await call_tool(planner, "open_room", **asked))["room_id"]}
         await call_tool(planner, "get_room", **room, wait_s=50)
-        assert "restricted" in await call_expecting_error(planner, "list_room_questions", **room, person=BEN)
+        assert "restricted" in await call_expecting_error(planner, "list_questions", room=room["room_id"], person=BEN)
         for person, is_guess, headline in ((ANA, True, "Best guess: fox."), (BEN, False, "Decided: fox.")):
             async with connect_mcp(server, tokens[person]) as own:
-                [card] = (await call_tool(own, "list_room_questions", **room, person=person))["questions"]
+                [card] = (await call_tool(own, "list_questions", room=room["room_id"], person=person))["questions"]
                 answer = {"question": card["id"], "ratings": {"owl": "if_need_be", "fox": 4}}
-                await call_tool(own, "answer_room", **room, person=person, **answer)
+                await call_tool(own, "answer_question", person=person, **answer)
             report = await call_tool(planner, "get_room", **room, wait_s=50)
-            assert (report["verdict"]["best_guess"], report["headline"]) == (is_guess, headline)
-        async with connect_mcp(server, tokens[ANA]) as own:
-            remark = await call_tool(own, "post_comment", **room, text="Foxes are quick.")
-            await call_tool(own, "withdraw_remark", **room, remark=remark["id"], correction={"text": "Foxes are red."})
-        said = (await call_tool(planner, "get_conversation", **room))["remarks"]
-        assert [each["text"] for each in said[-2:]] == ["", "Foxes are red."]
+            assert (report["verdict"]["best_guess"], report["record"]["headline"]) == (is_guess, headline)
         posted = await call_tool(planner, "post_message", project=ROOM["project"], text="The logo is settled.")
         assert (await call_tool(planner, "list_messages", project=ROOM["project"]))["messages"] == [posted]
+
+
+async def test_a_member_debates_over_mcp_and_a_planner_reads_only_what_is_posted(
+    server: RunningServer, tokens: dict[str, str]
+) -> None:
+    asked = ROOM | {"question": "Which mascot: bear or wolf?", "issues": None, "wait_for_people": True}
+    async with connect_mcp(server, tokens["planner"]) as planner, connect_mcp(server, tokens[ANA]) as ana:
+        room = {"room_id": (await call_tool(planner, "open_room", **asked))["room_id"]}
+        await call_tool(ana, "send_position", **room, person=ANA, text="Wolves work as a team.")
+        await call_tool(ana, "correct_note", **room, person=ANA, text="No costume for me.")
+        await call_tool(ana, "cast_vote", **room, person=ANA, option="wolf")
+        comment = await call_tool(ana, "post_room_message", **room, text="Bears are lazy.")
+        await call_tool(ana, "withdraw_room_message", **room, message=comment["id"])
+
+        assert (await call_tool(ana, "get_room", **room, wait_s=50))["own"]["note"] == "No costume for me."
+        report = await call_tool(planner, "get_room", **room)
+        assert report["record"]["headline"].startswith("Wolf leads.")
+        assert report["conversation"][0]["text"] == "Wolves work as a team."
+        assert "costume" not in str(report) and "lazy" not in str(report)
+        for tool in ("get_room", "get_ballot", "send_position"):
+            assert "403" in await call_expecting_error(planner, tool, **room, person=ANA)
+        await call_tool(planner, "cancel_room", **room)
+
+
+def test_a_pass_is_requested_over_a_websocket_and_a2a(
+    server: RunningServer, client: ApiClient, tokens: dict[str, str]
+) -> None:
+    room = client.decide("apis", "Which colour: red or blue?", [ANA, BEN], wait_for_people=True)["room_id"]
+    request, read = {"operation": "request_pass", "room_id": room}, {"operation": "get_room", "room_id": room}
+    message = {"messageId": room, "role": "ROLE_USER", "parts": [{"data": {"skill": "request_pass", "room_id": room}}]}
+    call = {"jsonrpc": "2.0", "id": 1, "method": "SendMessage", "params": {"message": message}}
+    with open_socket(server, ANA, tokens[ANA]) as ana, open_socket(server, EVE, tokens[EVE]) as eve:
+        assert [exchange(eve, frame)[0]["status"] for frame in (request, read, {"operation": 1})] == [403, 403, 404]
+        assert exchange(ana, request) == [{"type": "done", "accepted": True}]
+        assert exchange(ana, read | {"wait_s": 50})[0]["passes_left"] == 1
+        assert "result" in client.http.post("/a2a", json=call, headers={"A2A-Version": "1.0"}).json()
+        assert exchange(ana, read | {"wait_s": 50})[0]["passes_left"] == 0
+        assert exchange(ana, request)[0]["status"] == 409
+    client.api.change_room(room, cancelled=True)
 
 
 async def test_local_mcp_planner_does_not_change_the_profile(

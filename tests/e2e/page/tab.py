@@ -34,6 +34,15 @@ class Tab:
         """The ID of the room or project that is shown."""
         return self.page.url.rpartition("/")[2]
 
+    @property
+    def record(self) -> Locator:
+        return self.page.get_by_role("region", name="Record")
+
+    @property
+    def decision(self) -> Locator:
+        """The headline of a closed room."""
+        return self.page.locator(".record.closed .headline")
+
     def open_as(self, uid: str, url: str) -> None:
         """Open the first URL as one person of a server without sign-in."""
         self.page.add_init_script(f"sessionStorage.setItem('person', {uid!r})")

@@ -31,9 +31,9 @@ def test_room_opens_by_url_and_decides_after_an_answer(server: RunningServer, cl
     people = client.create_group("watched", {"ida": {}, "jon": {}})
     room = client.open_room("watched", "Pizza or sushi?", people)["room_id"]
     tab.page.goto(f"{server.url}/#/rooms/{room}")
-    tab.expect_text("Nobody had an opinion")
+    tab.expect_text("nobody has given an opinion")
     tab.check_layout("undecided")
     tab.press("Ida")
     tab.page.get_by_role("radiogroup", name="Sushi").get_by_role("radio", name="Yes").check()
     tab.press("Send my ratings")
-    expect(tab.page.get_by_role("definition")).to_have_text("Sushi", ignore_case=True)
+    expect(tab.decision).to_contain_text("Sushi", ignore_case=True)

@@ -19,7 +19,7 @@ def test_a_member_talks_and_raises_a_question(server: RunningServer, client: Api
     expect(reply).to_contain_text("Replying to Kai")
     tab.check_layout("messages")
     tab.press("Withdraw", reply)
-    tab.press("Withdraw remark")
+    tab.press("Withdraw message")
     expect(reply).not_to_contain_text("water")
     tab.press("Put to a vote", asked)
     tab.press("Ask all members")

@@ -90,7 +90,7 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
     link = ask_first_question(nina)
     answer(nina, "Yes", "Yes", "No")
     nina.expect_text("1 has answered")
-    expect(nina.page.get_by_role("definition")).to_have_count(0)
+    expect(nina.decision).to_have_count(0)
 
     omar, pia, rob = map(open_phone, [link] * 3)
     omar.type("What is your name?", "Omar")
@@ -123,7 +123,7 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
 
     rob.type("What is your name?", "Rob")
     answer(rob, "Yes", "No", "No")
-    expect(rob.page.get_by_role("definition")).to_contain_text("Thursday")
+    expect(rob.decision).to_contain_text("Thursday")
     assert wait_for(lambda: list_invited_days(mail), "the calendar invitation arrives") == ["Thursday"]
     inspect(rob, "decided")
 
@@ -149,7 +149,9 @@ def ask_first_question(tab: Tab) -> str:
     tab.press("Get started")
     tab.expect_text("Is this what you meant?")
     inspect(tab, "review")
-    tab.press("Get the link")
+    with tab.page.expect_request("**/rooms") as opening:
+        tab.press("Get the link")
+    assert (opening.value.post_data_json or {})["admits_guests"]
     link = tab.page.get_by_label("Invitation link").input_value()
     assert count_clicks_and_fields(tab) == [2, 2]
     tab.expect_text("Nobody has answered yet")
@@ -183,7 +185,7 @@ def join_late_and_reopen(tab: Tab, organiser: Tab) -> None:
     tab.press("Join")
     tab.expect_text("Waiting for the organiser")
     organiser.press("Approve", organiser.item("Sam"))
-    expect(tab.page.get_by_role("definition")).to_contain_text("Thursday")
+    expect(tab.decision).to_contain_text("Thursday")
     with tab.page.context.new_page() as second_tab:
         second_tab.goto(tab.page.url)
         expect(second_tab.get_by_role("link", name="Account of Sam")).to_be_visible()
@@ -194,7 +196,7 @@ def join_late_and_reopen(tab: Tab, organiser: Tab) -> None:
     tab.expect_text("A decision may not work for you")
     inspect(tab, "conflict")
     tab.press("Not now")
-    expect(tab.page.get_by_role("definition")).to_contain_text("Thursday")
+    expect(tab.decision).to_contain_text("Thursday")
     tab.follow("Inbox")
     tab.press("Reopen the decision")
     organiser.expect_text("Best attended")

@@ -155,19 +155,14 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
     room = deployment.make_client("ben").room(tab.last_segment)
     assert room["participants"] == [person.id for person in STORY.people]
     chosen = [each for choice in room["verdict"]["winner"]["choices"] for each in choice["candidates"]]
-    expect(tab.page.get_by_role("definition")).to_have_text([each["label"] for each in chosen])
-    for sentence in room["verdict"]["summary"]["why"]:
-        tab.expect_text(sentence)
+    expect(tab.decision).to_have_text(room["record"]["headline"])
+    lines = [line for section in room["record"]["sections"] for line in section["lines"]]
+    expect(tab.record.get_by_role("listitem")).to_have_text(lines)
     expect(tab.page.get_by_role("table")).to_have_count(0)
     tab.check_layout("barbecue", height=1000)
-    for title in ("Scores", "Item by item", "How it was counted"):
-        tab.unfold(title)
-    expect(tab.page.get_by_role("rowheader").first.locator("summary")).to_have_text(f"{chosen[0]['label']} chosen")
+    tab.unfold("Your twin’s ballot")
+    expect(tab.page.get_by_text("ruled out", exact=True).first).to_be_visible()
     tab.check_layout("unfolded")
-    assert tab.page.locator(".score b").evaluate_all("all => all.every((each) => each.offsetHeight < 30)")  # one line
-    tab.expect_text("Ruled out")
-    tab.press("Evidence for my vetoes")
-    expect(tab.page.get_by_text("Only you see this.", exact=True)).to_be_visible()  # and the focus has moved
     day = chosen[0]["start"][:10].replace("-", "")
     assert re.search(f"DTSTART.*:{day}", tab.download("Add to my calendar").read_text())
     tab.follow("All rooms")
@@ -249,7 +244,7 @@ def test_room_waits_for_own_votes_and_updates_live(deployment: Deployment, tab: 
     tab.page.get_by_label("Eve is optional").check()
     tab.press("Save")
     tab.expect_text("Optional: Eve")
-    expect(tab.page.get_by_text("Counting…")).to_be_hidden()
+    expect(tab.page.locator(".counting")).to_be_empty()
     tab.press("Give exact scores")
     tab.page.get_by_role("radio", name="Curry").check()
     tab.page.get_by_text("Give scores").click()
@@ -257,14 +252,13 @@ def test_room_waits_for_own_votes_and_updates_live(deployment: Deployment, tab: 
     tab.check_layout("vote")
     tab.press("Cast my vote")
     tab.expect_text("1 of 2 has answered")
-    expect(tab.page.get_by_role("definition")).to_have_count(0)
+    expect(tab.decision).to_have_count(0)
     tab.check_layout("waiting")
     finn.api.cast_vote(tab.last_segment, "finn", option="Curry")
-    expect(tab.page.get_by_role("definition")).to_have_text("Curry")
+    expect(tab.decision).to_contain_text("Curry")
     expect(tab.page.get_by_role("region", name="Votes")).to_contain_text(MARKUP)
-    tab.unfold("Scores")
-    expect(tab.page.get_by_role("row", name="Curry").locator(".score")).to_have_text(["5", "5"])
-    expect(tab.page.get_by_role("row", name="Sushi").locator(".score").first).to_have_text("1")
+    expect(tab.page.get_by_role("row", name="Curry")).to_contain_text("2 yes")
+    expect(tab.page.get_by_role("row", name="Sushi")).to_contain_text("1 of 5")
     finn.api.record_action(tab.last_segment, status="done", note="The table is booked.")
     tab.expect_text("Done The table is booked.")
     expect(tab.page.locator("img")).to_have_count(0)
