@@ -2154,6 +2154,8 @@ class RoomSummary(Model):
     provisional: bool
     best_guess: bool
     winner: str | None
+    decision: str
+    """The result of its last closing, in the record's words. Empty before the first."""
 
 
 class RoundSummary(Model):

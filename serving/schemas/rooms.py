@@ -270,6 +270,7 @@ class RoomSummary(Schema):
     provisional: bool
     best_guess: bool
     winner: str | None
+    decision: str = Field(description="The result of its last closing, in the record's words. Empty before the first.")
 
 
 class VoteIn(Schema):

@@ -142,4 +142,5 @@ def _present_room(room: ListedRoom) -> RoomSummary:
         provisional=room.summary.provisional,
         best_guess=room.summary.is_best_guess,
         winner=room.summary.winner,
+        decision=room.summary.decision,
     )

@@ -330,13 +330,13 @@ def test_a_pass_is_requested_over_a_websocket_and_a2a(
     request, read = {"operation": "request_pass", "room_id": room}, {"operation": "get_room", "room_id": room}
     message = {"messageId": room, "role": "ROLE_USER", "parts": [{"data": {"skill": "request_pass", "room_id": room}}]}
     call = {"jsonrpc": "2.0", "id": 1, "method": "SendMessage", "params": {"message": message}}
-    with open_socket(server, ANA, tokens[ANA]) as ana, open_socket(server, EVE, tokens[EVE]) as eve:
+    with open_socket(server, BEN, tokens[BEN]) as ben, open_socket(server, EVE, tokens[EVE]) as eve:
         assert [exchange(eve, frame)[0]["status"] for frame in (request, read, {"operation": 1})] == [403, 403, 404]
-        assert exchange(ana, request) == [{"type": "done", "accepted": True}]
-        assert exchange(ana, read | {"wait_s": 50})[0]["passes_left"] == 1
+        assert exchange(ben, request) == [{"type": "done", "accepted": True}]
+        assert exchange(ben, read | {"wait_s": 50})[0]["passes_left"] == 1
         assert "result" in client.http.post("/a2a", json=call, headers={"A2A-Version": "1.0"}).json()
-        assert exchange(ana, read | {"wait_s": 50})[0]["passes_left"] == 0
-        assert exchange(ana, request)[0]["status"] == 409
+        assert exchange(ben, read | {"wait_s": 50})[0]["passes_left"] == 0
+        assert exchange(ben, request)[0]["status"] == 409
     client.api.change_room(room, cancelled=True)
 
 

@@ -4,13 +4,10 @@ import { Problem, path, post } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 import { capitalise } from "../lib/format.js";
 import { actions, button, form, input, openDialog, quietButton, toast } from "../lib/widgets.js";
-import { ANSWERS, describeOption, findSubject, isLong, renderMarks } from "../room/marks.js";
+import { ANSWERS, RATINGS, describeOption, findSubject, isLong, renderMarks } from "../room/marks.js";
 import { withLocalTimes } from "../room/times.js";
 
 /** @typedef {(answer: Omit<Api.AnswerIn, "question">) => Promise<unknown>} Send */
-
-/** @type {{ value: Api.BallotRow["answer"] | "cannot", label: string, tone: string }[]} */
-const RATINGS = [...ANSWERS, { value: "cannot", label: "Cannot", tone: "bad veto" }];
 
 /** @param {Api.Question} question */
 function writeHeading({ kind, answers }) {

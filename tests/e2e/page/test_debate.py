@@ -62,7 +62,7 @@ def test_a_position_is_sent_corrected_and_withdrawn(server: RunningServer, clien
     tab.check_layout("guest-warning")
     tab.press("Create a link")
     expect(tab.page.get_by_label("Invitation link")).to_be_visible()
-    assert client.api.get_room(room).config.proposal.admits_guests
+    assert client.api.wait_for_room(room).config.proposal.admits_guests
 
 
 VIEWS = {
@@ -116,7 +116,7 @@ def test_the_debate_is_live_and_the_proposal_is_voted_on_in_full(tmp_path: Path,
         people = [client.create_person(name.lower(), name) for name in VIEWS]
         client.create_project("app", *people)
         for person, liked in zip(people, ("safety", "speed"), strict=True):
-            entry = {"value": {"type": "taste", "object": liked, "strength": 1}, "audience": "group"}
+            entry = {"value": {"type": "preference", "subject": liked, "score": 1}, "audience": "group"}
             client.http.post(f"/twin/{person}/profile/entries", json={"entries": [entry]}).raise_for_status()
         issues = [{"name": "policy", "options": make_options("Check at sign-up", "No check")}]
         room = client.open_room("app", "How do we stop fake profiles?", people, issues=issues, wait_for_people=True)

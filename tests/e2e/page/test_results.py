@@ -102,19 +102,18 @@ def test_the_ballot_replaces_the_card_and_moves_a_guessed_time(
 
 def test_the_demo_goes_as_the_readme_shows(server: RunningServer, tab: Tab, tmp_path: Path) -> None:
     console = Console(record=True, width=400)
-    assert run_story(load_story("dating-profile"), server.url, tmp_path, console) == 0, console.export_text()
+    assert run_story(load_story("barbecue"), server.url, tmp_path, console) == 0, console.export_text()
     printed = " ".join(console.export_text().split())
+    tab.page.goto(printed.rpartition("Room: ")[2].split()[0])
+    tab.press("Ana")
+    expect(tab.page.get_by_role("log", name="Conversation")).to_contain_text("I propose")
+    expect(tab.page.get_by_label("Your comment")).to_be_visible()
+    assert tab.decision.inner_text() in printed
+    tab.check_layout("room", height=1290)
+
     excerpt = (REPOSITORY / "README.md").read_text().split("```text\n")[1].split("```")[0]
     for line in excerpt.splitlines():
         assert " ".join(line.split()) in printed
-    assert "rated options in person" in printed and "Tariq's twin" not in printed
-
-    tab.page.goto(printed.rpartition("Room: ")[2].split()[0])
-    tab.press("Lena")
-    expect(tab.page.get_by_role("log", name="Conversation")).to_contain_text("it tells scammers whom to target")
-    tab.page.get_by_role("heading", name="Decision record").click()
-    tab.expect_text("Open points")
-    tab.check_layout("room", height=1290)
 
 
 @pytest.mark.slow
