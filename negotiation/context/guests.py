@@ -12,18 +12,20 @@ _HIDDEN_QUOTE = "shown to members only"
 def hide_context(config: RoomConfig) -> RoomConfig:
     """Return a configuration without the project's notes and rules, but with the options that they supplied."""
     revisited = [each for each in config.proposal.project_context.precedents if each.is_revisited and each.is_binding]
-    context = ProjectContext(precedents=tuple(map(_hide_precedent, revisited)))
-    proposal = fill_shortlists(config.proposal).replace(context=(), description="", project_context=context)
-    return config.replace(proposal=proposal)
+    asked = fill_shortlists(config.proposal)
+    listed = {each.label for issue in asked.issues for each in (*issue.candidates, *issue.list_subjects())}
+    context = ProjectContext(precedents=tuple(_hide_precedent(each, listed) for each in revisited))
+    return config.replace(proposal=asked.replace(context=(), description="", project_context=context))
 
 
-def _hide_precedent(precedent: Precedent) -> Precedent:
+def _hide_precedent(precedent: Precedent, listed: set[str]) -> Precedent:
+    """Only `listed` labels are named, because others may come from an unchecked draft or be withdrawn."""
     return Precedent(
         source="",
         quote="",
         decision="",
         issues=precedent.issues,
-        judgements=precedent.judgements,
+        judgements=tuple(each for each in precedent.judgements if each.label in listed),
         is_confirmed=precedent.is_confirmed,
         is_protected=precedent.is_protected,
         is_by_few=precedent.is_by_few,

@@ -129,9 +129,11 @@ def test_a_guest_learns_nothing_of_the_project(choir: Choir) -> None:
         f"/proposals/{state['proposal_id']}/status",
         f"/twin/{uid}/profile",
     ]
-    paths += [f"/rooms/{room}{part}" for part in ("", "/events", f"/ballots/{uid}?reasons=true", f"/questions/{uid}")]
+    paths += [f"/rooms/{room}{part}" for part in ("", "/events", f"/ballots/{uid}?reasons=true", "/record.md")]
     seen += [gus.http.get(path).raise_for_status().text for path in paths]
-    seen += [choir.get_own("gus", what).text for what in ("rooms", "projects", "notifications", "disclosures")]
+    seen += [
+        choir.get_own("gus", what).text for what in ("rooms", "projects", "notifications", "disclosures", "questions")
+    ]
     seen += [gus.ask(uid, "Why no Orff, and how is the next piece paid?"), use(gus, uid, "explain_decision", room=room)]
     seen += choir.read_export("gus")
     for secret in ("lawsuit", "inheritance", "Nightingales", choir.uid("ben"), other):
@@ -298,7 +300,7 @@ def test_a_waiting_vote_does_not_end_a_veto_that_came_after_it(choir: Choir) -> 
     choir["gus"].ask(choir.uid("gus"), "I am allergic to mussels.")
     choir.change_seat("PUT", "gus", room).raise_for_status()
     assert choir.read(room)["verdict"]["ruled_out"] == ["Mussels"]
-    assert choir["gus"].http.get(f"/rooms/{room}/questions/{choir.uid('gus')}").json()
+    assert "unknown" in [each.kind for each in choir["gus"].api.list_questions(choir.uid("gus"), room=room)]
 
 
 def test_organisers_are_offered_to_reopen_what_discarded_people_decided(choir: Choir) -> None:
@@ -309,12 +311,12 @@ def test_organisers_are_offered_to_reopen_what_discarded_people_decided(choir: C
     assert choir.read(room)["status"] == "closed"
     choir["ana"].api.revoke_link(choir.id, link["id"], remove_people=True, discard=True)
     state = choir.read(room)
-    assert state["winner"] == "Orff" and "reopen" in state["verdict"]["summary"]["next_step"]
+    assert state["winner"] == "Orff" and "reopen" in str(state["record"])
     assert "reopen" in choir.read_notice("ana", "discarded") and "discarded" in choir.list_inbox("ben")
 
     choir["ana"].http.post(f"/rooms/{room}/reopen").raise_for_status()
     state = choir.decide(room)
-    assert (state["winner"], state["verdict"]["summary"]["next_step"]) == ("Bach", "")
+    assert state["winner"] == "Bach" and "reopen" not in str(state["record"])
     wait_for(lambda: "discarded" not in choir.list_inbox("ana"), "the offer lapses")
 
 

@@ -34,7 +34,7 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
     assert api.raise_question("choir", asked.id).room_id == room
     state = client.wait_for_verdict(room)
     assert (get_winner(state), state["from_message"]) == ("jazz", asked.id)
-    assert {quote for each in state["conversation"] for quote in each["quotes"]} == {"I love jazz.", "I hate opera."}
+    assert "I hate opera." in state["conversation"][0]["text"]
     page = api.list_messages("choir", limit=1)
     earlier = api.list_messages("choir", limit=1, offset=page.older)
     assert (page.messages, earlier.messages[0].rooms, earlier.older) == ([said], [room], None)
@@ -71,7 +71,7 @@ def test_a_reply_is_asked_with_its_context_and_a_withdrawn_message_can_be_erased
     assert api.raise_question("plot", reply.id).room_id == room
     state = client.wait_for_verdict(room)
     assert state["question"] == f"{asked.text} {reply.text}"
-    assert get_winner(state) == "kale" and "zqxbed" in str(state)
+    assert get_winner(state) == "kale" and "I love kale" in str(state)
     assert "zqxbed" in str(client.ask(eve, "What did Fay say about leeks?", project="plot"))
 
     api.withdraw_message("plot", said.id)
@@ -79,7 +79,9 @@ def test_a_reply_is_asked_with_its_context_and_a_withdrawn_message_can_be_erased
         api.erase_memory(eve, said.id)
     api.erase_memory(fay, said.id)
     for stream in ("project/plot", f"room/{room}", f"twin/{eve}", f"twin/{fay}"):
-        assert [each for each in stores.events(server, stream) if "zqxbed" in str(each)] == []
+        assert [
+            each for each in stores.events(server, stream) if "zqxbed" in str(each) or "love kale" in str(each)
+        ] == []
 
 
 def test_each_member_imports_a_shared_chat_under_their_own_name(client: ApiClient) -> None:

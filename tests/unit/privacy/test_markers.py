@@ -25,7 +25,7 @@ from parley.rooms.submissions import CloseRequested, GuestsAdmitted, Left, PassR
 from serving.erasure.redaction import HiddenWords, Pseudonym
 from serving.services.room_submissions import build_ballot_paper
 from serving.views.room_view import RoomView
-from tests.fakes.echo import PROSE, EchoModel, find_markers
+from tests.fakes.echo import EchoModel, find_markers
 from tests.unit.privacy.group import Group
 from tests.unit.privacy.test_messages import post, withdraw
 
@@ -115,7 +115,7 @@ async def test_no_raw_text_or_cause_enters_a_prompt_that_writes_for_others(mode:
     room = await table.debate()
     assert find_markers(str(table.model.prompts)) == find_markers(str(await table.list_events())) == heard
     assert "zqxquiet" not in await table.find_shown()
-    assert PROSE in str((await table.read(room, "ben")).record)
+    assert (await table.read(room, "ben")).record.written_by == "mediator"
     assert {"zqxcause", "zqxdivorce", "zqxraw"} <= await table.find_shown(Reader("ana", insider=True))
 
 

@@ -47,7 +47,7 @@ async def test_a_message_is_used_in_rooms_until_it_is_withdrawn() -> None:
     await group.allow("ana", mode="speak_for_me")
     message = await post(group, "ana", "I love zqxcrust pizza. I hate sushi.")
     await group.allow_everything("ana")
-    room = await group.decide("pizza", "sushi")
+    room = await group.decide("pizza", "sushi", rules={"options_closed": True})
     assert "zqxcrust" in await group.read_everything(room, "ben")
     await withdraw(group, message)
     assert "zqxcrust" not in await group.read_everything(room, "ben")
