@@ -28,7 +28,7 @@ from parley.options import Option
 from parley.ports import Participant
 from parley.proposals import Proposal
 from parley.rooms.debate import Opening, Text
-from parley.rooms.submissions import CountRetried, Joined, ProfileChanged
+from parley.rooms.submissions import CountRetried, Joined, ProfileChanged, Reopened
 
 log = logging.getLogger(__name__)
 
@@ -233,6 +233,7 @@ class Panel:
             sum(not each.start.is_rewrite for each in self._debate.passes),
             sum(each.hidden_at is not None for each in self._debate.contributions),
             len(submissions.select(CountRetried)),
+            len(submissions.select(Reopened)),  # a closed room is not told of changed profiles
         )
         bases = {}
         for person in self._people:

@@ -104,11 +104,12 @@ class Referee:
             assert not item.is_time or item.hazard >= self._system.clock.now(), f"{item} wins although it is past"
 
     def _check_cards(self, verdict: Result) -> None:
-        """Nobody has two questions. A card goes with a best guess, and has only what is unrated and could win."""
+        """Nobody has two questions. A card goes with a guess or a late option, and has only what is unrated and could win."""
         asked = self._history.list_open_questions()
         assert len({each.person for each in asked}) == len(asked), "somebody has two questions"
         for card in filter(lambda each: each.kind == "rating", asked):
-            assert verdict.is_best_guess or not verdict.winner, "a firm result asks for ratings"
+            is_awaited = self._history.get_config().wait_for_people and card.person in verdict.awaited
+            assert verdict.is_best_guess or is_awaited or not verdict.winner, "a firm result asks for ratings"
             assert 1 <= len(card.parts) <= 3
             for part in (each for each in card.parts if each.issue != MEDIATED):
                 item = self.find_item(part.candidate)

@@ -84,3 +84,12 @@ def test_a_new_limit_counts_although_its_twin_missed_the_last_count() -> None:
         assert room.system.history.current.verdict.winner.label == "Noodles"
         room.add_limit(who=1, which=2, confidential=False)
         assert room.system.history.current.verdict.winner.label == "Risotto"
+
+
+def test_a_reopened_room_learns_of_limits_that_came_while_it_was_closed() -> None:
+    with open_room() as room:
+        room.vote_at_once(ballots=[("no", "if_need_be", "yes")], skipped=0)
+        room.close()
+        room.add_limit(who=1, which=2, confidential=False)
+        room.reopen(stays_open=True)
+        assert room.system.history.current.verdict.winner.label == "Risotto"
