@@ -153,3 +153,5 @@ def test_a_terminal_asks_until_the_answer_is_valid(
     monkeypatch.setattr("sys.stdin", StringIO("7\n2\n"))
     assert "2. Skipper" in shell(f"parley import {tmp_path} --person {uid} --url {server.url}")
     assert client.list_preferences(uid) == ["like sailing"]
+    released = shell(f"parley import {tmp_path} --person {uid} --release --url {server.url}")
+    assert "The group may hear\n  I love sailing." in released

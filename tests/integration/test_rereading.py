@@ -13,7 +13,6 @@ from actors.twin import Twin
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.uploads import NewFile
 from memory.text_queue.store import TextQueue
-from parley.disclosure import DisclosureChange
 from parley.errors import LlmUnavailable, SyncError
 from parley.identity import new_transaction, project_address
 from parley.profile.entries import Change, ProfileEntry
@@ -94,11 +93,11 @@ async def test_another_wording_does_not_undo_a_correction(owner: Owner, form: st
 
 async def test_a_decision_made_while_the_llm_reads_is_kept(owner: Owner) -> None:
     await owner.import_offline("note", SUSHI)
-    change = DisclosureChange(project="club", entries={(await owner.find(SUSHI)).id: "counts"})
+    entry = await owner.find(SUSHI)
 
     class Interrupted(ScriptedExtraction):
         async def complete(self, *args: Any, **kwargs: Any) -> str:
-            await owner.twin.change_disclosure(change, new_transaction())
+            await owner.twin.correct(entry.id, "self", new_transaction())
             return await super().complete(*args, **kwargs)
 
     await owner.reread(Interrupted([claim("like", SUSHI, "raw fish")]))

@@ -20,7 +20,7 @@ from ingestion.replacements.store import ReplacementStore
 from memory.journal.uploads import FileKey, FileStatus
 from memory.postgres import Connection
 from memory.text_queue.store import TextQueue
-from negotiation.journal import RoomJournal
+from negotiation.journal import RoomJournal, build_submission_drafts
 from negotiation.room import Room
 from parley.errors import LlmRefusal, LlmUnavailable, RetrievalError, SyncError
 from parley.events.project import PassageShared
@@ -35,6 +35,8 @@ from serving.ingestion_composition import build_ingestion_stores
 from serving.portability.export import write_export
 from serving.portability.importer import ExportImporter
 from serving.projection.projector import Projector
+from serving.schemas.rooms import VoteIn
+from serving.services.room_submissions import parse_vote
 from serving.text_queue.job import MAX_FAILURES_IN_A_ROW, QueueReader
 from serving.workers.hosts import build_projector_dependencies
 from serving.workers.recounts import RECOUNT_TASK, RoomChecks
@@ -238,6 +240,11 @@ async def test_no_result_is_firm_against_an_allergy_that_was_just_posted(ana: Wr
     async def count() -> tuple[int, bool, bool]:
         await RoomChecks(adapters, Mock()).follow_queues()
         journal = RoomJournal(ana.uid, adapters.journal, adapters.leases, adapters.clock, "test")
+        await Room(config, twins, journal).run()
+        if not journal.history.submissions:  # Nothing leads until somebody has answered.
+            vote, _ = parse_vote(journal.history, "ben", VoteIn(scores={"peanuts": 5, "apples": 3}))
+            await adapters.journal.append(build_submission_drafts(journal.history, vote, "vote", adapters.clock), "t")
+        journal = RoomJournal(ana.uid, adapters.journal, adapters.leases, adapters.clock, "test")
         verdict = await Room(config, twins, journal).run()
         assert verdict.winner
         return journal.history.current.number, ("snack", "peanuts") in verdict.winner.parts, verdict.provisional
@@ -245,10 +252,10 @@ async def test_no_result_is_firm_against_an_allergy_that_was_just_posted(ana: Wr
     await ana.append(WordsPosted(project=ana.project, text="I am allergic to peanuts."))
     if is_down:
         ana.model.error = LlmUnavailable("It is down.")
-        assert await count() == await count() == (1, True, True)
+        assert await count() == await count() == (2, True, True)
         ana.model.error = None
         await ana.drain()
-    assert (await count())[:2] == (2 if is_down else 1, False)
+    assert (await count())[:2] == (3 if is_down else 2, False)
 
 
 async def test_only_a_post_that_still_waits_is_read_after_an_export(ana: Writer) -> None:
@@ -256,7 +263,7 @@ async def test_only_a_post_that_still_waits_is_read_after_an_export(ana: Writer)
     await ana.drain()
     await ana.append(WordsPosted(project=ana.project, text=SUSHI))
     adapters, moved = ana.harness.adapters, await create_writer(ana.harness, FlakyModel())
-    await write_export(adapters, lambda _: make_handle(ana.twin), ana.uid, archive := BytesIO())
+    await write_export(adapters, make_handle(ana.twin), ana.uid, archive := BytesIO())
     await ExportImporter(archive, moved.uid, adapters).run()
     await ana.harness.project_everything()
     await moved.drain()

@@ -28,6 +28,8 @@ def test_a_person_answers_corrects_and_undoes(server: RunningServer, client: Api
     expect(constraints).to_contain_text("I am allergic to celery.")
     expect(constraints).not_to_contain_text("peanuts")
     tab.check_layout("import-review")
+    tab.press("Release these")
+    expect(tab.page.get_by_role("group", name="The group may hear")).to_contain_text("I love sailing.")
     tab.press("Undo import")
     tab.press("Undo and erase")
     expect(tab.item("WhatsApp Chat.txt")).to_have_count(0)
