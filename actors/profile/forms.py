@@ -46,7 +46,9 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
     """
     target = find_entry(fold.profile, form.replaces) if form.replaces else None
     statements = list(form.statements)
-    if target and not form.sets_audience:
+    if target and form.sets_audience:
+        statements = [_mark_restriction(statement, target) for statement in statements]
+    elif target:
         statements = [_inherit_audience(statement, target) for statement in statements]
     saved = {entry.id: fold.statements[entry.id] for entry in fold.profile.current if entry.origin == "form"}
     ids = {_identify(statement): entry_id for entry_id, statement in saved.items()}
@@ -62,6 +64,12 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
     if ended := sorted(_find_replaced(fold, statements, target) - set(entry_ids)):
         drafts += build_correction(fold, ended, "not_any_more", form.transaction, statements[0].stated_at)
     return FormPlan(drafts, entry_ids)
+
+
+def _mark_restriction(edited: Statement, target: ProfileEntry) -> Statement:
+    """A narrower audience also holds for repetitions, and so for the entry that rooms have already heard."""
+    is_restricted = edited.audience != "group" and (target.audience == "group" or target.confidential)
+    return edited.replace(private=True, confidential=True) if is_restricted else edited
 
 
 def _inherit_audience(edited: Statement, target: ProfileEntry) -> Statement:

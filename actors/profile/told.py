@@ -22,10 +22,11 @@ class Reach(IntEnum):
 
 
 class Told(BaseModel):
-    """How far an entry or a post went in one room. `quote` is the sentence behind an entry."""
+    """How far an entry or a post went in one room. An entry has its stored `quote` and `wording` of that time."""
 
     reach: Reach
-    quote: str
+    quote: str = ""
+    wording: str = ""
 
 
 class ToldState(BaseModel):
@@ -61,4 +62,5 @@ class ToldState(BaseModel):
         for id in record.named:
             reach = Reach.NOTE if id in record.noted else Reach.UNSENT if record.is_unsent else Reach.POSTED
             if id not in sources or sources[id].reach < reach:
-                sources[id] = Told(reach=reach, quote=statements[id].quote if id in statements else "")
+                words = statements[id].model_dump(include={"quote", "wording"}) if id in statements else {}
+                sources[id] = Told(reach=reach, **words)

@@ -33,7 +33,8 @@ def find_restricted(fold: ProfileFold, project: str, posts: Sequence[Source]) ->
         if id in fold.forgotten or id in unused or texts.get(id) == "":
             return Reach.NOBODY
         if id in entries:
-            return _BY_AUDIENCE[entries[id].audience]
+            is_made_bare = entries[id].confidential and fold.statements[id].wording != told.wording
+            return Reach.NOBODY if is_made_bare else _BY_AUDIENCE[entries[id].audience]
         sentences = texts.get(id, told.quote)  # of a post, or of an entry whose file has been read again
         return told.reach if remove_withheld(sentences, withheld) == sentences else Reach.NOBODY
 

@@ -73,7 +73,7 @@ def test_three_reasons_for_learning_nothing_are_told_apart(client: ApiClient) ->
     assert review.skipped[0] == f"pot.csv: {unread}" and "Nothing in it was read as your own words" in unread
 
 
-def test_review_marks_secrets_and_a_letter_from_somebody_else(
+def test_review_offers_no_secret_and_marks_a_letter_from_somebody_else(
     server: RunningServer, client: ApiClient, shell: Shell, tmp_path: Path
 ) -> None:
     uid = client.create_person("jon-review", name="Jon")
@@ -87,8 +87,8 @@ def test_review_marks_secrets_and_a_letter_from_somebody_else(
         (tmp_path / name).write_text(text)
     client.api.change_disclosure(uid, "review", mode="speak_for_me")
     output = shell(f"parley import {tmp_path} --person {uid} --url {server.url}")
-    assert f"{server.url}/#/sharing/review" in output
-    assert "Loves tea: " in output and "Loves karaoke (private): " in output
+    assert "--release\n  I love tea.\nNot understood" in output
+    assert "Loves tea: " in output and "Loves karaoke: " in output
     assert "  letter.txt: Nothing was read as your words." in output
 
 

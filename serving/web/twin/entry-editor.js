@@ -46,7 +46,7 @@ export async function editEntry(me, entry, onSaved, sentence) {
   const fields = h(".stack");
   const scope = await selectScope(me, entry?.only_for ?? null);
   const reason = input("", { value: entry?.reason, maxlength: 2000 });
-  const audience = select("", [["", "As usual for this type"], ...AUDIENCES], {
+  const audience = select("", [["", "As usual"], ...AUDIENCES], {
     chosen: entry?.audience ?? (sentence?.confidential ? "self" : ""),
   });
   const wording = input("", { maxlength: 1000, oninput: () => (audience.required = Boolean(wording.value.trim())) });

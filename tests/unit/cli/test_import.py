@@ -37,6 +37,7 @@ class FakeServer:
             return {"upload_id": str(len(self.uploads) - 1)}
         if path.endswith("/review"):
             parts = ("authorship", "learned", "totals", "ended", "replacements", "failed", "unread")
+            parts += ("group", "mediator", "releasable")
             review = {"upload_id": path.split("/")[2], "person": "ana", "done": True, "skipped": self.skipped}
             return review | {"notice": ""} | {part: [] for part in parts}
         if path.startswith("/uploads/"):

@@ -157,3 +157,14 @@ async def test_only_its_owner_learns_of_a_conflict_with_an_unused_allergy() -> N
     assert [each.value.type for each in conflicts] == ["allergy"]
     (pizza,) = (each for each in view.history.current.options if each.label == "Pizza")
     assert await group.twins["ben"].check_unused(proposal, pizza) == []
+
+
+async def test_a_late_request_for_secrecy_takes_a_limits_wording_out_of_a_note() -> None:
+    world = TwinWorld({"ana": "Ana", "ben": "Ben"})
+    world.dependencies = replace(world.dependencies, extractor=build_extractor(ScriptedExtraction([LIMIT])))
+    await world.chat("ana", LADDERS)
+    group = Group(world, {uid: await world.twin(uid) for uid in world.names})
+    room = await group.decide("Ladders", "Stairs", mode="deliberate")
+    assert "Zanzibar" in str((await group.get_history(room)).debate.get_note("ana"))
+    await world.chat("ana", "Don't tell anyone.")
+    assert (await group.get_history(room)).debate.get_note("ana") == ()
