@@ -306,7 +306,7 @@ class _Writer:
         yield from describe_ignored_dates(config)
         yield from self._cite_context("not_applied")
         yield from self._list_task_assumptions()
-        if self.winner:
+        if self.winner and not self._history.debate.find_text(self.winner):
             twins_count = len(self._shown.votes.voters) < len(asked.participants) or bool(self._result.ruled_out)
             yield describe_assumption(asked.issues, is_guessed=config.is_read_offline and twins_count)
 

@@ -89,7 +89,7 @@ async def vote(group: Group, room: str, person: str, answer: str) -> PlanReview:
 @pytest.mark.parametrize(("speaks", "secret"), [(False, False), (True, False), (True, True)])
 async def test_likes_cancel_no_item_that_most_oppose(speaks: bool, secret: bool) -> None:
     likes = "I love hiking. I love jazz. I love swimming."
-    both = f"{likes} I hate museums, because they are dusty. I dislike bowling."
+    both = f"{likes} I hate museums. I dislike bowling."
     group = await Group.create(ana=both, ben=likes, cleo=both)
     for person in group.twins if speaks else ():
         await group.allow_everything(person)
@@ -97,8 +97,8 @@ async def test_likes_cancel_no_item_that_most_oppose(speaks: bool, secret: bool)
     for state in (await group.read(review.room_id, "ana"), await group.read(review.room_id, "eve", insider=False)):
         assert (state.winner, state.review.status) == ("no", "needs_revision")
         assert list_causes(state.review) == {"museums": "opposed", "bowling": "opposed"}
-    assert ("dusty" in str(review.report)) == ("Ana" in str(review.report)) == (speaks and not secret)
-    assert "dusty" not in await group.read_everything(review.room_id, "eve", insider=False)
+    assert ("dislike museums" in str(review.report)) == ("Ana" in str(review.report)) == (speaks and not secret)
+    assert "dislike museums" not in await group.read_everything(review.room_id, "eve", insider=False)
 
 
 async def test_minorities_do_not_add_up_and_stay_listed() -> None:
@@ -106,7 +106,7 @@ async def test_minorities_do_not_add_up_and_stay_listed() -> None:
     await group.allow_everything("ana")
     review = await submit(group, "Hiking, museums, bowling")
     assert review.status == "accepted"
-    assert review.report[:2] == ("Reservation: museums", '  Ana\'s twin objects: "I hate museums."')
+    assert review.report[:2] == ("Reservation: museums", '  Ana\'s twin objects: "I strongly dislike museums."')
 
 
 async def test_votes_by_hand_outrank_twins() -> None:
@@ -205,7 +205,7 @@ async def team() -> dict[str, Any]:
     notes, model = "I hate karaoke. I am allergic to walnuts.", ScriptedReviewer()
     group = await Group.create(ana=f"{notes} I love jazz.", ben=notes, cleo=notes, dev="I love zqxsecret.")
     world, project = group.world, decide_against_income(group)
-    world.dependencies = replace(world.dependencies, matcher=build_matcher(model))
+    world.dependencies = replace(world.dependencies, matcher=build_matcher(model), model=model)
     project.reader = ContextReader(model)
     for person in group.twins:
         group.twins[person] = await world.twin(person)

@@ -84,7 +84,7 @@ def list_objections(review: PlanReview) -> list[tuple[str, str]]:
 
 async def test_a_veto_is_anonymous_even_if_the_group_may_hear_the_limit(group: Group) -> None:
     await group.allow_everything("ana")
-    review = await submit(group, "15 June, chicken satay, hiking")
+    review = await submit(group, "15 June, chicken satay, hiking, €20 each")
     assert review.explanation == "The plan needs changes."
     assert review.report == (
         "Must change: chicken satay",

@@ -48,9 +48,11 @@ async def test_positions_are_quoted_as_the_twins_and_never_as_votes() -> None:
     poll = Poll(group, await group.decide("bowling", "karaoke"))
     record = await read(poll)
     text = format_markdown(record)
-    assert "Ana's twin wrote" in text and "it is loud" in text and "breaks the ice" in text
+    assert "Ana's twin wrote" in text and "I love bowling" in text and "I love karaoke" in text
+    assert record.headline.startswith("This crosses Cem's red line. ") and list_lines(record, "dissent")
     assert "voted" not in text and record.count == "4 ballots were counted, cast by twins."
-    assert "loud" not in format_markdown(await read(poll, "outsider"))
+    outside = await read(poll, "outsider")
+    assert "love" not in format_markdown(outside) and outside.headline.startswith("This crosses a participant's")
 
 
 @pytest.mark.parametrize("terms", [{"secret": True}, {"mode": "poll"}])

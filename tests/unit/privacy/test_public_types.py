@@ -10,7 +10,7 @@ import pytest
 from pydantic import BaseModel, create_model
 
 from parley.ballots import CountedBallot, PrivateRating, Veto
-from parley.disclosure import seal_rating
+from  import seal_rating
 from parley.estimates import Ground
 from parley.outcomes import Question, QuestionPart, Turnout
 from parley.proposals import Proposal
