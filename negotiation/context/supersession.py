@@ -3,7 +3,6 @@
 from typing import Literal
 
 from negotiation.context.guests import hide_context
-from negotiation.context.verification import list_options
 from parley.context import UNCHECKED_DECISIONS, Precedent, ProjectContext
 from parley.context_checks import fill_shortlists
 from parley.decisions import DecisionWarning
@@ -25,12 +24,12 @@ _EFFECTS: dict[Effect, str] = {
 }
 
 
-def list_effects(context: ProjectContext, verdict: Result) -> dict[Precedent, Effect]:
-    """Return what a verdict that closes its room does to each precedent."""
+def list_effects(context: ProjectContext, result: Result) -> dict[Precedent, Effect]:
+    """Return what a result that closes its room does to each precedent."""
     effects: dict[Precedent, Effect] = {}
     for precedent in context.precedents:
         if precedent.is_revisited is not False:
-            effects[precedent] = _find_effect(precedent, verdict)
+            effects[precedent] = _find_effect(precedent, result)
     if "too_few" in effects.values():
         for precedent, effect in effects.items():
             if effect == "replaced":
@@ -38,10 +37,10 @@ def list_effects(context: ProjectContext, verdict: Result) -> dict[Precedent, Ef
     return effects
 
 
-def describe_effects(context: ProjectContext, verdict: Result) -> list[str]:
+def describe_effects(context: ProjectContext, result: Result) -> list[str]:
     """Return the sentences with which a closed room's result says what became of binding decisions."""
     sentences = []
-    for precedent, effect in list_effects(context, verdict).items():
+    for precedent, effect in list_effects(context, result).items():
         if precedent.is_binding:
             sentences.append(_EFFECTS[effect].format(quote=_quote(precedent)))
     if context.lacks_decisions:
@@ -55,7 +54,7 @@ def list_warnings(asked: Proposal) -> list[DecisionWarning]:
     Only listed options are named: one from the debate may be unchecked, or be withdrawn later.
     """
     context = asked.project_context
-    listed = {each.label for issue in fill_shortlists(asked).issues for each in list_options(asked, issue)}
+    listed = {each.label for issue in fill_shortlists(asked).issues for each in issue.candidates}
     warnings = [
         DecisionWarning(decision=each.decision, item=each.item, text=_warn(each, listed), replaces=each.is_revisited)
         for each in context.precedents
@@ -71,11 +70,11 @@ def write_ballot_notice(config: RoomConfig) -> str:
     return " ".join([*(each.text for each in warnings), config.poll_notice])
 
 
-def _find_effect(precedent: Precedent, verdict: Result) -> Effect:
-    if verdict.winner is None:
+def _find_effect(precedent: Precedent, result: Result) -> Effect:
+    if result.winner is None:
         return "kept"
     judged, statuses = {each.label: each.status for each in precedent.judgements}, set[str]()
-    for choice in verdict.winner.choices:
+    for choice in result.winner.choices:
         if choice.issue in precedent.issues:
             statuses.update(judged.get(each.label, "unknown") for each in choice.candidates)
     if statuses == {"met"}:
@@ -85,9 +84,9 @@ def _find_effect(precedent: Precedent, verdict: Result) -> Effect:
         return "undetermined"
     if not precedent.is_binding:
         return "kept" if precedent.is_protected else "replaced"
-    if not verdict.is_firm:
+    if not result.is_firm:
         return "not_firm"
-    if precedent.is_protected or (verdict.outcome == "decided_by_few" and not precedent.is_by_few):
+    if precedent.is_protected or (result.outcome == "decided_by_few" and not precedent.is_by_few):
         return "too_few"
     return "replaced"
 

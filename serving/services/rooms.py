@@ -11,7 +11,7 @@ from pydantic import BaseModel, Field
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import build_opening
-from negotiation.state import RoomHistory
+from negotiation.state import RoomHistory, apply_event
 from negotiation.understanding import describe_understanding
 from negotiation.visibility import Reader
 from parley.errors import RequestError
@@ -232,12 +232,13 @@ async def wait_for_room(replica: Replica, access: Access, id: str, seconds: floa
     """
     if not seconds:
         return
-    now = asyncio.get_running_loop().time
-    deadline = now() + seconds
-    async with aclosing(replica.notifier.watch(room_address(id), min(seconds, 5))) as changes:
+    now, journal, address = asyncio.get_running_loop().time, replica.adapters.journal, room_address(id)
+    deadline, history = now() + seconds, await load_history(id, replica)
+    async with aclosing(replica.notifier.watch(address, min(seconds, 5))) as changes:
         async for _ in changes:
-            history = await load_history(id, replica)
-            if history.is_settled or now() >= deadline:
+            for episode in await journal.read(address, after=history.version):
+                apply_event(history, episode)
+            if history.is_settled or now() >= deadline or not await journal.head(address):  # or it was deleted
                 break
     await access.require(in_room("id"), id=id)
 

@@ -3,8 +3,6 @@
 from datetime import timedelta
 from zoneinfo import ZoneInfo
 
-from parley.drafts import PositionDraft
-
 from parley.events import JournalEvent, room
 from parley.events.base import Erased
 from parley.events.chat import AnswerRated, SessionSummarised
@@ -25,12 +23,9 @@ from parley.events.twin import (
     Corrected,
     Disclosed,
     DisclosureWithdrawn,
-    DraftDiscarded,
-    EntriesReviewed,
     Explained,
     ExtractionFinished,
     Forgotten,
-    PositionDrafted,
     Recommended,
     Retracted,
     UnreadDismissed,
@@ -110,10 +105,8 @@ def list_twin_events() -> list[JournalEvent]:
         FilesLinked(sha256="b" * 64, earlier="a" * 64, replaces=True),
         Forgotten(ids=[ID], remainders=[{"text": "Hello.", "said_at": AT}]),
         Recommended(recommendation={"request": request, "advice": []}),
-        EntriesReviewed(screenings={ID: "harmless"}),
-        ConsentChanged(change={"project": "trip", "entries": {ID: None}}),
-        PositionDrafted(project="trip", room="r1", basis="b", draft=PositionDraft(text="I like soup.")),
-        DraftDiscarded(project="trip", room="r1"),
+        ConsentChanged(change={"project": "trip", "mode": "only_vote"}),
+        DisclosureWithdrawn(project="trip", room="r1", ids=[ID]),
         Explained(project="trip", room="r1", explanations={"dinner": {"soup": "You like soup."}}),
         DisclosureWithdrawn(project="trip", room="r1", ids=[ID]),
         Disclosed(record={"project": "trip", "room": "r1", "audience": ["ben"]}),

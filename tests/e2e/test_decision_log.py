@@ -9,11 +9,11 @@ DINNER, LUNCH = "Dinner: pizza or sushi?", "Lunch: sushi or pizza?"
 def test_a_decision_is_explained_superseded_and_restored(server: RunningServer, client: ApiClient) -> None:
     people = client.create_group("log", {"ana": {}, "ben": {}})
     for person in people:
-        client.ask(person, "I love pizza because it is easy to share. I hate sushi.")
+        client.ask(person, "I love pizza. I hate sushi.")
         client.opt_in(person, "log")
     client.decide("log", DINNER, people)
     [first] = client.api.list_decisions("log", q="pizza")
-    assert "easy to share" in str(first.reasons)
+    assert "I love pizza" in str(first.reasons)
     preview = client.api.preview_room(project="log", question="Tea or gin?", participants=people, supersedes=[first.id])
     assert f"revisits a standing decision: “{DINNER}" in preview.understanding.text
 
@@ -36,7 +36,7 @@ def test_a_decision_is_explained_superseded_and_restored(server: RunningServer, 
     assert client.api.list_decisions("log", superseded=True)[-1].reasons == first.reasons != ()
     for person in people:
         client.api.change_disclosure(person, "log", mode="only_vote")
-    assert "easy to share" not in str([stored, client.api.list_decisions("log", superseded=True)])
+    assert "I love pizza" not in str([stored, client.api.list_decisions("log", superseded=True)])
     client.api.delete_room(room["room_id"])
     assert [each.id for each in client.api.list_decisions("log", q="lunch")] == [first.id]
     assert not client.room(first.room_id)["sequel"]

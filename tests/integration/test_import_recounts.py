@@ -15,14 +15,14 @@ async def test_even_a_failed_import_ends_the_wait(tmp_path: Path, fresh_database
     async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
         await harness.person("ana")
         adapters, documents = harness.adapters, harness.adapters.documents
-        config = make_config(("ana", "ben"), {"wait_for_people": True, "issues": [issue("film", "a", "b")]})
+        config = make_config(("ana", "ben"), {"expected": 3, "issues": [issue("film", "a", "b")]})
         recounts = RecountScheduler(adapters.journal, adapters.clock, cast(Any, None), cast(Any, None))
 
         async def run_round() -> tuple[int, bool]:
             await recounts.follow_imports(documents.has_unfinished_import)
             ana = ScriptedTwin("ana", importing=await documents.has_unfinished_import("ana"))
             room_journal = RoomJournal("r1", adapters.journal, adapters.leases, adapters.clock, "test")
-            verdict = await Room(config, {"ana": ana, "ben": ScriptedTwin("ben", {"a": 5})}, room_journal).run()
+            verdict = await Room(config, {"ana": ana, "ben": ScriptedTwin("ben", {"a": 5, "b": 1})}, room_journal).run()
             return room_journal.history.current.number, verdict.provisional
 
         upload = await documents.create_upload(NewUpload("ana", None, [NewFile("n.md", "text/plain", b"Hello")], "t"))

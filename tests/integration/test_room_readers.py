@@ -1,11 +1,12 @@
 """Lists, the inbox, chat and advice read rooms from outside, and mostly from their summaries alone."""
 
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterator
 from pathlib import Path
 from unittest.mock import AsyncMock, Mock
 
 import pytest
 
+from memory import embedded_postgres
 from negotiation.journal import RoomJournal, build_submission_drafts
 from negotiation.room import Room
 from negotiation.state import RoomHistory
@@ -29,6 +30,7 @@ from serving.services.recommendations import recommend
 from tests.fakes.room_people import ScriptedTwin, issue, make_config
 from tests.fakes.twin_handle import make_handle
 from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.stores_fixtures import new_database
 
 
 class Ana:
@@ -59,10 +61,17 @@ class Ana:
 
 
 @pytest.fixture
+def database(postgres_folder: Path) -> Iterator[str]:
+    server = embedded_postgres.start_or_join(postgres_folder)
+    with new_database(server) as created:
+        yield created.build_conninfo(server)
+
+
+@pytest.fixture
 async def ana(
-    tmp_path: Path, fresh_database: str, falkordb_socket: str, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, database: str, falkordb_socket: str, monkeypatch: pytest.MonkeyPatch
 ) -> AsyncIterator[Ana]:
-    async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
+    async with open_harness(tmp_path, database, falkordb_socket) as harness:
         await harness.project("p", await harness.person("ana"), await harness.person("ben"))
         monkeypatch.setattr(Replica, "twin", Mock(return_value=make_handle(await harness.wake("ana"))))
         monkeypatch.setattr(
