@@ -181,8 +181,8 @@ def _split_by_issue(options: Mapping[str, Rating], history: RoomHistory, person:
         return options
     ballot = apply_own_vote(ballot, OwnVote(person, submissions), proposal)
     labels = {(issue.name, x.id): f"{issue.name}: {x.label}" for issue in proposal.issues for x in issue.candidates}
-    ratings = ballot.index_ratings()
-    parts = {label: ratings[key] for key, label in labels.items() if key in ratings}
+    ratings, lost = ballot.index_ratings(), history.find_lost_candidates(record)
+    parts = {label: ratings[key] for key, label in labels.items() if key in ratings and key[1] not in lost}
     explained = {each.veto.evidence_id for each in parts.values() if each.veto}
     return parts | {label: x for label, x in options.items() if x.veto and x.veto.evidence_id not in explained}
 

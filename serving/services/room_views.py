@@ -11,14 +11,8 @@ from serving.auth.rules import in_project, in_room, is_self
 from serving.replica import Replica
 from serving.room_index import read_rooms
 from serving.services.operation import operation
-from serving.services.rooms import load_own_room, load_room_events
+from serving.services.rooms import load_own_room
 from serving.views.room_view import RoomView
-
-
-@operation(in_room("id"))
-async def view_room(replica: Replica, access: Access, id: str) -> RoomView:
-    """Return a room without anybody's ballot."""
-    return await _view(await load_room_events(id, replica), access)
 
 
 @operation(is_self("uid") & in_room("id"))

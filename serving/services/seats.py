@@ -49,7 +49,7 @@ async def name_waiting(room: str, replica: Replica) -> dict[str, str]:
     for person in waiting:
         if person not in config.proposal.participants:
             names[person] = (await replica.adapters.registry.get_person(person)).name
-    return name_newcomers(names, config)
+    return {person: name for person, name in name_newcomers(names, config).items() if person in names}
 
 
 async def take_seat(

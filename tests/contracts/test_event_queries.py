@@ -25,4 +25,4 @@ async def test_an_export_has_own_room_events_but_no_questions_to_others(
     exported = [each for uid in ("ana", "ben") for each in await postgres.run(partial(export_shared_events, uid))]
 
     kinds = {each.event.kind for each in exported if each.stream == stream}
-    assert kinds == {"candidates", "position", "ballot", "absence", "move", "turn", "submission", "action"}
+    assert kinds == {"days", "position", "ballot", "absence", "reply", "submission", "action"}

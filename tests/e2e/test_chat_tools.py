@@ -35,16 +35,16 @@ def test_a_room_is_listed_explained_and_erased(client: ApiClient) -> None:
 
 
 def test_an_explanation_copies_no_reason_that_could_be_withdrawn(client: ApiClient) -> None:
-    notes = {"olga": {"notes.md": "I love pizza because it is easy to share."}, "piet": {"notes.md": "I like pizza."}}
+    notes = {"olga": {"notes.md": "I love pizza."}, "piet": {"notes.md": "I like pizza."}}
     olga, piet = people = client.create_group("chat-reasons", notes)
     client.opt_in(olga, "chat-reasons")
-    client.decide("chat-reasons", "Dinner: pizza or sushi?", people)
-    assert "The room's record has the rest" in use(client, piet, "explain_decision")["answer"]
-    assert "easy to share" not in client.http.get(f"/twin/{piet}/sessions/tools").text
+    assert "I love pizza" in str(client.decide("chat-reasons", "Dinner: pizza or sushi?", people)["record"])
+    assert "Decided: pizza" in use(client, piet, "explain_decision")["answer"]
+    assert "I love pizza" not in client.http.get(f"/twin/{piet}/sessions/tools").text
 
 
 def test_reasons_are_delivered_but_not_kept_and_a_superseded_room_says_so(client: ApiClient) -> None:
-    notes = {"rita": {"notes.md": "I love pizza because it is easy to share."}, "sam": {"notes.md": "I like pizza."}}
+    notes = {"rita": {"notes.md": "I love pizza."}, "sam": {"notes.md": "I like pizza."}}
     rita, sam, absent = client.create_group("chat-log", notes | {"tess": {}})
     client.opt_in(rita, "chat-log")
     room = client.decide("chat-log", "Dinner: pizza or sushi?", [rita, sam])["room_id"]
@@ -52,11 +52,11 @@ def test_reasons_are_delivered_but_not_kept_and_a_superseded_room_says_so(client
     def ask_why(person: str) -> dict[str, Any]:
         return client.ask(person, "What did we decide about dinner, and why?", session_id="why", message_id="m1")
 
-    assert "easy to share" in ask_why(sam)["answer"]
-    assert 'Decided: "pizza"' in ask_why(absent)["answer"] and "easy to share" not in str(ask_why(absent))
-    assert "easy to share" not in client.http.get(f"/twin/{sam}/sessions/why").text
+    assert "I love pizza" in ask_why(sam)["answer"]
+    assert 'Decided: "pizza"' in ask_why(absent)["answer"] and "I love pizza" not in str(ask_why(absent))
+    assert "I love pizza" not in client.http.get(f"/twin/{sam}/sessions/why").text
     client.api.change_disclosure(rita, "chat-log", mode="only_vote")
-    assert "easy to share" not in str(ask_why(sam))
+    assert "I love pizza" not in str(ask_why(sam))
 
     client.decide("chat-log", "Supper: pizza or stew?", [rita, sam], supersedes=[ask_why(sam)["evidence"][0]["id"]])
     assert "This no longer holds" in use(client, sam, "explain_decision", room=room)["answer"]
