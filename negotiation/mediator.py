@@ -94,11 +94,31 @@ def review_draft(history: RoomHistory, draft: Text, count: Count) -> Review:
     lines = dict(enumerate((each.text for each in draft.list_checked()), 1))
     struck = set(_find_copied(history, lines)).union(*history.debate.passes[-1].checks.values())
     review = Review(draft, frozenset(struck & lines.keys()))
+    if label := _find_ruled_out(history, draft, count):
+        return Review(
+            draft, review.struck, f"Its decision must not name “{label}”, which is ruled out.", is_votable=False
+        )
     if not (draft.is_proposal and count.mediated_failure):
         return review
     leads_already = history.last_count.verdict and history.last_count.verdict.winner
     is_votable = count.is_mediated_possible and not (leads_already and leads_already.wording)
     return Review(draft, review.struck, count.mediated_failure, is_votable)
+
+
+def _find_ruled_out(history: RoomHistory, draft: Text, count: Count) -> str | None:
+    """Return a ruled-out option that a proposal names. By name alone, it would shed its time, price or ingredients."""
+    if not (draft.is_proposal and draft.option):
+        return None
+    asked = history.merge_candidates(history.current)
+    said = _join(split_words(" ".join(each.text for each in draft.list_checked() if each.section == "decision")))
+    for chosen in (each for choice in draft.option.choices for each in choice.candidates if not each.is_mediated):
+        said = said.replace(_join(split_words(chosen.label)), " ")
+    for listed in (each for issue in asked.lists for each in issue.candidates if each.label in count.ruled_out):
+        known = listed.attributes
+        has_values = listed.is_dated or known.prices or known.contains or known.access or known.diets or listed.facts
+        if has_values and _join(split_words(listed.label)) in said:
+            return listed.label
+    return None
 
 
 def _find_copied(history: RoomHistory, lines: Mapping[int, str]) -> Iterator[int]:

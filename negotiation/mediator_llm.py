@@ -65,8 +65,8 @@ for it, and it serves them better than what `leads`. If you cannot improve on wh
 and explain that instead.
 In `proposal`, give the values that code checks and books: one option for each of the `issues`, or several for a \
 set. Copy the label of a listed one; a task's option is its owner. A new one has a short label that names the \
-thing or states the rule. Invent no fact or venue. Neither there nor in the decision name a food that it avoids, \
-because code would take it to be included."""
+thing or states the rule. Invent no fact or venue. Neither there nor in the decision name a food that it avoids \
+or an option that is ruled out, because code would take it to be included."""
 _EXPLAIN = """\
 The count decides: the result is what `leads`, or no agreement if nothing does. Explain it. Add no condition to \
 it. Leave `proposal` empty."""
