@@ -62,6 +62,7 @@ class Answer(Value):
         text: The whole answer, including what was recorded.
         kind: How it was made. None for a part that is appended to another answer.
         evidence: Everything that the text uses or names. Erasing any of it erases the answer.
+        read: The IDs of the project texts and rooms that its LLM read, cited or not. They too take it along.
         missing_sources: The stores that could not be searched.
         recorded: What the message changed in the profile.
         importing: An import was still running.
@@ -73,6 +74,7 @@ class Answer(Value):
     text: str
     kind: AnswerKind | None = None
     evidence: tuple[Evidence, ...] = ()
+    read: tuple[str, ...] = ()
     missing_sources: tuple[str, ...] = ()
     recorded: tuple[RecordedEntry, ...] = ()
     importing: bool = False

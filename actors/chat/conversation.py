@@ -331,10 +331,13 @@ def _refresh_recorded(recorded: ProfileUpdate, message: Episode[MessageSent], fo
 
 
 def _convert_reply(reply: Reply, found: Retrieved) -> Answer:
+    """An LLM also reads the session's earlier answers, and so whatever they may repeat."""
+    earlier = [id for turn in select(found.turns, MessageAnswered) for id in turn.event.answer.read]
     return Answer(
         text=reply.text,
         kind=reply.kind,
         evidence=reply.evidence,
+        read=tuple(dict.fromkeys([*earlier, *reply.read])) if reply.text else (),
         missing_sources=tuple(dict.fromkeys(found.missing)),
         links=reply.links,
     )
@@ -357,6 +360,7 @@ def _join_answers(first: Answer, second: Answer) -> Answer:
         kind=first.kind,
         evidence=tuple({each.id: each for each in (*first.evidence, *second.evidence)}.values()),
         missing_sources=tuple(dict.fromkeys(first.missing_sources + second.missing_sources)),
+        read=first.read + second.read,
         recorded=first.recorded + second.recorded,
         importing=first.importing or second.importing,
         pick_list=first.pick_list or second.pick_list,

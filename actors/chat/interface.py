@@ -115,6 +115,7 @@ class Reply(Value):
         kind: How it was made.
         text: The answer. Empty if the message asks nothing.
         evidence: Exactly what the answer used.
+        read: See `Answer`.
         is_statement: The message tells something, so the twin must say whether it recorded anything.
         states_nothing: The LLM says outright that there is nothing to extract from the message.
         command: What the owner asks for, if `kind` is `command`.
@@ -124,6 +125,7 @@ class Reply(Value):
     kind: AnswerKind
     text: str = ""
     evidence: tuple[Evidence, ...] = ()
+    read: tuple[str, ...] = ()
     is_statement: bool = False
     states_nothing: bool = False
     command: Command | None = None

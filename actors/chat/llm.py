@@ -115,7 +115,9 @@ class LlmAnswerGenerator:
                 if rounds == _MAX_TOOL_ROUNDS:
                     request = replace(request, tools=None)
             else:
-                return output.build_reply()
+                shown = [each.evidence for each in request.passages]
+                shown += [each for result in request.results for each in result.evidence]
+                return output.build_reply().replace(read=[x.id for x in shown if x.source in ("context", "verdict")])
 
     async def _read_command(self, request: AnswerRequest) -> Command | None:
         def read(detected: DetectedCommand) -> Command | None:

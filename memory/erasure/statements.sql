@@ -132,9 +132,10 @@ SELECT answer.id FROM chat_message question JOIN chat_message answer USING (pers
 WHERE question.id = ANY(%(ids)s::uuid[]) AND answer.role = 'twin';
 
 -- name: answers_citing
-SELECT DISTINCT e.id
-FROM event e, jsonb_array_elements(e.payload #> '{answer,evidence}') AS cited
-WHERE e.kind = 'message_answered' AND cited ->> 'id' = ANY(%(ids)s::text[]);
+SELECT id FROM event
+WHERE kind = 'message_answered'
+  AND (jsonb_path_query_array(payload, '$.answer.evidence[*].id') ?| %(ids)s::text[]
+       OR payload #> '{answer,read}' ?| %(ids)s::text[]);
 
 -- Includes the entries that an erased one replaced, which would otherwise hold again.
 -- name: notes_of_project

@@ -63,7 +63,7 @@ async def erase_reasoning(rewrite: JournalRewrite, person: str, projects: Collec
 
 
 async def erase_answers(rewrite: JournalRewrite, cited: Sequence[str]) -> None:
-    """Erase the chat answers that cite one of these event IDs. Any member, present or past, may have asked."""
+    """Erase the chat answers that cite or have read one of these event IDs. Any member, present or past, may have asked."""
     for episode in select(await rewrite.fetch_events("answers_citing", ids=cited), MessageAnswered):
         await rewrite.replace(episode, blank_answer(episode.event))
 
@@ -95,7 +95,8 @@ def _strip_erased(event: Event, rewrite: JournalRewrite) -> Event | None:
             return event
         case MessageAnswered():
             is_stale = any(_is_stale_evidence(each, rewrite) for each in event.answer.evidence)
-            return blank_answer(event) if is_stale else event
+            has_read = any(id in erased or id in rewrite.replaced for id in event.answer.read)
+            return blank_answer(event) if is_stale or has_read else event
         case Retracted():
             ids, restores = ([id for id in each if id not in erased] for each in (event.ids, event.restores))
             return event.replace(ids=ids, restores=restores) if ids or restores else None

@@ -102,7 +102,7 @@ class _Withdrawn:
                 return None
             case Recommended(recommendation=advice) if advice.request.project in self.projects:
                 return None
-            case MessageAnswered(answer=answer) if any(each.id in self.ids for each in answer.evidence):
+            case MessageAnswered(answer=answer) if self.ids & {*answer.read, *(each.id for each in answer.evidence)}:
                 return blank_answer(event)
             case TwinReplied() if room in self.rooms:
                 return self.rooms[room].redact(episode)

@@ -171,7 +171,7 @@ def _publish(message_id: str, answer: Answer, reasons: str) -> ChatOut:
         answer=answer.text + reasons,
         reasons=reasons,
         pick_list=list(answer.pick_list.lines) if answer.pick_list else [],
-        **answer.model_dump(exclude={"text", "pick_list"}),
+        **answer.model_dump(exclude={"text", "pick_list", "read"}),
     )
 
 

@@ -267,7 +267,7 @@ async def test_a_newcomer_who_races_the_closing_learns_whether_their_vote_counts
 ) -> None:
     room = (await open_with_guests(replica)).room_id
     link, before = await replica.links.create(CLUB, room, None, timedelta(1)), await load_history(room, replica)
-    counter = RoomHarness(before.get_config())
+    counter = RoomHarness(before.opening)
     counter.journal, counter.leases = replica.adapters.journal, PostgresLeases(replica.adapters.postgres)
     newcomer = f"newcomer-{room}"
     await register(replica, newcomer, link)

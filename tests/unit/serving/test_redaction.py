@@ -24,7 +24,7 @@ from tests.unit.privacy.group import Group
 
 def erase(person: str, room: Sequence[Episode]) -> RoomHistory:
     withdrawal = Submitted(submission=Withdrawal(person=person, by_twin=True))
-    history = RoomHistory([*room, room[-1].replace(version=room[-1].version + 1, event=withdrawal)])
+    history = RoomHistory([*room, room[-1].replace(version=room[-1].version + 1, key="last", event=withdrawal)])
     hidden, pseudonym = HiddenWords(history, person), Pseudonym(history, person, "former")
     return RoomHistory(each.replace(event=pseudonym.apply(hidden.redact(each))) for each in room)
 
