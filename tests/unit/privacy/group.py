@@ -88,7 +88,7 @@ class Group:
             drafts = build_submission_drafts(history, submission, str(history.version), world.clock, reopen=reopen)
             await world.journal.append(drafts, "test")
         history = await self.get_history(room)
-        return await self.run(history.get_config(history.rounds[0]))
+        return await self.run(history.opening)
 
     async def vote(self, room: str, person: str, **body: Any) -> Result:
         """Cast a vote with the fields of `VoteIn`, if the room takes it without being reopened."""

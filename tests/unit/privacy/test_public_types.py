@@ -9,8 +9,8 @@ from typing import Any, TypeAliasType, get_args
 import pytest
 from pydantic import BaseModel, create_model
 
+from actors.rating.ballot import _seal_rating
 from parley.ballots import CountedBallot, PrivateRating, Veto
-from  import seal_rating
 from parley.estimates import Ground
 from parley.outcomes import Question, QuestionPart, Turnout
 from parley.proposals import Proposal
@@ -132,7 +132,7 @@ def test_a_ballot_refuses_a_rating_that_was_not_sealed() -> None:
 def test_a_new_field_does_not_leave_the_twin() -> None:
     rating = add_field(RATING)
     assert has_marker(rating.veto) and has_marker(rating.grounds)
-    assert not has_marker(seal_rating(rating)) and "peanuts" not in repr(seal_rating(rating))
+    assert not has_marker(_seal_rating(rating)) and "peanuts" not in repr(_seal_rating(rating))
 
 
 @pytest.mark.parametrize("reader", [None, "ana", "cara"])
