@@ -23,6 +23,7 @@ from parley.messages import MAX_MESSAGE_LENGTH, Message, MessageKind, Source
 from parley.options import REFUSED_BELOW, Candidate
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.entries import ProfileEntry
+from parley.profile.tastes import Preference
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.records import Value
@@ -239,6 +240,7 @@ class Speaker:
                 refused.setdefault(estimate.evidence[0], []).append((issue.name, candidate.id))
         proposed, liked = self._propose_likes()
         entries = [each for each in self._entries if each.id in rated or each.id in liked or self._names_topic(each)]
+        entries = [each for each in entries if not self._is_given_up(each)]
         entries.sort(key=lambda each: (each.id not in refused, each.id not in rated))
         said = _fit(list(map(_word_entry, entries)), _MAX_STATEMENT_CHARS)
         sources = [*(each.id for each in said), *liked]
@@ -261,8 +263,16 @@ class Speaker:
             for candidate in issue.candidates:
                 yield from ((issue, candidate, each) for each in found.get(issue.find_subject(candidate), ()))
 
+    def _is_given_up(self, entry: ProfileEntry) -> bool:
+        """A twin does not ask for what its person likes but cannot have."""
+        if not (isinstance(entry.value, Preference) and entry.value.score > 0):
+            return False
+        request = build_bare_request(self.policy.profile, self.proposal)
+        return not select_candidates(request, "", [Candidate(id=entry.id, label=entry.value.subject)], 1)
+
     def _names_topic(self, entry: ProfileEntry) -> bool:
-        if collect_stems(entry.value.to_edge().object) & collect_stems(self.proposal.question):
+        topic = collect_stems(self.proposal.question) - collect_stems(" ".join(self._labels))
+        if collect_stems(entry.value.to_edge().object) & topic:
             return True
         return any(measure_overlap(label, _word_entry(entry).text) >= _MIN_NAMING_OVERLAP for label in self._labels)
 

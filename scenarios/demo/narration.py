@@ -42,11 +42,11 @@ class Narrator:
         self._console.print(row)
 
     def print_record(self, record: DecisionRecord) -> None:
-        """Print a decision record."""
+        """Print a decision record, without the section that repeats the debate."""
         self.print_heading("The record")
         self.print_line(record.headline, "bold")
         self.print_line(record.count)
-        for section in record.sections:
+        for section in (each for each in record.sections if each.name != "positions"):
             self.print_line(section.title, "bold green")
             for line in section.lines:
                 self.print_row("-", line, width=1)

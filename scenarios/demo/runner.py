@@ -67,6 +67,8 @@ class _StoryRun:
         self._teach_twins()
         self._ask_twins()
         room = self._follow(self._open_room())
+        while self._answer_question(room.room_id):
+            room = self.client.wait_for_verdict(room.room_id)
         self.narrator.print_record(room.record)
         self.problems += check_room(self.story.expect, room, is_offline=self.model is None)
         self._read_votes(room)
@@ -101,7 +103,9 @@ class _StoryRun:
                 opt_in(self.client, person.id, self.story.project.id)
             self.client.change_disclosure(person.id, self.story.project.id, mode=person.mode)
         if self.model is None:
-            self.narrator.print_line("They let the group hear their tastes and skills, but no limit or secret.", "dim")
+            self.narrator.print_line(
+                "They let the group hear their plain statements, but no hard limit or secret.", "dim"
+            )
 
     def _ask_twins(self) -> None:
         people = [person for person in self.story.people if person.ask]
@@ -143,6 +147,19 @@ class _StoryRun:
                 printed[message.id] = message.kind
             if state.phase == "done":
                 return state
+
+    def _answer_question(self, room: str) -> bool:
+        """Settle one twin's doubt about a hard limit, and return whether the story had an answer to any."""
+        for person in self.story.people:
+            for question in self.client.list_questions(person.id, room=room):
+                answers = ["yes" if x else "no" for words, x in person.possible.items() if words in question.text]
+                if question.kind == "unknown" and answers:
+                    self.narrator.print_line(f"\n{person.name}'s twin is unsure, and asks in private.", "italic")
+                    self.narrator.print_row(f"{person.name}'s twin", question.text, person.id)
+                    self.narrator.print_row(person.name, f"{answers[0].title()}.", person.id)
+                    self.client.answer_question(person.id, question=question.id, answer=answers[0])
+                    return True
+        return False
 
     def _read_votes(self, room: RoomState) -> None:
         self.narrator.print_heading("The votes, as read back from Graphiti")

@@ -29,6 +29,7 @@ class StoryPerson(Value):
         ask: A question for their twin, asked before the room opens.
         names: Words that the answer must contain.
         mode: What they choose on joining the project.
+        possible: Their answer, by words of an option, if their twin asks whether that is possible for them.
     """
 
     id: PersonId
@@ -40,6 +41,7 @@ class StoryPerson(Value):
     ask: str = ""
     names: tuple[str, ...] = ()
     mode: SpeakingMode = "speak_for_me"
+    possible: dict[str, bool] = Field(default_factory=dict)
 
 
 class StoryProject(Value):

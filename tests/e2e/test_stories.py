@@ -43,6 +43,7 @@ def barbecue(server: RunningServer, tmp_path_factory: pytest.TempPathFactory) ->
 def test_a_twins_proposal_ends_the_deadlock_as_the_readme_shows(barbecue: tuple[RoomState, str]) -> None:
     room, printed = barbecue
     assert {each.kind for each in room.conversation if "corn" in each.text.lower()} == {"reply"}
+    assert not any("ribs" in each.text for each in room.conversation), "Ben has given up pork"
     excerpt = (REPOSITORY / "README.md").read_text().split("```text\n")[1].split("```")[0]
     for line in excerpt.splitlines():
         assert " ".join(line.split()) in printed

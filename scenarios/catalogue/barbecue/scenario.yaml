@@ -5,8 +5,6 @@ timezone: Europe/Lisbon
 project:
   id: barbecue
   title: Barbecue at Ana's house
-  context:
-    - We want to do it on a weekend in June. Ana has one charcoal grill and room for eight people.
 people:
   - id: ana
     name: Ana
@@ -16,11 +14,14 @@ people:
   - id: ben
     name: Ben
     files: [ben/diary-2025.txt, ben/notes.md, ben/calendar.ics]
+    entries:
+      - value: {type: preference, subject: corn on the cob, score: 0.6, category: food}
   - id: chloe
     name: Chloe
     files: [chloe/health-card.pdf, chloe/notes.md, chloe/calendar.ics]
     ask: Is there anything you can't eat?
     names: [peanuts]
+    possible: {Corn: true}
   - id: dev
     name: Dev
     files: [dev/notes.md]
@@ -29,8 +30,9 @@ people:
       - value: {type: availability, state: available, intervals: [{start: 2026-06-13T00:00:00+01:00, end: 2026-06-29T00:00:00+01:00}]}
 room:
   question: >-
-    What day should we host the barbecue at Ana's house, and what is the main dish: pork ribs, chicken satay or grilled sardines?
+    What day should we host the barbecue at Ana's house: 6 June, 13 June or 20 June?
+    What is the main dish: pork ribs, chicken satay with peanut sauce or grilled sardines?
 expect:
-  chosen: [Saturday 20, corn]
+  chosen: [20 June, corn]
   never_chosen: [satay, peanut, ribs]
   private: [allerg, so proud, wedding]

@@ -16,15 +16,13 @@ people:
     files: [omar/notes.md]
     entries:
       - value: {type: knowledge, subject: the Planetarium, text: closed for repairs until August, available: false}
-    ask: Do you like Lake Azul?
-    names: [Lake]
+    possible: {Planetarium: false}
   - id: rina
     name: Rina
     files: [rina/notes.md]
     entries:
       - value: {type: conditional, subject: Lake Azul, condition: somebody drives me}
-    ask: Do you like the Planetarium?
-    names: [planetarium]
+    possible: {Lake Azul: true}
   - id: theo
     name: Theo
     files: [theo/notes.md]

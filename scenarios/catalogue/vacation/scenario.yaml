@@ -11,7 +11,6 @@ people:
   - id: emil
     name: Emil
     files: [emil/notes.md, emil/calendar.ics]
-    ask: What kind of holiday do you like?
   - id: farah
     name: Farah
     files: [farah/notes.txt, farah/calendar.ics]
@@ -20,7 +19,6 @@ people:
   - id: goran
     name: Goran
     files: [goran/notes.md]
-    ask: What do you want to do on a holiday?
 room:
   question: Where do we spend our week together, and which week is it?
   issues:

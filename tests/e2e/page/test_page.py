@@ -20,6 +20,7 @@ from tests.fakes.identity_provider import CLIENT, IdentityProvider
 pytestmark = pytest.mark.slow
 
 STORY = load_story("barbecue")
+NOTE = "We want to do it on a weekend in June. Ana has one charcoal grill and room for eight people."
 MARKUP = "<img src=x onerror=alert(1)>"
 HOME_PAGE = b"<!doctype html><html><body><main><p>Welcome to my page. I love kayaking.</p></main></body></html>"
 
@@ -113,9 +114,9 @@ def create_project(deployment: Deployment, tab: Tab) -> None:
     tab.press("Save")
     tab.follow("decide later")
     tab.expect_text("Invited: ben, chloe and dev")
-    tab.type("New note", STORY.project.context[0])
+    tab.type("New note", NOTE)
     tab.press("Add")
-    tab.expect_text(STORY.project.context[0])
+    tab.expect_text(NOTE)
     admit_and_remove_planner(deployment, tab)
     for person in STORY.people[1:]:
         friend = friends[person.id]
