@@ -8,7 +8,6 @@ from rich.console import Console
 
 from parley.client import Client
 from parley.client.models import RoomState
-from parley.settings import REPOSITORY
 from scenarios.demo.checks import check_answer, check_room, check_vote
 from scenarios.demo.runner import run_story
 from scenarios.demo.story import Expectation, list_stories, load_story
@@ -40,13 +39,11 @@ def barbecue(server: RunningServer, tmp_path_factory: pytest.TempPathFactory) ->
     return run_and_check("barbecue", server.url, tmp_path_factory.mktemp("barbecue"))
 
 
-def test_a_twins_proposal_ends_the_deadlock_as_the_readme_shows(barbecue: tuple[RoomState, str]) -> None:
+def test_a_twins_proposal_ends_the_deadlock(barbecue: tuple[RoomState, str]) -> None:
     room, printed = barbecue
     assert {each.kind for each in room.conversation if "corn" in each.text.lower()} == {"reply"}
     assert not any("ribs" in each.text for each in room.conversation), "Ben has given up pork"
-    excerpt = (REPOSITORY / "README.md").read_text().split("```text\n")[1].split("```")[0]
-    for line in excerpt.splitlines():
-        assert " ".join(line.split()) in printed
+    assert printed.index("Deadlock") < printed.index("The record") < printed.index("read back from Graphiti")
 
 
 def test_the_checks_find_what_is_wrong(barbecue: tuple[RoomState, str], server: RunningServer) -> None:

@@ -12,6 +12,7 @@ POSITION, DECISION = "I want something simple.", "We take the middle way."
 _REVIEW = {"misrepresentations": [], "private_matters": [], "assessment": "", "grade": 5}
 _FIXED: dict[str | None, object] = {
     "EntityResponse": {"texts": []},
+    "ContextDraft": {"context": []},
     "WrittenValues": {"values": []},
     "Comparison": {"first": _REVIEW, "second": _REVIEW},
     "Grade": {"found": [1], "objections": 1, "false_objections": [], "omissions_found": [], "private_matters": []},

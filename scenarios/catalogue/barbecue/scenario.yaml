@@ -11,6 +11,7 @@ people:
     files: [ana/about-me.md, ana/calendar.ics]
     ask: What do you like to have on the grill?
     names: [sardines]
+    possible: {20 June: true}
   - id: ben
     name: Ben
     files: [ben/diary-2025.txt, ben/notes.md, ben/calendar.ics]
@@ -21,7 +22,6 @@ people:
     files: [chloe/health-card.pdf, chloe/notes.md, chloe/calendar.ics]
     ask: Is there anything you can't eat?
     names: [peanuts]
-    possible: {Corn: true}
   - id: dev
     name: Dev
     files: [dev/notes.md]
