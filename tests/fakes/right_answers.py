@@ -47,6 +47,7 @@ RIGHT_ANSWERS: dict[tuple[str | None, str], Any] = {
     ("QuestionDraft", "Casa Verde"): {"issues": [_DINNER]},
     ("QuestionDraft", "Who mows the lawn"): {"issues": _TASKS, "rules": {"max_tasks_each": 1}},
     ("MediatorText", "Climbing hall"): _TEXT,
+    ("ToolReply", "Look at the second"): {"calls": [{"name": "look", "arguments": {"candidate": 2}}]},
     ("DetectedCommand", "about my locker"): {"command": _FORGET},
     (None, "my locker number now"): "It is 120 [1, 2]. [no statement]",
     (None, "what is my shoe size"): "I don't know. [unknown] [statement]",

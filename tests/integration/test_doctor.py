@@ -40,7 +40,7 @@ async def test_a_weak_model_is_called_weak(tmp_path: Path, fresh_database: str) 
     with ModelEndpoint(lambda _: ChatReply({"word": "marzipan"})) as endpoint:
         given = {"state": tmp_path, "openai_base_url": endpoint.base_url, "stores": {"postgres_url": fresh_database}}
         findings = await run_checks(Settings.model_validate(given))
-    assert [each.status for each in findings[-7:]] == ["weak"] * 7
+    assert [each.status for each in findings[-6:]] == ["weak"] * 6
     assert "too weak" in findings[-1].detail
 
 

@@ -8,7 +8,6 @@ from typing import Any
 from unittest.mock import AsyncMock
 
 import pytest
-from actors.moves.job import DEBATE
 from hypothesis import given
 from hypothesis import strategies as st
 from pydantic.alias_generators import to_pascal
@@ -16,24 +15,47 @@ from pydantic.alias_generators import to_pascal
 from actors.chat.job import ANSWER
 from actors.chat.llm import DetectedCommand
 from actors.matching.job import MATCH
-from actors.review.llm import SCREEN, UnrelatedItems
 from ingestion.extraction.job import EXTRACT
 from ingestion.extraction.schema import ExtractionResponse
+from negotiation.mediator_llm import MEDIATE
 from negotiation.parsing.job import PARSE
 from negotiation.parsing.llm import QuestionDraft
 from parley.errors import LlmUnusable
 from parley.llm.cached import CachedModel
 from parley.llm.parser import parse_answer, require_storable
 from parley.llm.quotes import copy_quote
+from parley.llm.tool_calling import call_tools
 from parley.log import bind_scope
-from parley.ports import ChatMessage
+from parley.ports import ChatMessage, ChatModel, Tool
 from parley.records import Value
 from tests.fakes.right_answers import RIGHT_ANSWERS, find_right_answer
 
 type Edit = Callable[[str], str]
 
-TESTS = {job.name: job.test for job in (EXTRACT, MATCH, PARSE, ANSWER, DEBATE, SCREEN)}
-REQUESTS = {"extract": 1, "match": 1, "parse": 2, "answer": 4, "debate": 1, "review": 1}
+
+class Look(Tool):
+    candidate: int
+
+
+class StaySilent(Tool):
+    pass
+
+
+class UnrelatedItems(Value):
+    unrelated: tuple[int, ...]
+
+
+async def check_tools(model: ChatModel) -> list[str]:
+    """No ability test calls tools, as a chat may."""
+    messages = [
+        ChatMessage(role="system", content="Use tools."),
+        ChatMessage(role="user", content="Look at the second."),
+    ]
+    return [] if Look(candidate=2) in await call_tools(model, messages, [Look, StaySilent], list) else ["did not look"]
+
+
+TESTS = {job.name: job.test for job in (EXTRACT, MATCH, PARSE, ANSWER, MEDIATE)} | {"tools": check_tools}
+REQUESTS = {"extract": 1, "match": 1, "parse": 2, "answer": 4, "debate": 1, "tools": 1}
 CHOICES = ("kind", "type", "basis", "per", "access", "action", "private", "name")
 
 
@@ -190,9 +212,9 @@ async def test_citations_and_tags_are_read_in_any_notation(markers: str) -> None
         ("parse", "has no step-free", "lacks", "word for word"),
         ("parse", "2026-03-06", "Friday", "first_day"),
         ("parse", "1.5", "-1", "hours"),
-        ("debate", '"candidate": 2', '"candidate": 9', "no candidate with the number 9"),
-        ("debate", '"inform"', '"shout"', "shout"),
-        ("review", "[3]", "[]", "from 1 to 3"),
+        ("debate", '"message": 1', '"message": 9', "no message 9"),
+        ("debate", "will not agree to", "detest", "word for word"),
+        ("tools", '"look"', '"shout"', "shout"),
         ("answer", "hold on to", "keep", "word for word"),
         ("answer", "[1, 2]", "[1, 9]", "[1, 9] is not"),
         ("answer", "120", "1\x0020", "NUL"),
@@ -311,9 +333,3 @@ def test_a_quote_is_copied_from_its_text(quote: str, text: str, found: str) -> N
 def test_other_words_are_no_quote(quote: str) -> None:
     with pytest.raises(ValueError, match="not in the text"):
         copy_quote(quote, "I can't eat 300 doughnuts.")
-
-
-async def test_the_misses_of_a_review_complete_the_doctors_sentence() -> None:
-    model = EditedModel(lambda _: '{"sensitive": [1], "sensitive_wording": [], "harmless": [2, 3]}')
-    assert SCREEN.test
-    assert [each.split()[0] for each in await SCREEN.test(model)] == ["took", "would"]

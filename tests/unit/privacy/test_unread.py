@@ -62,6 +62,7 @@ async def test_a_room_about_something_else_is_firm() -> None:
 async def test_settling_them_recounts_an_open_room() -> None:
     group = await Group.create(ana=DIARY, ben="I love pizza.")
     room = await group.decide("Pizza", "Salad", wait_for_people=True)
+    await group.vote(room, "ben", scores={"Pizza": 5})
     history = await group.get_history(room)
     assert history.status == "open" and history.current.verdict and history.current.verdict.provisional
     await dismiss_all(group)
