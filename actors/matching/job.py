@@ -56,9 +56,9 @@ async def _write_proposals(model: ChatModel, request: MatchRequest, issue: str, 
     def read(answer: Ideas) -> Suggestions:
         candidates, cited = [], {}
         for idea in answer.ideas:
-            require_numbers(idea.notes, notes, "project note")
+            require_numbers(idea.builds_on, notes, "project note")
             candidates.append(_read_idea(idea))
-            cited.setdefault(candidates[-1].id, tuple(notes[number] for number in idea.notes))
+            cited.setdefault(candidates[-1].id, tuple(notes[number] for number in idea.builds_on))
         return Suggestions(candidates=select_candidates(request, issue, candidates, limit), notes=cited)
 
     return await ask_and_read(model, build_messages(PROPOSE_PROMPT, request, data), Ideas, read)

@@ -111,7 +111,7 @@ about them or the project, and no local venue.
 - text: one to three sentences, in the language of the question, that say concretely what to do and how. Give no \
 reasons: those are added later. Never name a food or an obstacle that it avoids, because code would \
 take it to be included.
-- notes: the numbers of the project notes that it builds on.
+- builds_on: the numbers of the project notes that it uses.
 {DATA_ONLY}"""
 
 
@@ -149,7 +149,7 @@ class Idea(Value):
     text: str
     categories: tuple[Category, ...] = ()
     contains: tuple[str, ...] = Field(default=(), description="Allergens, meats or demands that it has, in English")
-    notes: tuple[int, ...] = ()
+    builds_on: tuple[int, ...] = ()
 
 
 class Ideas(Value):

@@ -56,7 +56,7 @@ async def check_tools(model: ChatModel) -> list[str]:
 
 TESTS = {job.name: job.test for job in (EXTRACT, MATCH, PARSE, ANSWER, MEDIATE)} | {"tools": check_tools}
 REQUESTS = {"extract": 1, "match": 1, "parse": 2, "answer": 4, "debate": 1, "tools": 1}
-CHOICES = ("kind", "type", "basis", "per", "access", "action", "private", "name")
+CHOICES = ("kind", "type", "basis", "per", "access", "action", "audience", "name")
 
 
 class EditedModel:
@@ -196,7 +196,7 @@ async def test_citations_and_tags_are_read_in_any_notation(markers: str) -> None
         ("extract", "2026-03-12", "2026-02-30", "jury duty"),
         ("extract", "0.3", "3", "from 0 to 1"),
         ("extract", "[1]", "[2]", "no known entry with the number 2"),
-        ("extract", '"health"', '"embarrassing"', "private"),
+        ("extract", '"mediator"', '"friends"', "audience"),
         ("extract", '"olives"', r'"oli\u0000ves"', "NUL"),
         ("extract", '"olives"', r'"\ud83d"', "surrogate"),
         ("extract", '"olives"', '"\ud83d"', "surrogate"),
