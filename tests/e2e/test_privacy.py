@@ -168,9 +168,9 @@ def repeat_prompt(request: Request) -> ChatReply:
         return ChatReply(answer_extraction(request.prompt, [claim(kinds[x[1]], x[0], x[2]) for x in found]))
     if request.schema_name == "ContextDraft":
         return ChatReply({"context": []})
-    if request.schema_name == "FullIdeas":
+    if request.schema_name == "Ideas":
         return ChatReply(
-            {"ideas": [{"label": "A picnic", "text": f"Meet at {OWN_EYES} park.", "notes": [1]}]},
+            {"ideas": [{"label": "A picnic", "text": f"Meet at {OWN_EYES} park.", "builds_on": [1]}]},
         )
     marks = " ".join(sorted(set(re.findall(r"zqx[a-z]+", request.prompt))))
     if request.schema_name == "WrittenValues":

@@ -7,7 +7,14 @@ from typing import Any
 from evals.local_endpoint import find_schema_name
 
 _STATEMENTS = [
-    {"quote": "diagnosed coeliac last spring, so that's", "private": True, "kind": "diet", "object": "gluten_free"},
+    {
+        "quote": "diagnosed coeliac last spring, so that's",
+        "private": True,
+        "audience": "mediator",
+        "wording": "No gluten.",
+        "kind": "diet",
+        "object": "gluten_free",
+    },
     {"quote": "big fan of olives", "kind": "dislike", "object": "olives", "strength": 0.3},
     {"quote": "jury duty all day", "kind": "unavailable", "dates": ["2026-03-12"]},
     {"quote": "Eighty euros a night", "kind": "price", "amount": 80, "currency": "EUR", "per": "night"},
