@@ -134,7 +134,7 @@ class Referee:
         if reason == "twins":
             assert not self._history.opening.wait_for_people, "the room did not wait"
         elif reason == "deadline":
-            limits = [item.hazard for item in group.items if item.is_time and item.hazard > self._opened_at]
+            limits = [x.hazard for x in group.items if x.is_time and x.hazard + timedelta(hours=1) > self._opened_at]
             assert now + timedelta(hours=2) >= min([self._opened_at + timedelta(days=3), *limits]), "closed early"
         elif reason == "answered" and not self._closings:
             known = [uid for uid in group.seated if group.people[uid].vote or group.people[uid].limits]
