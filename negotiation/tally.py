@@ -99,7 +99,8 @@ def count_room(
     result = teller.build_result(contest, teller.list_awaited(free.ending.winner, unrated))
     pool, counted = contest.whole.pool, {each.person: each for each in contest.counted}
     if teller.config.wait_for_people:
-        turnout = count_turnout(history, replace(history.current, pool=pool, counted=counted), result, members)
+        record = replace(history.current, pool=pool, counted=counted)
+        turnout = count_turnout(history, record, result, members, teller.votes)
         result = result.replace(turnout=turnout)
         if not turnout.answered and teller.awaits_first_answer:
             result = _withhold_winner(result)

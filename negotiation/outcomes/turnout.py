@@ -24,14 +24,16 @@ def get_turnout(history: RoomHistory) -> Turnout | None:
     return Turnout(answered=0, expected=config.expected) if config.wait_for_people else None
 
 
-def count_turnout(history: RoomHistory, record: RoundRecord, result: Result, members: Collection[str]) -> Turnout:
+def count_turnout(
+    history: RoomHistory, record: RoundRecord, result: Result, members: Collection[str], votes: Mapping[str, OwnVote]
+) -> Turnout:
     """Count the answers behind the `result` of the current round, `record`. Only `members` with access are awaited.
 
     A vote counts even while its twin doubts it: beside the grid, a drop would point to a private constraint.
     """
     config = history.get_config(record)
     present = set(config.proposal.participants).intersection(members)
-    answered = len((list_answered(history, record, result) | _list_voted(history, result)) & present)
+    answered = len((_list_answered(history, record, result, votes) | _list_voted(result, votes)) & present)
     if config.expected is None or any(each.stays_open for each in history.list_since_closing(Reopened)):
         return Turnout(answered=answered, expected=None)
     gone = (_list_departed(history, record) | set(config.proposal.participants)) - present
@@ -41,22 +43,27 @@ def count_turnout(history: RoomHistory, record: RoundRecord, result: Result, mem
 
 def has_doubted_vote(history: RoomHistory, result: Result, members: Collection[str]) -> bool:
     """Return whether the turnout of the current round includes a vote that one of `members` has yet to confirm."""
-    doubted = _list_voted(history, result) - list_answered(history, history.current, result)
+    votes = _read_votes(history, history.current)
+    doubted = _list_voted(result, votes) - _list_answered(history, history.current, result, votes)
     return not doubted.isdisjoint(members)
 
 
-def _list_voted(history: RoomHistory, result: Result) -> set[str]:
+def _read_votes(history: RoomHistory, record: RoundRecord) -> dict[str, OwnVote]:
+    submissions = history.get_submissions(record)
+    return {person: OwnVote(person, submissions) for person in history.get_config(record).proposal.participants}
+
+
+def _list_voted(result: Result, votes: Mapping[str, OwnVote]) -> set[str]:
     """Return who has answered the current options in person."""
-    submissions, voted = history.get_submissions(history.current), set[str]()
-    for person in history.get_config(history.current).proposal.participants:
-        own = OwnVote(person, submissions)
-        if not own.is_outdated and own.has_voted:
-            voted.add(person)
-    return voted.difference(result.awaited)
+    return {person for person, own in votes.items() if own.has_voted and not own.is_outdated} - set(result.awaited)
 
 
 def list_answered(history: RoomHistory, record: RoundRecord, result: Result) -> set[str]:
     """Return the voters for whom a round with this `result` has no reason to wait. Never publish it."""
+    return _list_answered(history, record, result, _read_votes(history, record))
+
+
+def _list_answered(history: RoomHistory, record: RoundRecord, result: Result, votes: Mapping[str, OwnVote]) -> set[str]:
     config, submissions = history.get_config(record), history.get_submissions(record)
     in_doubt = {question.person: question.parts for question in result.interim_questions if question.is_binding}
     possible = _list_possible_options(record, result)
@@ -64,7 +71,7 @@ def list_answered(history: RoomHistory, record: RoundRecord, result: Result) -> 
     skipped = {each.person for each in submissions.select(CardSkipped)}
     answered = set[str]()
     for person in config.proposal.participants:
-        own = OwnVote(person, submissions)
+        own = votes[person]
         if own.is_outdated:
             continue
         if own.has_voted:

@@ -297,7 +297,9 @@ async def build_twin_drafts(
     submissions = history.get_submissions()
     standing = tuple(each.mark for each in OwnVote(given.person, submissions).marks.values())
     cast = history.current.ballots.get(given.person)  # a newcomer has none yet
-    expected = cast.index_ratings() if cast else await predict_ratings(replica, given.person, proposal)
+    expected = cast.index_ratings() if cast else {}
+    if cast is None and given.person not in history.current.absences:
+        expected = await predict_ratings(replica, given.person, proposal)
     if isinstance(given, Vote) and given.card:
         if given.version != submissions.version:  # an ID may now stand for another option
             return []
