@@ -73,36 +73,35 @@ class AuditedParticipant:
         self._evidence.clear()
         ratings = []
         for issue in ballot.ratings:
-            audited = [await self._audit_rating(each, proposal) for each in issue.ratings]
+            audited = [await self._audit_rating(each) for each in issue.ratings]
             ratings.append(issue.replace(ratings=audited))
-        mediated = ballot.mediated and await self._audit_rating(ballot.mediated, proposal)
-        clashes = [await self._audit_clash(each, proposal) for each in ballot.clashes]
+        mediated = ballot.mediated and await self._audit_rating(ballot.mediated)
+        clashes = [await self._audit_clash(each) for each in ballot.clashes]
         vetoed_since = max((each.known_since for each in self._evidence.values() if each), default=None)
         return ballot.replace(ratings=ratings, mediated=mediated, clashes=clashes, vetoed_since=vetoed_since)
 
-    async def _audit_rating(self, rating: Rating, proposal: Proposal) -> Rating:
+    async def _audit_rating(self, rating: Rating) -> Rating:
         for name, veto in (("avoidable_veto", rating.avoidable_veto), ("veto", rating.veto)):
             if veto and veto.evidence_id == NIGHT_EVIDENCE:  # only assumed, so the person is asked
                 rating = rating.add_unknown_constraints([NIGHT_EVIDENCE])
             elif veto:
-                upheld = await self._audit_veto(veto, proposal)
+                upheld = await self._audit_veto(veto)
                 rating = rating.replace(**{name: upheld})
                 if upheld is None:
                     rating = rating.replace(struck=veto).add_unknown_constraints([veto.evidence_id])
         return rating
 
-    async def _audit_clash(self, clash: Clash, proposal: Proposal) -> Clash:
+    async def _audit_clash(self, clash: Clash) -> Clash:
         if clash.veto is None:
             return clash
         cited = sorted({*clash.constraints, clash.veto.evidence_id})
-        return clash.replace(veto=await self._audit_veto(clash.veto, proposal), constraints=cited)
+        return clash.replace(veto=await self._audit_veto(clash.veto), constraints=cited)
 
-    async def _audit_veto(self, veto: Veto, proposal: Proposal) -> Veto | None:
+    async def _audit_veto(self, veto: Veto) -> Veto | None:
         evidence = await self._load_evidence(veto.evidence_id)
         if evidence is None:
             return None
-        booked = isinstance(evidence.entry, Booking)
-        return veto.replace(late=not booked and evidence.known_since > proposal.asked_at, booked=booked)
+        return veto.replace(booked=isinstance(evidence.entry, Booking))
 
     async def _load_evidence(self, id: str) -> _Evidence | None:
         """Return the evidence with this ID if it can rule something out."""

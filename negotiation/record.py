@@ -316,7 +316,6 @@ class _Writer:
             choice = chosen.get(issue.name)
             label = choice.label if choice else "left open, because nobody proposed anything"
             yield _capitalise(f"{issue.name}: {label}" if len(asked.issues) > 1 else label)
-            yield from (each.text for each in (choice.candidates if choice else ()))
         optional = [each.label for each in self._result.members if each.status == "optional"]
         yield _list_labels("Optional, for those who want it", optional)
         for share in self._result.tasks:

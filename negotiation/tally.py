@@ -274,9 +274,9 @@ class _Teller:
             blind_questions = (*confirmations.list_blind_questions(), *deal_cards(whole, awaited, self._submissions))
 
         llm_failure, silent = self._history.find_llm_failure(), list_silent(whole)
-        unheard = {person for person, each in self._ballots.items() if each.gaps and each.scored_by == "twin"}
+        is_unheard = any(each.gaps and each.scored_by == "twin" for each in self._ballots.values())
         is_blind = ending.outcome == "decided_by_few" and len(silent) == whole.present
-        is_incomplete = _is_incomplete(inputs, ending, has_gaps=bool(llm_failure or unheard))
+        is_incomplete = _is_incomplete(inputs, ending, has_gaps=bool(llm_failure or is_unheard))
         return Result(
             outcome="incomplete" if is_incomplete else ending.outcome,
             winner=winner,
@@ -284,7 +284,6 @@ class _Teller:
             provisional=bool(winner and (pending or llm_failure == "unavailable")),
             is_best_guess=bool(winner and (guesses or is_blind or rests_on_disputed_veto(whole, winner))),
             pending=pending,
-            without_opinion=tuple(each for each in silent if each not in unheard),
             questions=tuple(questions),
             blind_questions=blind_questions,
             members=members,
@@ -390,12 +389,7 @@ def _list_members(inputs: TallyInput, winner: Option) -> tuple[Member, ...]:
 
 
 def _build_tally(inputs: TallyInput, ending: Ending) -> Tally:
-    config, struck = inputs.config, []
-    for ballot in inputs.counted:
-        for each in ballot.ratings:
-            if each.struck:
-                label = inputs.labels[each.option]
-                struck.append(VetoRecord(person=ballot.person, option=each.option, veto=each.struck, label=label))
+    config = inputs.config
     return Tally(
         rule=config.rule,
         vetoes=tuple(_list_vetoes(inputs)),
@@ -405,8 +399,6 @@ def _build_tally(inputs: TallyInput, ending: Ending) -> Tally:
         seed=config.seed,
         tied=ending.drawn,
         config_hash=config.hash,
-        predicted_share=fmean([each.predicted for each in inputs.counted] or [0.0]),
-        struck=tuple(struck),
     )
 
 

@@ -87,9 +87,7 @@ def _admit_veto(veto: Veto | None) -> Veto | None:
     if veto is None:
         return None
     _check_evidence([veto.evidence_id])
-    return Veto(
-        kind=veto.kind, evidence_id=veto.evidence_id, late=veto.late, booked=veto.booked, skippable=veto.skippable
-    )
+    return Veto(kind=veto.kind, evidence_id=veto.evidence_id, booked=veto.booked, skippable=veto.skippable)
 
 
 def recall_ballot(person: str, submissions: Submissions, proposal: Proposal) -> Ballot | None:

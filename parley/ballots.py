@@ -31,7 +31,6 @@ class Veto(Value):
     kind: Literal["dealbreaker", "calendar"]
     evidence_id: str
     is_own: bool = False  # the person cast it themselves
-    late: bool = False  # recorded after the room opened
     booked: bool = False  # by another room; never published
     skippable: bool = False  # the person cannot take part, but others may go ahead; never published
 
@@ -113,11 +112,6 @@ class BaseRating(Value):
         """Whether a twin may voice it: it is a veto, or an opinion that is more than a faint guess."""
         is_sure = self.basis == "stated" or self.confidence >= MIN_CLEAR_CONFIDENCE
         return self.veto is not None or (self.is_opinion and is_sure)
-
-    @property
-    def clash_veto(self) -> Veto | None:
-        """The veto, if it is against the option's hour on its day."""
-        return self.veto if self.veto and self.veto.evidence_id in self.joint_constraints and self.has_clash else None
 
     @classmethod
     def merge(
@@ -317,14 +311,12 @@ class CountedBallot(Value):
     Attributes:
         predicted: It depends on something that the twin could not ask its person.
         own: It includes the person's own vote or answer.
-        members: Ratings on the individual items of `subset` issues.
     """
 
     person: PersonId
     ratings: tuple[Rating, ...]
     predicted: bool = False
     own: bool = False
-    members: tuple[IssueRatings, ...] = ()
 
     def find_rating(self, option: str) -> Rating | None:
         """Return the rating on the option with this ID, or None if there is none."""

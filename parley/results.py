@@ -52,8 +52,6 @@ class Tally(Value):
         seed: The room's random seed.
         tied: The options in a random tie-break. Empty if there was none.
         config_hash: The hash of the room's configuration.
-        predicted_share: The share of ballots that are predicted, from 0 to 1.
-        struck: Vetoes that were ignored because the person's memory does not support them.
     """
 
     rule: Rule
@@ -64,8 +62,6 @@ class Tally(Value):
     seed: int
     tied: tuple[str, ...]
     config_hash: str
-    predicted_share: float
-    struck: tuple[VetoRecord, ...] = ()
 
 
 class Result(Value):
@@ -96,7 +92,6 @@ class Result(Value):
     provisional: bool = False
     is_best_guess: bool = False
     pending: tuple[PendingCheck, ...] = ()
-    without_opinion: tuple[PersonId, ...] = ()
     questions: tuple[Question, ...] = ()
     blind_questions: tuple[Question, ...] | None = None
     members: tuple[Member, ...] = ()

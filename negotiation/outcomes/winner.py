@@ -169,7 +169,10 @@ def _has_opinion(ballot: CountedBallot, inputs: TallyInput) -> bool:
     cast = inputs.ballots.get(ballot.person)
     if cast is not None and (cast.hours is not None or cast.max_tasks is not None):
         return True
-    ratings = [*ballot.ratings, *(rating for each in ballot.members for rating in each.ratings)]
+    ratings = list(ballot.ratings)
+    for issue in inputs.proposal.issues:
+        if issue.picks_several:
+            ratings += (inputs.opinions.get_rating(ballot.person, issue.name, each.id) for each in issue.candidates)
     return any(each.is_opinion for each in ratings)
 
 

@@ -52,14 +52,12 @@ def count_ballot(person: str, own: OwnVote, opinions: Opinions, options: Sequenc
     ratings = [combiner.rate(option) for option in sorted(options, key=lambda each: each.id)]
     if ballot.scored_by == "nobody":
         ratings = list(map(_keep_veto, ratings))
-    sets = {issue.name for issue in opinions.proposal.issues if issue.picks_several}
     best = max((each for each in ratings if not each.veto), key=lambda each: each.score, default=None)
     return CountedBallot(
         person=person,
         ratings=tuple(ratings),
         predicted=bool(best and (best.predicted or best.unknowns)) and not own.is_given,
         own=own.is_given,
-        members=tuple(each for each in ballot.ratings if each.issue in sets),
     )
 
 
@@ -308,7 +306,7 @@ class _Combiner:
                 both.add_unknown_constraints([both.veto.evidence_id]) if self._is_contradicted(both, option) else both
             )
         scored = wording if wording.is_own else self._derive_from_votes(parts, wording, option)
-        return scored.replace(unknown_constraints=both.unknown_constraints, struck=both.struck)
+        return scored.replace(unknown_constraints=both.unknown_constraints)
 
     def _is_contradicted(self, vetoed: Rating, option: Option) -> bool:
         return self.own.favours((MEDIATED, option.id)) and not vetoed.has_own_veto
@@ -389,5 +387,4 @@ class _Combiner:
 
 def _merge(option: str, parts: Sequence[Rating], score: float, *, has_clash: bool = False) -> Rating:
     whole = Rating.merge(option, parts, score, has_clash=has_clash)
-    is_own, struck = all(each.is_own for each in parts), next((each.struck for each in parts if each.struck), None)
-    return whole.replace(is_own=is_own and not has_clash, struck=struck) if is_own or struck else whole
+    return whole.replace(is_own=True) if all(each.is_own for each in parts) and not has_clash else whole

@@ -272,11 +272,6 @@ class ListIssue(BaseIssue):
         """Whether it has candidates, and each of them states a price."""
         return bool(self.candidates) and all(each.attributes.prices for each in self.candidates)
 
-    @property
-    def needs_prices(self) -> bool:
-        """Whether a new candidate could not be compared without a price."""
-        return self.is_priced or self.budget is not None
-
     def is_affordable(self, candidate: Candidate) -> bool:
         """Return whether the candidate alone keeps the budget."""
         return self.budget is None or (candidate.price or 0) <= self.budget

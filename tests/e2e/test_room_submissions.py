@@ -79,16 +79,15 @@ def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiCli
     ana, ben = people = create_group(client, "recounted", ana="I love sushi.\nI like pizza.", ben="I can't eat fish.")
     first = client.decide("recounted", DINNER, people)
     room, [entry] = first["room_id"], client.profile(ben)["entries"]
-    client.api.correct_entry(ben, entry["id"], change="not_any_more")  # deleting it would also hide his first ballot
-    changed = client.reopen(room)["verdict"]["changed"]
-    assert "on sushi: from a veto to" in changed and changed.endswith("The result was pizza and is now sushi.")
+    client.api.correct_entry(ben, entry["id"], change="not_any_more")
+    assert "This replaces its earlier result: pizza." in str(client.reopen(room)["record"])
     assert_problem(client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Soup"}), 422)
     votes = [client.api.cast_vote(room, ana, option="Burgers", reopen=True) for _ in range(2)]
     assert votes[0] == votes[1]
     assert [each["winner"] for each in wait_for_phase(client, room)["history"]] == ["pizza", "sushi", "burgers"]
     assert_problem(client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Pizza"}), 409)
     then = {"as_of": find_time(first, "verdict")}
-    assert client.http.get(f"/rooms/{room}", params=then).json() == first | {"may_reopen": False, "unsent_drafts": None}
+    assert client.http.get(f"/rooms/{room}", params=then).json() == first | {"may_reopen": False}
     client.wait_for_projections()
     path = f"/proposals/{first['proposal_id']}/status"
     before, now = (client.http.get(path, params=params).json() for params in (then, {}))
@@ -103,7 +102,6 @@ def test_open_question_selects_a_subset_from_profiles(client: ApiClient) -> None
     state = client.decide("menu", "What should be on the menu?", people)
     members = {each["label"]: (each["status"], each["contested"]) for each in state["verdict"]["members"]}
     assert members == {"Halloumi": ("in", False), "Potato salad": ("in", False), "Prawns": ("out", True)}
-    assert {len(ballot["members"][0]["ratings"]) for ballot in state["ballots"]} == {3}
 
 
 def test_room_is_listed_as_open_until_its_organiser_or_its_deadline_closes_it(client: ApiClient) -> None:
@@ -135,7 +133,7 @@ def test_confidential_absence_counts_without_its_reason(client: ApiClient) -> No
     ana = "Between us: I can't do Friday mornings, because I have dialysis."
     people = create_group(client, "discreet", ana=ana, ben="I like Fridays.")
     state = client.decide("discreet", "Do we meet on Friday at 9am or Monday at 9am?", people)
-    assert (state["winner"], state["verdict"]["certificate"]["struck"]) == ("Monday at 9am", [])
+    assert (state["winner"], state["verdict"]["ruled_out"]) == ("Monday at 9am", ["Friday at 9am"])
     assert not any(word in str(state) for word in ("dialysis", "Between us", "personal reason", "private"))
 
 
@@ -170,7 +168,7 @@ def test_an_answer_makes_a_verdict_firm_and_holds_until_a_constraint_is_added(cl
         client.decide("careful-cook", "What do we eat?", people, issues=issues, wait_for_people=True) for _ in range(2)
     )
     room = first["room_id"]
-    assert first["verdict"]["open_questions"] == ["Is it possible for Ana?"]
+    assert first["verdict"]["provisional"]
     [question] = client.http.get(f"/people/{ana}/questions?room={room}").json()
     assert "peanut" in question["text"] and "peanut" not in str([first, *client.events(room)])
     client.http.post(f"/people/{ana}/answers", json={"question": question["id"], "answer": "yes"}).raise_for_status()
@@ -194,43 +192,11 @@ def enter_values(client: ApiClient, person: str, *values: dict[str, Any]) -> Non
     client.http.post(f"/twin/{person}/profile/entries", json={"entries": entries}).raise_for_status()
 
 
-def approve(client: ApiClient, room: str, person: str, words: str) -> None:
-    [question] = [
-        each for each in client.http.get(f"/people/{person}/questions?room={room}").json() if words in each["text"]
-    ]
-    answer = {"question": question["id"], "answer": "yes"}
-    client.http.post(f"/people/{person}/answers", json=answer).raise_for_status()
-
-
-def test_secret_twins_share_a_closure_and_arrange_a_lift(client: ApiClient) -> None:
-    ana, ben = people = client.create_group("lift", {"ana": {}, "ben": {}})
-    need = {"type": "conditional", "subject": "lake", "condition": "somebody drives me"}
-    enter_values(client, ana, need, {"type": "preference", "subject": "lake", "score": 0.6})
-    enter_values(client, ben, {"type": "offer", "text": "drive my Zastava"})
-    client.wait_for_projections()
-    state = client.decide("lift", "Where do we go: Lake or Museum?", people)
-    assert [each["kind"] for each in state["verdict"]["pending"]] == ["commitment"]
-    approve(client, room := state["room_id"], ben, "Will you give a lift")
-    state = wait_for_phase(client, room, verdicts=2)
-    assert (state["winner"], state["verdict"]["provisional"]) == ("Lake", False)
-    assert [(each["person"], each["status"]) for each in state["verdict"]["commitments"]] == [(ben, "approved")]
-    (notice,) = client.api.list_notices(ana)
-    assert notice.kind == "moved" and "give a lift" in notice.text and "somebody drives me" in notice.text
-    assert "Zastava" not in notice.text and not client.api.list_notices(ben)
-    enter_values(client, ben, {"type": "knowledge", "subject": "Lake", "text": "has algae", "available": False})
-    state = client.reopen(room)
-    assert len(state["verdict"]["claims"]) == 1 and state["winner"] != "Lake"
-    assert not [word for word in ("algae", "Zastava", "drives me") if word in str(state)]
-
-
-def test_person_lets_a_private_idea_end_a_deadlock(client: ApiClient) -> None:
+def test_a_twins_like_ends_a_deadlock(client: ApiClient) -> None:
     people = client.create_group("deadlock", {"ana": {}, "ben": {}})
     for person, sign in zip(people, (1, -1), strict=True):
         scores = {"pizza": sign, "sushi": -sign, "tacos": 0.8}
         enter_values(client, person, *({"type": "preference", "subject": x, "score": scores[x]} for x in scores))
     client.wait_for_projections()
     state = client.decide("deadlock", "What do we eat: pizza or sushi?", people)
-    assert state["verdict"]["outcome"] == "tied" and "tacos" not in str(state).lower()
-    assert "I propose: Tacos" in client.api.get_draft(state["room_id"], people[0]).text
-    client.api.send_draft(state["room_id"], people[0])
-    assert wait_for_phase(client, state["room_id"], verdicts=2)["winner"] == "Tacos"
+    assert state["winner"] == "Tacos"

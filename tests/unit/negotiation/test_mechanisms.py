@@ -68,7 +68,6 @@ async def test_veto_needs_a_hard_constraint_of_its_person(cited: str) -> None:
     )
     counts = cited.startswith(("dealbreaker", "appointment"))
     assert result.picks == {"A": "1" if counts else "0"}
-    assert [each.person for each in result.verdict.certificate.struck] == ([] if counts else ["eve"])
     assert result.verdict.provisional is not counts
 
 
@@ -88,12 +87,13 @@ async def test_retracted_constraint_does_not_veto(since: str, counts: bool) -> N
 
 
 @pytest.mark.parametrize("said_before", [False, True])
-async def test_late_veto_counts_and_is_marked(said_before: bool) -> None:
+async def test_late_veto_counts_and_dates_from_its_first_statement(said_before: bool) -> None:
     eve = voter("eve", 2, 3)
     eve.rule_out("A", "0")
     eve.memory += [build_episode(EVIDENCE["dealbreaker"], NOW - 2 * HOUR)] * said_before
     result = await room(voter("ana", 5, 1), voter("ben", 5, 1), eve, now=NOW - HOUR)
-    assert (result.picks, result.verdict.certificate.vetoes[0].veto.late) == ({"A": "1"}, not said_before)
+    since = result.history.current.ballots["eve"].vetoed_since
+    assert (result.picks, since > NOW - HOUR) == ({"A": "1"}, not said_before)
 
 
 # --- assign

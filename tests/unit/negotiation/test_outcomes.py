@@ -27,13 +27,12 @@ def make_neutral_people(*names: str) -> list[ScriptedTwin]:
 async def test_one_opinion_of_four_is_decided_by_few() -> None:
     verdict = await run_room([ScriptedTwin("ana", {"a": 4}), *make_neutral_people("ben", "cara", "dev")])
     assert (verdict.outcome, verdict.winner.label) == ("decided_by_few", "a")
-    assert verdict.without_opinion == ("ben", "cara", "dev")
 
 
 async def test_only_pivotal_questions_are_asked() -> None:
     keen = [ScriptedTwin(name, {"a": 5, "b": 0, "c": 0}) for name in ("ana", "ben", "cara")]
     verdict = await run_room([*keen, ScriptedTwin("dev", unsure_of=frozenset("b"))])
-    assert (verdict.outcome, verdict.without_opinion, verdict.questions) == ("decided", ("dev",), ())
+    assert (verdict.outcome, verdict.questions) == ("decided", ())
 
 
 async def test_neutral_ballots_do_not_fill_quorum() -> None:

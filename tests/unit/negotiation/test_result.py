@@ -74,11 +74,6 @@ async def test_an_issue_without_ideas_is_left_open_and_asked_about() -> None:
     assert (result.winner.label, {each.issue for each in result.questions}) == ("a", {"snack"})
 
 
-async def test_predicted_share_is_reported() -> None:
-    result = await make_harness().room(ScriptedTwin("ana", {"a": 5}), ScriptedTwin("ben", {"a": 5}, guesses=True)).run()
-    assert result.certificate.predicted_share == 0.5
-
-
 async def test_the_result_follows_from_the_ballots_in_any_order() -> None:
     harness = make_harness()
     result = await harness.room(*(ScriptedTwin(x, {"a": 3.3, x[0]: 4.7}, frozenset("c")) for x in PEOPLE)).run()
