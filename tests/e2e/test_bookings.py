@@ -50,9 +50,11 @@ class Team:
         self.client.http.patch(f"/rooms/{room['room_id']}", json=body).raise_for_status()
         return self.wait(room)
 
-    def answer(self, room: State, person: str, answer: str) -> State:
+    def answer(self, room: State, person: str, answer: str | dict[str, str]) -> State:
         question, *_ = self.client.http.get(f"/people/{person}/questions?room={room['room_id']}").json()
-        return self.send(room, "POST", f"answers/{person}", question=question["id"], answer=answer)
+        body = {"question": question["id"], "answer" if isinstance(answer, str) else "ratings": answer}
+        self.client.http.post(f"/people/{person}/answers", json=body).raise_for_status()
+        return self.wait(room)
 
     def block(self, person: str, day: int) -> None:
         event = f"BEGIN:VEVENT\nUID:{day}\nDTSTART:202606{day}T090000Z\nDTEND:202606{day}T120000Z\nEND:VEVENT"
@@ -75,7 +77,7 @@ def test_decision_takes_its_time_in_other_projects_without_saying_why(team: Team
     team.client.opt_in(team.ana, choir)
     second = team.decide(what="rehearsal", project=choir, participants=[team.ana, team.cleo])
     assert (first["winner"], second["winner"]) == (EARLY, LATE)
-    assert second["verdict"]["certificate"]["vetoes"]
+    assert second["verdict"]["ruled_out"] == [EARLY]
     assert not any(word in str(second) for word in ("budget meeting", "booked", "booking", first["room_id"]))
     assert team.send(first, "POST", "reopen")["winner"] == EARLY
     assert "budget meeting" in team.client.ask(team.ben, f"Am I free on {EARLY}?")["answer"].lower()
@@ -187,8 +189,7 @@ def test_optional_person_blocks_no_time_until_they_are_required(team: Team) -> N
 
 def test_optional_person_may_decline_a_time_but_keeps_other_vetoes(team: Team) -> None:
     room = team.decide(EARLY, NEXT_DAY, optional=[team.ben])
-    [card] = team.client.http.get(f"/people/{team.ben}/questions?room={room['room_id']}").json()
-    declined = team.send(room, "POST", f"answers/{team.ben}", question=card["id"], ratings={room["winner"]: "no"})
+    declined = team.answer(room, team.ben, {room["winner"]: "no"})
     assert declined["winner"] != room["winner"] and declined["verdict"]["ruled_out"] == []
     team.client.ask(team.ben, "I am allergic to peanuts.")
     dinner = team.decide(question=f"What do we eat on {LATE}: peanut stew or rice?", optional=[team.ben])

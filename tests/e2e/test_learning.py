@@ -178,7 +178,8 @@ def test_selftest_detects_missing_facts_and_stores_no_turns(client: ApiClient, t
 
 
 def test_correction_triggers_a_recount(client: ApiClient) -> None:
-    ana, ben = client.create_group("again", {"ana": {"me.md": "I love sushi.\nI like pizza.\n"}, "ben": {}})
+    notes = {"ana": {"me.md": "I love sushi.\nI like pizza.\n"}, "ben": {"me.md": "I like sushi.\nI like pizza.\n"}}
+    ana, ben = client.create_group("again", notes)
     state = client.decide(
         "again",
         "What shall we eat?",
@@ -234,5 +235,5 @@ def test_no_score_of_others_or_in_another_room_depends_on_a_secret_vote(client: 
     vote(open_poll(secret=True)["room_id"])
     assert predict(ana) == {"Kim": 2.5, "Lee": 2.5}
     assert predict(voters[0])["Kim"] == 5
-    repeated = open_poll(secret=False)
+    repeated = client.http.get(f"/rooms/{open_poll(secret=False)['room_id']}", params={"person": voters[0]}).json()
     assert {rating["score"] for ballot in repeated["ballots"] for rating in ballot["ratings"]} == {2.5}

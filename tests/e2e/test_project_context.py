@@ -51,7 +51,7 @@ def test_description_is_kept_until_replaced_and_binds_nothing(client: ApiClient)
 
 
 def test_budget_reaches_an_open_room_a_plan_and_advice_until_erased(client: ApiClient) -> None:
-    people = create_group(client, "summer", *["I love Disneyland."] * 2)
+    people = create_group(client, "summer", *["I love Disneyland. I like Cornwall."] * 2)
     note = add(client, "summer", text="Our budget is now £2000 at most.")
     room = client.decide("summer", TRIP, people, wait_for_people=True)
     assert room["verdict"]["provisional"] and "now £2000" in str(room["record"])

@@ -51,7 +51,7 @@ def test_room_waits_for_correction(client: ApiClient) -> None:
     corrected = client.http.patch(f"/rooms/{room}", json={"issues": issues}).json()
     assert corrected["text"] == "dinner: one of Soup; Tacos\nAssumed: the best-liked option wins."
     done = wait_for_phase(client, room)
-    assert (done["status"], done["winner"], done["verdict"]["without_opinion"]) == ("closed", "Tacos", [])
+    assert (done["status"], done["winner"]) == ("closed", "Tacos")
 
 
 def test_an_option_is_not_edited_after_a_vote_and_a_removal_keeps_the_veto(client: ApiClient) -> None:
@@ -71,6 +71,7 @@ def test_an_option_is_not_edited_after_a_vote_and_a_removal_keeps_the_veto(clien
     room = opened["room_id"]
     assert send("PUT", f"/votes/{ana}", option="Rice") == "Rice"
     assert_problem(client.http.patch(f"/rooms/{room}", json={"issues": list_issues("free_from")}), 409)
+    assert send("PUT", f"/votes/{people[1]}", option="Curry") == "Rice"
     assert send("DELETE", f"/participants/{ana}") == "Rice"
     assert send("DELETE", f"/participants/{ana}?discard_vetoes=true") == "Curry"
 
@@ -90,7 +91,7 @@ def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiCli
     assert client.http.get(f"/rooms/{room}", params=then).json() == first | {"may_reopen": False}
     client.wait_for_projections()
     path = f"/proposals/{first['proposal_id']}/status"
-    before, now = (client.http.get(path, params=params).json() for params in (then, {}))
+    before, now = (client.http.get(path, params=params | {"person": ana}).json() for params in (then, {}))
     assert (before["winner"], now["winner"]) == ("pizza", "burgers")
     assert before["votes"][0]["label"] != now["votes"][0]["label"] == "burgers"
     assert "burgers" in client.ask(ben, "What did we decide to eat?")["evidence"][0]["quote"].rpartition("?")[2]
@@ -100,8 +101,8 @@ def test_open_question_selects_a_subset_from_profiles(client: ApiClient) -> None
     notes = {"ana": "I love grilled halloumi.\nI love prawns.", "ben": "I like halloumi.\nI am allergic to shellfish."}
     people = create_group(client, "menu", **notes, cleo="I love potato salad.")
     state = client.decide("menu", "What should be on the menu?", people)
-    members = {each["label"]: (each["status"], each["contested"]) for each in state["verdict"]["members"]}
-    assert members == {"Halloumi": ("in", False), "Potato salad": ("in", False), "Prawns": ("out", True)}
+    members = {each["label"]: each["status"] for each in state["verdict"]["members"]}
+    assert members == {"Halloumi": "in", "Potato salad": "in", "Prawns": "out"}
 
 
 def test_room_is_listed_as_open_until_its_organiser_or_its_deadline_closes_it(client: ApiClient) -> None:

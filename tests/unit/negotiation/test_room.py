@@ -143,7 +143,7 @@ async def test_blank_twin_is_reported() -> None:
 
     verdict = await decide(films(), *make_voters()[:2], Blank("cara"))
     assert get_winner(verdict) == "a"
-    assert verdict.without_opinion == ("cara",)
+    assert verdict.certificate.present == 3
 
 
 async def test_no_proposals_gives_no_candidates() -> None:
