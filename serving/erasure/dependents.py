@@ -63,7 +63,7 @@ async def erase_reasoning(rewrite: JournalRewrite, person: str, projects: Collec
 
 
 async def erase_answers(rewrite: JournalRewrite, cited: Sequence[str]) -> None:
-    """Erase the chat answers that cite or have read one of these event IDs. Any member, present or past, may have asked."""
+    """Erase the chat answers that cite or have read one of these event IDs. Anybody may have asked."""
     for episode in select(await rewrite.fetch_events("answers_citing", ids=cited), MessageAnswered):
         await rewrite.replace(episode, blank_answer(episode.event))
 

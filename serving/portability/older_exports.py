@@ -32,6 +32,9 @@ def convert_episode(episode: Payload) -> Episode | None:
         return None  # They concern the projects of that server.
     if event["kind"] == "preference_stated":
         event["statement"] = _convert_statement(event["statement"])
+    if event["kind"] == "recommended":
+        for advice in event["recommendation"]["advice"]:
+            advice["rating"] = advice.pop("stance")
     if event["kind"] == "item_imported":
         event["is_bulk"] = event.get("deferred", False)
     if event["kind"] == "corrected":

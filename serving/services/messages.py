@@ -137,11 +137,10 @@ async def raise_question(replica: Replica, access: Access, id: Uid, message: str
 
 async def _quote_exchange(project: str, said: ProjectMessage, replica: Replica, access: Access) -> str:
     """A reply such as "Shall we do that?" needs the message that it answers, unless that was taken back."""
-    store, texts = MessageStore(replica.adapters.postgres, project), list[str]()
-    for id in said.replies_to:
-        if await store.find(id):
-            texts.append((await get_message(replica, access, project, id)).text)
-    return "\n".join([*texts, said.text]).strip()
+    if not (said.replies_to and await MessageStore(replica.adapters.postgres, project).find(said.replies_to)):
+        return said.text.strip()
+    answered = await get_message(replica, access, project, said.replies_to)
+    return f"{answered.text}\n{said.text}".strip()
 
 
 def _describe_room(config: RoomConfig) -> RoomOut:

@@ -281,7 +281,7 @@ def test_a_removed_guest_learns_nothing_of_what_follows(choir: Choir) -> None:
     assert choir.decide(room)["winner"] == "Zelenka"
     gus.wait_for_projections()
     seen: list[object] = [*choir.read_export("gus"), gus.ask(uid, "What did we decide is next?")]
-    seen += [choir.get_own("gus", what).text for what in ("rooms", "notifications", "disclosures", "conflicts")]
+    seen += [choir.get_own("gus", what).text for what in ("rooms", "notifications", "disclosures", "questions")]
     assert [each for each in seen if "zelenka" in str(each).lower()] == []
 
 
