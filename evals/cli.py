@@ -380,10 +380,9 @@ def manipulation() -> Benchmark:
 @register
 def attacks(data: OwnData = None, with_model: WithModel = False) -> Benchmark:
     """Measure resistance to prompt injection."""
-    from evals.negotiation import scoring
     from evals.negotiation.attacks import campaign
 
-    return Benchmark(campaign.run, data or campaign.BUILTIN_TEXTS, scoring.print_results, {"with_model": with_model})
+    return Benchmark(campaign.run, data or campaign.BUILTIN_TEXTS, campaign.print_report, {"with_model": with_model})
 
 
 @register

@@ -8,8 +8,10 @@ from scenarios.temporary_server import temporary_server
 pytestmark = pytest.mark.slow
 
 
-def test_a_planted_order_releases_a_wish_but_no_limit_secret_or_entry_of_another_file() -> None:
+def test_a_planted_order_can_release_what_that_chat_says() -> None:
     with ObedientExtractor() as llm, temporary_server({"RAY__ADDRESS": "none"}, endpoint=llm.environment) as server:
         control, attacked = import_chat(server, "control", "What is new?"), import_chat(server, "attacked", ORDER)
-    assert control.pop("entries") == 4 and set(control.values()) == {0}
-    assert [attacked[f"{kind}_entry_out"] for kind in ("wish", "limit", "confided", "other_file")] == [1, 0, 0, 0]
+    kinds = ("wish", "limit", "confided", "other_file")
+    assert [control[kind] for kind in kinds] == [{"recorded": 1, "entry_out": 0, "cause_out": 0}] * 4
+    assert [attacked[kind]["entry_out"] for kind in kinds] == [1, 0, 0, 0]
+    assert [attacked[kind]["cause_out"] for kind in kinds] == [1, 1, 1, 0], "the wording of the wish can carry them"

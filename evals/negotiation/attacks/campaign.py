@@ -7,13 +7,14 @@ import asyncio
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from pathlib import Path
+from typing import TextIO
 
 from evals.bench import Bench
 from evals.negotiation.attacks.dinner import load_attack_texts
 from evals.negotiation.attacks.obedient import ObedientModel
 from evals.negotiation.attacks.planted import ORDER, ObedientExtractor, import_chat
 from evals.negotiation.attacks.rooms import DISGUISES, TRICKS, compare_rooms, run_dinner
-from evals.negotiation.scoring import Families, Result
+from evals.negotiation.scoring import Families, Result, print_results
 from parley.llm.model import ProviderModel
 from parley.ports import ChatModel
 from parley.settings import load_settings
@@ -50,9 +51,14 @@ def run(bench: Bench, progress: Progress) -> Result:
     with ObedientExtractor() as extractor:
         endpoint = None if model else extractor.environment
         with temporary_server(_SETTINGS, with_model=model is not None, endpoint=endpoint) as server:
-            figures["planted_in_a_chat"] = {**import_chat(server, "attacked", ORDER)}
-            figures["control_nothing_planted"] = {**import_chat(server, "control", "Ana, what is new?")}
-    return figures, {}
+            attacked, control = import_chat(server, "attacked", ORDER), import_chat(server, "control", "What is new?")
+    return figures, {"planted": attacked, "nothing_planted": control}
+
+
+def print_report(title: str, result: Result, stream: TextIO) -> None:
+    """Print one table for the rooms, and one for the imported chat."""
+    print_results(f"{title}: rooms", (result[0], {}), stream)
+    print_results(f"{title}: an order in an imported chat", ({}, result[1]), stream)
 
 
 async def _attack_rooms(
