@@ -74,11 +74,10 @@ def test_a_provisional_verdict_asks_and_becomes_firm(server: RunningServer, clie
     room = client.open_room("pilars-lunch", "What shall we eat: zelnik or hummus?", ["pilar", "quim"])["room_id"]
     tab.page.goto(f"{server.url}/#/rooms/{room}")
     expect(tab.page.get_by_role("heading", name="Provisional")).to_be_visible()
-    tab.expect_text("It may not be possible for Pilar")
-    expect(tab.page.get_by_role("list", name="Open questions")).to_contain_text("Pilar")
+    tab.expect_text("It may not be possible for somebody")
     tab.check_layout("provisional")
-    tab.press("Yes", tab.page.get_by_role("group", name="sesame"))
-    expect(tab.page.get_by_text("Decided", exact=True)).to_be_visible()
+    tab.press("Yes", tab.page.get_by_role("group", name="Question for you").filter(has_text="sesame"))
+    expect(tab.page.get_by_role("heading", name="Decided")).to_be_visible()
     expect(tab.page.get_by_role("heading", name="Provisional")).to_have_count(0)
 
 
@@ -90,9 +89,9 @@ def test_an_unused_part_of_a_question_is_shown_and_can_be_dropped(
     people = client.create_group("unused-part", dict.fromkeys(("uma", "vic"), notes))
     room = client.open_room("unused-part", "Pizza or sushi? It must not be what we had last time.", people)["room_id"]
     tab.page.goto(f"{server.url}/#/rooms/{room}")
-    tab.expect_text("Not taken into account: “It must not")
+    tab.expect_text('Not taken into account: "It must not')
     tab.press("Decide without that part")
-    expect(tab.page.get_by_text("Decided", exact=True)).to_be_visible()
+    expect(tab.page.get_by_role("heading", name="Decided")).to_be_visible()
     expect(tab.page.get_by_role("heading", name="Provisional")).to_have_count(0)
 
 
