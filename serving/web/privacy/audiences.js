@@ -41,7 +41,7 @@ export function renderWording(me, { id, text }, audience, reload) {
 /** @param {Session} me @param {Api.DisclosureOut} disclosure @param {Action} reload */
 export const renderAudiences = (me, { group, mediator, kept }, reload) => [
   h("h3", "The group may hear"),
-  h("small", group.length ? "Only what bears on a question is said. A change holds in all projects." : "Nothing yet."),
+  h("small", group.length ? "A change here holds in all your projects." : "Nothing yet."),
   group.map((each) => renderWording(me, each, "group", reload)),
   h("h3", "The mediator may hear, in confidence"),
   h("small", mediator.length ? "The mediator is the AI that drafts a decision. It is not told why." : "Nothing yet."),

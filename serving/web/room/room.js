@@ -29,7 +29,7 @@ export async function roomView({ me, id, signal }) {
     following = new AbortController();
     const stop = AbortSignal.any([signal, following.signal]);
     follow(state, refresh, stop);
-    if (state.may_manage) watchSeatRequests(screen.seatRequests, state, stop);
+    if (state.may_manage && state.me.uid) watchSeatRequests(screen.seatRequests, state, stop);
   };
   /** @param {() => Promise<Api.ErasureReceipt>} request */
   const remove = async (request) => {
