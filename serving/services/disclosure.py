@@ -7,7 +7,6 @@ from actors.profile.disclosure import DisclosureOut
 from actors.twin import Twin
 from negotiation.audit import find_own_event
 from negotiation.journal import find_opening
-from negotiation.outcomes.conflicts import is_current
 from negotiation.state import RoomHistory, RoundRecord
 from parley.ballots import Rating
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange
@@ -22,7 +21,7 @@ from parley.records import Evidence
 from serving.auth.access import Access
 from serving.auth.rules import is_self
 from serving.replica import Replica
-from serving.room_index import read_rooms
+from serving.room_index import ListedRoom, load_recent_rooms, read_listed_room
 from serving.schemas.base import Limit, Offset, Uid
 from serving.schemas.disclosure import (
     DisclosureIn,
@@ -142,10 +141,9 @@ async def list_notices(replica: Replica, access: Access, uid: Uid) -> list[Notic
     await replica.adapters.registry.get_person(uid)
     descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
     journal, notices = replica.adapters.journal, list[Notice]()
-    async for episodes in read_rooms(journal, await journal.list_person_rooms(uid, _MAX_CHECKED_ROOMS)):
-        history = RoomHistory(episodes)
-        if is_current(history, replica.adapters.clock.now()):
-            notices += await _list_room_notices(uid, history, descriptions, replica)
+    for room in await load_recent_rooms(journal, uid, _MAX_CHECKED_ROOMS):
+        if room.summary.closings and room.is_current(replica.adapters.clock.now()):
+            notices += await _list_room_notices(uid, room, descriptions, replica)
     return notices
 
 
@@ -198,14 +196,16 @@ async def _summarise_room(
 
 
 async def _list_room_notices(
-    uid: str, history: RoomHistory, descriptions: dict[str, str], replica: Replica
+    uid: str, room: ListedRoom, descriptions: dict[str, str], replica: Replica
 ) -> list[Notice]:
-    record = history.decision
-    if record is None or record.verdict is None or record.verdict.winner is None:
+    closing = room.summary.closings[-1]
+    proposal, winner, notices = closing.proposal, closing.winner, list[Notice]()
+    if winner is None:
         return []
-    proposal, winner, notices = history.build_proposal(record), record.verdict.winner, list[Notice]()
-    if uid in record.verdict.not_attending and uid in record.list_vetoers(winner):
-        notices.append(_report_overruled(uid, record, proposal, winner, descriptions))
+    if uid in closing.not_attending:
+        record = RoomHistory(await read_listed_room(replica.adapters.journal, room.opening.stream)).decision
+        if record and uid in record.list_vetoers(winner):
+            notices.append(_report_overruled(uid, record, proposal, winner, descriptions))
     for entry in await replica.twin(uid).call(Twin.check_unused, proposal, winner):
         text = (
             f"The room chose “{format_option(winner, proposal.issues)}”, which may conflict with "

@@ -21,6 +21,7 @@ from serving.replica import Replica
 from serving.schemas.people import ProjectIn
 from serving.schemas.recommendations import RecommendationIn
 from serving.services.conflicts import report_conflicts
+from serving.services.disclosure import list_notices
 from serving.services.listings import list_own_rooms, list_rooms
 from serving.services.members import put_project
 from serving.services.notifications import list_notifications
@@ -93,7 +94,7 @@ async def test_lists_inbox_chat_and_conflict_checks_replay_no_events(ana: Ana, m
     assert [each.room_id for each in await list_open_proposals(*ana.calls)] == ["open"]
     assert "Provisional" in [each.heading for each in (await list_notifications(*ana.calls, "ana")).notifications]
     assert [each.kind for each in await list_questions(*ana.calls, "ana")] == ["unknown", "position"] * 2
-    assert await report_conflicts(*ana.calls, "ana", ["new"]) == []
+    assert await report_conflicts(*ana.calls, "ana", ["new"]) == await list_notices(*ana.calls, "ana") == []
     assert (len(await ana.chat.list_targets("ana")), len(await ana.chat.list_waiting("ana"))) == (3, 4)
 
 
