@@ -51,13 +51,16 @@ def test_description_is_kept_until_replaced_and_binds_nothing(client: ApiClient)
 
 
 def test_budget_reaches_an_open_room_a_plan_and_advice_until_erased(client: ApiClient) -> None:
-    people = create_group(client, "summer", *["I love Disneyland. I like Cornwall."] * 2)
+    people = create_group(client, "summer", *["I love Disneyland."] * 2)
     note = add(client, "summer", text="Our budget is now £2000 at most.")
     room = client.decide("summer", TRIP, people, wait_for_people=True)
+    client.api.cast_vote(room["room_id"], people[0], scores={"Disneyland Paris": 5, "cottage in Cornwall": 3})
+    client.api.wait_for_room(room["room_id"])
+    room = client.room(room["room_id"])
     assert room["verdict"]["provisional"] and "now £2000" in str(room["record"])
 
     entry = add(client, "summer", value=budget(2000), supersedes=note)
-    wait_for(lambda: "Cornwall" in client.room(room["room_id"])["winner"], "the room is recounted")
+    wait_for(lambda: "Cornwall" in str(client.room(room["room_id"])["winner"]), "the room is recounted")
     verdict = client.room(room["room_id"])["verdict"]
     assert not verdict["provisional"] and "at most 2000 GBP" in str(verdict["context"])
     assert "now £2000" not in client.ask(people[0], "What is our budget?")["answer"]
