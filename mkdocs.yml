@@ -24,6 +24,7 @@ markdown_extensions:
 nav:
   - Overview: index.md
   - Tutorial: tutorial.md
+  - A whole debate: example-debate.md
   - How-to guides:
       - how-to/install.md
       - how-to/connect-an-llm.md
@@ -61,11 +62,6 @@ nav:
       - reference/bookings.md
       - reference/times.md
       - reference/debate.md
-      - reference/reasons.md
-      - reference/mediation.md
-      - reference/conversation.md
-      - reference/drafts.md
-      - reference/record.md
       - reference/decision-graph.md
       - Hard constraints: reference/constraints.md
       - reference/privacy.md

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from itertools import combinations
 from math import log1p
+from statistics import fmean
 
 from negotiation.options.candidates import resolve_option
 from negotiation.options.opinions import Opinions, has_passed
@@ -121,7 +122,7 @@ class Challenge:
             return "Too few members support it."
         if self.leader is None or len(self.leader.choices) < len(self.option.choices):  # it leaves an issue open
             return ""
-        if _multiply(scores) <= _multiply(self._collect_scores(self.leader)):
+        if _multiply(scores) <= _multiply(self._score_rival(self.leader)):
             return "The members do not prefer it to the leading option."
         return ""
 
@@ -131,6 +132,14 @@ class Challenge:
         unsure = [person for person, rating in ratings.items() if not is_known(rating)]
         failures = {bool(self.find_failure(dict.fromkeys(unsure, score))) for score in _PLAUSIBLE_SCORES}
         return unsure if len(failures) > 1 else []
+
+    def _score_rival(self, leader: Option) -> dict[str, float]:
+        """A few liked items add up to nearly 5, which no text could beat. So a twin's set counts by its mean item."""
+        scores = self._collect_scores(leader)
+        if any(len(choice.candidates) > 1 for choice in leader.choices):
+            for person in scores.keys() - {each.person for each in self.inputs.counted if each.own}:
+                scores[person] = fmean(self.inputs.opinions.get_score(person, *part) for part in leader.parts)
+        return scores
 
     def _collect_scores(self, option: Option) -> dict[str, float]:
         ratings = self.inputs.collect_ratings(option)

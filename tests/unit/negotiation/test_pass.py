@@ -101,6 +101,14 @@ async def test_a_failed_proposal_is_revised_once_and_then_the_count_is_explained
     assert "Most want to swim." in await room.record()
 
 
+async def test_a_proposed_set_can_leave_out_what_one_member_refuses() -> None:
+    fields = issue("fields", "name", "age", "town", "income").replace(kind="subset")
+    room = Outing(PROPOSAL | {"proposal": [{"label": x} for x in ("name", "age", "town")]}, issues=[fields])
+    for twin, income in zip(room.twins, (3.5, 3.5, 0), strict=True):
+        twin.likes = {"name": 4.5, "age": 4.5, "town": 4.5, "income": income}
+    assert (await room.run()).winner.label == "name, age, town"
+
+
 async def test_a_condition_does_not_lift_the_veto_of_what_it_picks() -> None:
     room = Outing({"proposal": [{"label": "Lake"}], "decision": ["The lake, carefully."]}, EXPLANATION)
     room.cara.rules_out = frozenset({"lake"})
