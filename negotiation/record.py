@@ -251,7 +251,7 @@ class _Writer:
         if not present:
             return ""
         counted = "1 ballot was counted" if present == 1 else f"{present} ballots were counted"
-        if not self._shown.shows_votes:
+        if not self._shown.shows_votes or present == 1:
             return f"{counted}."
         if by_hand >= present:
             return f"{counted}, cast by hand."

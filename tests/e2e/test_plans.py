@@ -135,7 +135,7 @@ async def test_the_loop_over_mcp(server: RunningServer, client: ApiClient, famil
         brief = await call_tool(mcp, "get_brief", project=family, topic="A holiday")
         assert [len(each["needs"] + each["wants"]) for each in brief["members"]] == [1, 0, 2]
         assert brief["context"] == (await call_tool(mcp, "list_context", project=family))["entries"] != []
-        assert [(each.room_id, len(each.named)) for each in client.api.list_disclosures(helen)] == [(None, 1)]
+        assert [(each.brief, len(each.named)) for each in client.api.list_disclosures(helen)] == [(True, 1)]
 
         room = (await call_tool(mcp, "submit_plan", project=family, title="Nice", **NICE))["room_id"]
         review = await call_tool(mcp, "get_plan", room_id=room, wait_s=50)

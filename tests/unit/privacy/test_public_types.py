@@ -11,7 +11,6 @@ from pydantic import BaseModel, create_model
 
 from actors.rating.ballot import _seal_rating
 from parley.ballots import CountedBallot, PrivateRating, Veto
-from parley.estimates import Ground
 from parley.outcomes import Question, QuestionPart, Turnout
 from parley.proposals import Proposal
 from parley.public import Public
@@ -38,7 +37,6 @@ RATING = PrivateRating(
     score=0,
     confidence=1,
     reasons=("avoids peanuts",),
-    grounds=(Ground(text="avoids peanuts", evidence_id="e1"),),
     veto=Veto(kind="dealbreaker", evidence_id="e1"),
 )
 
@@ -131,7 +129,7 @@ def test_a_ballot_refuses_a_rating_that_was_not_sealed() -> None:
 
 def test_a_new_field_does_not_leave_the_twin() -> None:
     rating = add_field(RATING)
-    assert has_marker(rating.veto) and has_marker(rating.grounds)
+    assert has_marker(rating.veto)
     assert not has_marker(_seal_rating(rating)) and "peanuts" not in repr(_seal_rating(rating))
 
 
