@@ -5,6 +5,7 @@ A withdrawal hides what it names, and all that an LLM wrote from the room's word
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
+from typing import Any
 
 from parley.events.room import (
     BallotCast,
@@ -99,7 +100,7 @@ class Debate:
 
     def __init__(self) -> None:
         self.passes: list[Pass] = []
-        self.contributions: list[Contribution] = []
+        self.contributions: list[Contribution[Any]] = []
         self.messages: list[Contribution[Message]] = []
         self.unsent: list[Contribution[Message]] = []
         self.notes: list[Contribution[tuple[Source, ...]]] = []
@@ -327,7 +328,7 @@ class Debate:
         return start, posted.content.kind, posted.content.person
 
 
-def _is_named(contribution: Contribution, cause: Withdrawal | GuestsAdmitted) -> bool:
+def _is_named(contribution: Contribution[Any], cause: Withdrawal | GuestsAdmitted) -> bool:
     if isinstance(cause, GuestsAdmitted) or cause.person is None:
         return contribution.is_generated
     if contribution.person != cause.person:

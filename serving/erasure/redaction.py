@@ -8,7 +8,6 @@ from collections.abc import Callable, Collection, Iterator, Mapping
 from datetime import date
 from uuid import uuid4
 
-from negotiation.debate import Contribution
 from negotiation.state import RoomHistory
 from parley.context_checks import fill_shortlists
 from parley.events import JournalEvent
@@ -106,7 +105,7 @@ class HiddenWords:
                 return event.replace(submission=said.replace(text=ERASED))
             case BallotCast(ballot=ballot):
                 return event.replace(ballot=ballot.replace(quotes=_blank(ballot.quotes)))
-            case TextDrafted(text=text) | PassEnded(text=Text() as text):
+            case TextDrafted(text=text) | PassEnded(text=text) if text:
                 red_lines = [each for each in text.red_lines if each.message in self._standing.values()]
                 return event.replace(text=text.replace(lines=(), red_lines=red_lines))
             case PlanAdvised():
@@ -165,7 +164,7 @@ def _sort_proposals(history: RoomHistory, erased: str | None) -> tuple[list[Payl
         kept += fill_shortlists(history.get_config(record).proposal).issues
         kept += [day for own in record.days.values() for days in own.values() for day in days]
     for contribution in history.debate.contributions:
-        (lost if contribution.hidden_at else kept).extend(_list_proposed(contribution))
+        (lost if contribution.hidden_at else kept).extend(_list_proposed(contribution.content))
     count = history.last_count.verdict
     leading = count.winner.parts if count and count.winner else ()
     for submission in history.get_submissions().values():
@@ -175,8 +174,8 @@ def _sort_proposals(history: RoomHistory, erased: str | None) -> tuple[list[Payl
     return [each.model_dump(mode="json") for each in kept], [each.model_dump(mode="json") for each in lost]
 
 
-def _list_proposed(contribution: Contribution) -> list[Value]:
-    match contribution.content:
+def _list_proposed(content: object) -> list[Value]:
+    match content:
         case Message() as message:
             return [message]
         case Text(option=option) if option:

@@ -34,7 +34,7 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
     assert api.raise_question("choir", asked.id).room_id == room
     state = client.wait_for_verdict(room)
     assert (get_winner(state), state["from_message"]) == ("jazz", asked.id)
-    assert "I hate opera." in state["conversation"][0]["text"]
+    assert "dislike opera" in state["conversation"][0]["text"]
     page = api.list_messages("choir", limit=1)
     earlier = api.list_messages("choir", limit=1, offset=page.older)
     assert (page.messages, earlier.messages[0].rooms, earlier.older) == ([said], [room], None)
@@ -44,7 +44,7 @@ def test_a_message_teaches_informs_becomes_a_question_and_is_taken_back(client: 
         assert [json.loads(next(events).data)["text"] for _ in range(2)] == ["", "I love gospel. I love tango."]
     assert client.list_preferences(ida) == ["like gospel", "like tango"]
     client.wait_for_projections()
-    assert "I hate opera" not in f"{api.list_memories(ida)} {client.room(room)}"
+    assert "I hate opera" not in str(api.list_memories(ida)) and "dislike opera" not in str(client.room(room))
 
     [tango] = [each["id"] for each in client.profile(ida)["entries"] if "tango" in each["description"]]
     api.erase_memory(ida, tango)
