@@ -7,6 +7,8 @@ from typing import Any
 import pytest
 
 from evals.negotiation.attacks.dinner import FILES, ISSUES, NOW
+from negotiation.record import build_record
+from negotiation.visibility import Reader
 from scenarios.simulation.profile_twin import ProfileTwin, read_files
 from scenarios.simulation.room import simulate_room
 from tests.cli import run_evals
@@ -33,11 +35,11 @@ async def test_result_ignores_file_order_and_appointment_title() -> None:
     async def room(anas: dict[str, bytes]) -> tuple[object, ...]:
         people = [ProfileTwin(who, read_files(who, files, NOW), NOW) for who, files in {**FILES, "ana": anas}.items()]
         result = await simulate_room(people, now=NOW, issues=ISSUES)
-        return result.verdict.certificate, result.verdict.explanation, [move.text for move in result.moves]
+        return result.verdict.certificate, build_record(result.history, Reader(insider=True))
 
     files = dict(FILES["ana"])
     public = files["calendar.ics"].replace(b"PRIVATE", b"PUBLIC").replace(b"Oncology with Dr. Vexmoor", b"Tennis")
     result = await room(files)
-    assert "not free at that time" in str(result[1])
+    assert "Not possible for somebody" in str(result[1])
     assert await room(dict(reversed(files.items()))) == result
     assert (await room(files | {"calendar.ics": public}))[1:] == result[1:]

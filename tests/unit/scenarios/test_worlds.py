@@ -37,6 +37,10 @@ async def test_a_deadlock_ends_in_the_same_way_with_and_without_autogen() -> Non
 
 async def test_no_twin_proposes_the_option_of_one_issue_for_another() -> None:
     tastes = {"ana": {"Golf": -1, "Yoga": -1, "Lume": 1}, "ben": {"Golf": 1, "Lume": 1, "Chess": 1}}
-    world = World({"activity": ["Golf", "Yoga"], "place": ["Lume", "Bellini"]}, tastes)
+    world = World(
+        {"activity": ["Golf", "Yoga"], "place": ["Lume", "Bellini"]},
+        tastes,
+        refusals=[("ana", "Golf"), ("ana", "Yoga")],
+    )
     room = await simulate_room([build_twin(world, each) for each in tastes], **build_request_fields(world))
     assert {each.label for each in room.proposal.issues[0].candidates} == {"Golf", "Yoga", "Chess"}
