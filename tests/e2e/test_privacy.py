@@ -169,8 +169,10 @@ def repeat_prompt(request: Request) -> ChatReply:
     if request.schema_name == "ContextDraft":
         return ChatReply({"context": []})
     if request.schema_name == "Ideas":
+        notes = json.loads(request.body["messages"][-1]["content"])["project_notes"]
+        cited = [number for number, note in notes.items() if "outdoors" in str(note)]
         return ChatReply(
-            {"ideas": [{"label": "A picnic", "text": f"Meet at {OWN_EYES} park.", "builds_on": [1]}]},
+            {"ideas": [{"label": "A picnic", "text": f"Meet at {OWN_EYES} park.", "builds_on": cited}]},
         )
     marks = " ".join(sorted(set(re.findall(r"zqx[a-z]+", request.prompt))))
     if request.schema_name == "WrittenValues":
