@@ -106,6 +106,14 @@ def _seal(listed: Evaluation, checked: Checked, policy: DisclosurePolicy) -> Bal
     return add_limits(ballot, whole.profile, whole.proposal)
 
 
+def _seal_veto(veto: Veto | None) -> Veto | None:
+    if veto is None:
+        return None
+    return Veto(
+        kind=veto.kind, evidence_id=veto.evidence_id, is_own=veto.is_own, booked=veto.booked, skippable=veto.skippable
+    )
+
+
 def _seal_rating(rating: PrivateRating, avoidable_veto: Veto | None = None) -> Rating:
     """A field that is not listed here never leaves the twin."""
     return Rating(
@@ -115,11 +123,11 @@ def _seal_rating(rating: PrivateRating, avoidable_veto: Veto | None = None) -> R
         basis=rating.basis,
         evidence=rating.evidence,
         unknowns=rating.unknowns,
-        veto=rating.veto,
+        veto=_seal_veto(rating.veto),
         predicted=rating.predicted,
         unknown_constraints=rating.unknown_constraints,
         refuses=rating.refuses,
-        avoidable_veto=avoidable_veto,
+        avoidable_veto=_seal_veto(avoidable_veto),
     )
 
 

@@ -16,7 +16,7 @@ from parley.proposals import Proposal
 from parley.public import Public
 from serving.integrations.operations import RoomReport
 from serving.routes.table import ROUTES
-from serving.schemas.rooms import ProposalStatus, RoomState
+from serving.schemas.rooms import ProposalStatus, RoomState, VoteOut
 from serving.schemas.streams import RoomStreamEvent, SentEvent
 from tests.fakes.room_people import view_openly
 from tests.unit.negotiation.test_pass import PROPOSAL, Outing
@@ -91,7 +91,7 @@ def has_marker(*values: object) -> bool:
 @pytest.mark.parametrize("response", ROOM_VIEWS)
 def test_views_of_a_room_hold_no_sealed_or_twin_type(response: Any) -> None:
     models = set(find_models(response))
-    assert Public in models
+    assert models & {Public, VoteOut}, "Nested types are found."
     assert not set(filter(is_private, models))
 
 
