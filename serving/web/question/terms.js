@@ -104,7 +104,7 @@ function renderSecrecy() {
   return h(
     "fieldset.ballots",
     h("legend", "Who sees the votes?"),
-    choice("public", "Public vote", "Everybody in it sees who marked what, and what leads."),
+    choice("public", "Public poll", "Everybody in it sees who marked what, and what leads."),
     choice("secret", "Secret poll", "No names, no debate, and no result until it closes."),
   );
 }

@@ -56,8 +56,8 @@ export function createBallot() {
   };
   const findProposalAnswer = () => marked.get(proposal?.id) ?? proposal?.answer;
   const renderProposal = () => {
-    const { id, wording } = proposal;
-    const title = "The mediator’s proposal";
+    const { id, label, wording } = proposal;
+    const title = `The mediator’s proposal: ${label}`;
     return h(
       ".mark-row.mediated",
       { role: "radiogroup", "aria-label": title, onchange: ({ target }) => marked.set(id, target.value) },
@@ -131,7 +131,7 @@ function renderTerms({ sections, secret, notice }) {
     notice,
     hasSuggestions &&
       !secret &&
-      "The others see every mark, also one from your twin. For what you leave unmarked, your twin answers in secret.",
+      "A mark from your twin becomes yours when you send it. For what you leave unmarked, your twin answers in secret.",
     sections.some(({ kind }) => kind === "day") &&
       "“No” to a time means “I cannot”. If you would only rather not, choose “If need be”.",
   ];

@@ -39,7 +39,7 @@ export function createDebate({ room_id: id, me, secret }) {
 /** @param {Room} state */
 function describeTwins(state) {
   if (!hasDebate(state)) return "Twins only vote in this room.";
-  if (state.status !== "open") return "The debate has ended.";
+  if (state.status !== "open") return "Twins debate only while the room is open.";
   if (isBusy(state)) return state.progress;
   return state.conversation.length ? "" : "No position has been posted.";
 }

@@ -7,7 +7,7 @@ import { actions, button, createFoldedCard, field, openFormDialog, submitButton,
 import { announceChange, isActive } from "./status.js";
 
 const POSTED = "Everybody in this room sees it with your name.";
-const UNSENT = "Your twin wrote this. Until you send it, only you and the mediator can read it.";
+const UNSENT = "Your twin wrote this. Until you send it, no other person sees it.";
 const CONFIDENTIAL = "Only you and the mediator, an AI, can read it. It is told to honour it and never mention it.";
 
 /** Return the `element` and `update(state)`. Words are edited in dialogs, which updates leave alone. */
@@ -65,7 +65,8 @@ function renderPosition(state) {
     const why = mode === "only_vote" ? "Your twin only votes here." : "You have no position here.";
     return renderPart("Position", "", why, mayChange(state) && button("Write my position", edit));
   }
-  return renderPart("Position", position.text, is_posted ? POSTED : UNSENT, [
+  const audience = is_posted ? POSTED : [UNSENT, state.config.model && " The mediator reads it in confidence."];
+  return renderPart("Position", position.text, audience, [
     mayChange(state) && !is_posted && button("Send my position", () => send(position.text), { class: "primary" }),
     mayChange(state) && button("Correct my position", edit),
     renderWithdrawal(state.room_id, position),

@@ -14,6 +14,7 @@ export function renderRecord(state) {
   const [chosen, action] = [listChosen(state), state.actions.at(-1)];
   const times = new Set(chosen.map((each) => describeTime(each, state)));
   const isBooked = status === "closed" && chosen.some(isDated);
+  const isAssumed = record.sections.some(({ lines }) => lines.includes(state.understanding.assumption));
   const saveEvent = () => download("/rooms/{id}.ics", { id }, "decision.ics");
   return h(
     ".card.stack.record",
@@ -21,7 +22,7 @@ export function renderRecord(state) {
     h("h2.headline", { dir: "auto" }, record.headline),
     [...times].map((time) => h("p", capitalise(time))),
     h("p.count", record.count),
-    record.sections.map(renderSection),
+    record.sections.filter(({ name }) => name !== "positions").map(renderSection), // The conversation has those.
     verdict?.timeline.length > 0 && renderTimeline(state),
     action && h("p", tag(capitalise(action.status), "good"), " ", action.note),
     record.written_by === "mediator" && h("small", "Written by the mediator, an AI, and checked by the twins."),
@@ -30,6 +31,7 @@ export function renderRecord(state) {
       verdict && state.may_manage && status !== "cancelled" && renderRemedies(state),
       record.sections.length > 0 &&
         button("Download as Markdown", () => download("/rooms/{id}/record.md", { id }, "decision.md")),
+      state.may_manage && isAssumed && renderReversal(state),
     ),
   );
 }
@@ -71,6 +73,5 @@ function renderRemedies(state) {
     state.verdict.best_attended.map((each) => button(`Accept ${each.label}`, () => accept(each))),
     pending.includes("unused") && button("Decide without that part", confirm),
     pending.includes("context") && button("It fits the project’s context", confirm),
-    state.understanding.assumption && renderReversal(state),
   ];
 }

@@ -52,15 +52,15 @@ export function createScreen(first, remove) {
       h(
         ".stack.cards",
         shared.draft,
+        own.conflicts,
+        own.questions,
         own.card,
         shared.precedents,
         shared.decision,
-        own.conflicts,
         participation.seatOffer,
         isAlone && participation.invitation,
         shared.plan,
         ballot.element,
-        own.questions,
         position.element,
         shared.standing,
         own.notices,
@@ -145,7 +145,8 @@ function createPrivateParts(unfoldBallot) {
     const card = showsCard(state) && asked.find(({ kind }) => kind === "rating");
     const isBeingRated = parts.card.querySelector(":checked"); // The room accepts an earlier card too.
     if (!(card && isBeingRated)) redraw(parts.card, card, () => card && render(card));
-    redraw(parts.questions, [others, state.status], () => others.map(render));
+    const hasUnread = state.verdict?.pending.some(({ kind, person }) => kind === "unread" && person === state.me.uid);
+    redraw(parts.questions, [others, state.status, hasUnread], () => [others.map(render), hasUnread && renderUnread()]);
     redraw(parts.conflicts, conflicts, () => conflicts.map(render));
     if (conflicts.length && state.status === "open") unfoldBallot();
   };
@@ -161,6 +162,11 @@ function createPrivateParts(unfoldBallot) {
     if (state === current) draw(state, asked);
   };
   return { ...parts, update };
+}
+
+function renderUnread() {
+  const text = "Your twin could not read some of your sentences, which may state a limit. Only you see this.";
+  return h(".card.notice.spread", h("p", text), h("a.button", { href: "#/profile" }, "Check them"));
 }
 
 /** @param {Room} state */

@@ -37,7 +37,7 @@ export const statusTag = ({ status }) => tag(...STATUSES[status]);
 export function renderStatus(state) {
   const { status, secret, turnout, closes_at, closed_by } = state;
   const facts = joinParts(
-    secret ? "Secret poll" : "Public vote",
+    secret ? "Secret poll" : "Public poll",
     turnout && isActive({ status }) && closed_by !== "answered" && describeTurnout(turnout),
     status === "open" && closes_at && `Closes by ${formatTime(closes_at)}`.replaceAll(" ", "\u00a0"),
     status === "closed" && CLOSE_REASONS[closed_by],

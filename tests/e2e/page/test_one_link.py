@@ -184,7 +184,7 @@ def join_late_and_reopen(tab: Tab, organiser: Tab) -> None:
     tab.type("What is your name?", "Sam")
     tab.press("Join")
     tab.expect_text("Waiting for the organiser")
-    organiser.press("Approve", organiser.item("Sam"))
+    organiser.press("Approve", organiser.page.get_by_role("group").filter(has_text="Sam wants to take part"))
     expect(tab.decision).to_contain_text("Thursday")
     with tab.page.context.new_page() as second_tab:
         second_tab.goto(tab.page.url)

@@ -157,7 +157,7 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
     assert room["participants"] == [person.id for person in STORY.people]
     chosen = [each for choice in room["verdict"]["winner"]["choices"] for each in choice["candidates"]]
     expect(tab.decision).to_have_text(room["record"]["headline"])
-    lines = [line for section in room["record"]["sections"] for line in section["lines"]]
+    lines = [line for each in room["record"]["sections"] if each["name"] != "positions" for line in each["lines"]]
     expect(tab.record.get_by_role("listitem")).to_have_text(lines)
     expect(tab.page.get_by_role("table")).to_have_count(0)
     tab.check_layout("barbecue", height=1000)

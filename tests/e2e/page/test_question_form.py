@@ -132,6 +132,8 @@ def test_tasks_get_a_period_and_rules_and_then_a_timeline(server: RunningServer,
     tab.page.get_by_role("group", name="paint it").get_by_label("Not the same person as").fill("sand the boat")
     tab.check_layout("task-form")
     tab.press("Ask the group")
+    tab.mark("sand the boat", "Yes")
+    tab.press("Send my answer")
 
     rows = tab.page.get_by_role("list", name="Timeline").get_by_role("listitem")
     expect(rows).to_contain_text(["6 Jul to 13 Jul", "14 Jul to 22 Jul · 14 h · after sand the boat"])

@@ -142,7 +142,7 @@ def test_members_see_what_blocks_a_plan_but_not_for_whom(server: RunningServer, 
     tab.expect_text("The plan needs changes")
     expect(tab.page.locator(".plan")).not_to_contain_text("Abel")
     tab.expect_text("Must change (1)")
-    tab.expect_text("Change: Replace it")
+    tab.expect_text("Change: Replace or drop it")
     tab.check_layout("plan")
     room = client.api.submit_plan(
         project="page-plan", title="Dinner", items=[{"label": "Peanut-free curry on Saturday"}]
