@@ -126,7 +126,7 @@ class TwinDependencies:
     default_mode: SpeakingMode = "show_me_first"  # of a member who has not chosen
     load_decision_log: Callable[[str], Awaitable[ProjectLog]] | None = None  # of a project
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing
-    queue_messages: Callable[[str, Sequence[str]], Awaitable[None]] = _queue_nothing  # for `Twin.read_messages`
+    queue_messages: Callable[[str, Sequence[str]], Awaitable[None]] = _queue_nothing  # for `TwinMemory.read_messages`
     list_open_rooms: Callable[[str], Awaitable[Mapping[str, str]]] = _list_no_rooms  # the project of each, by room ID
-    schedule_values: Callable[[str], Awaitable[None]] = _schedule_nothing  # `Twin.refresh_values`
+    schedule_values: Callable[[str], Awaitable[None]] = _schedule_nothing  # `ProfileEditor.refresh_values`
     open_workspace: Callable[[], Awaitable[Workspace]] = _open_no_workspace

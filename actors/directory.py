@@ -7,13 +7,15 @@ from contextlib import suppress
 from typing import Any
 
 from actors.batched_calls import BatchClient
+from actors.profile_editor import ProfileEditor
 from actors.ray_calls import ActorFailed, ActorUnavailable, ActorUnresponsive
 from actors.remote import Forwarded, Invocation, Method
 from actors.runtime import Actor
 from actors.tracing import get_traceparent
 from actors.twin import Twin
-from actors.twin_actor import TwinActor
+from actors.twin_host import TwinHost
 from actors.twin_hosts import ListHosts, broadcast
+from actors.twin_memory import TwinMemory
 from parley.errors import Fenced, RetrievalError, SyncError, TwinError, VoteError
 from parley.resilience.backoff import Backoff
 
@@ -22,13 +24,21 @@ log = logging.getLogger(__name__)
 PlaceTwin = Callable[[str, Sequence[str]], Awaitable[str]]
 """Takes (person, host names). Returns the host that has the person's twin, or else the least loaded one."""
 
+type TwinPart = Twin | TwinMemory | ProfileEditor
+
 _BACKOFF = Backoff(retries=6, initial_s=0.125)
 _ROOM_METHODS = (Twin.ready, Twin.write_position, Twin.write_reply, Twin.propose_days, Twin.cast_ballot)
-_BATCHED_METHODS = (*_ROOM_METHODS, Twin.observe, Twin.find_conflicts, Twin.brief)
+_BATCHED_METHODS = (*_ROOM_METHODS, TwinMemory.observe, Twin.find_conflicts, Twin.brief)
 """What a room or a project asks of all its twins at once."""
 _BATCHED_NAMES = {method.__name__ for method in _BATCHED_METHODS}
 _VOTING_METHODS = (*_ROOM_METHODS, Twin.preview_ballot, Twin.find_conflicts, Twin.check_unused)
-_WRITING_METHODS = (Twin.observe, Twin.repair_projections, Twin.change_disclosure, Twin.save_form, Twin.correct)
+_WRITING_METHODS = (
+    TwinMemory.observe,
+    TwinMemory.repair_projections,
+    ProfileEditor.change_disclosure,
+    ProfileEditor.save_form,
+    ProfileEditor.correct,
+)
 
 
 class Directory:
@@ -44,14 +54,14 @@ class Directory:
         self._notices: set[asyncio.Task[None]] = set()
 
     def twin(self, person: str) -> "TwinHandle":
-        """Return a handle to a person's twin, without waking it."""
+        """Return a handle to a person's twin, without activating it."""
         return TwinHandle(person, self)
 
     async def count_awake(self) -> int:
         """Count the twins that are in memory, skipping hosts that do not respond."""
         hosts = await self._list_hosts()
         counts = await asyncio.gather(
-            *(host.call(TwinActor.count_awake) for host in hosts.values()), return_exceptions=True
+            *(host.call(TwinHost.count_awake) for host in hosts.values()), return_exceptions=True
         )
         return sum(count for count in counts if isinstance(count, int))
 
@@ -62,7 +72,7 @@ class Directory:
             SyncError: A host hangs, and may still hold the twin.
         """
         self._places.pop(person, None)
-        await broadcast(await self._list_hosts(), TwinActor.sleep, person)
+        await broadcast(await self._list_hosts(), TwinHost.sleep, person)
 
     async def _call_host(self, person: str, invocation: Invocation) -> Any:
         hosts = await self._list_hosts()
@@ -71,7 +81,7 @@ class Directory:
             name = self._places[person] = await self._place(person, list(hosts))
         try:
             if invocation.method not in _BATCHED_NAMES:
-                return await hosts[name].call(TwinActor.ask, person, invocation, get_traceparent())
+                return await hosts[name].call(TwinHost.ask, person, invocation, get_traceparent())
             if (name, invocation.method) not in self._batches:
                 self._batches[name, invocation.method] = BatchClient(hosts[name])
             return await self._batches[name, invocation.method].call(person, invocation, get_traceparent())
@@ -81,8 +91,10 @@ class Directory:
                 notice.add_done_callback(self._notices.discard)
             raise
 
-    async def call[**P, R](self, person: str, method: Method[Twin, P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
-        """Call a method of a person's twin, waking the twin if necessary. Its own errors pass through.
+    async def call[T: TwinPart, **P, R](
+        self, person: str, method: Method[T, P, R], /, *args: P.args, **kwargs: P.kwargs
+    ) -> R:
+        """Call a method of a person's twin, activating the twin if necessary. Its own errors pass through.
 
         Raises:
             TwinError: The twin is unreachable or crashed. This is a `VoteError` for a voting method, a `SyncError`
@@ -92,7 +104,7 @@ class Directory:
         last_error: Exception | None = None
         for attempt in range(_BACKOFF.retries + 1):
             try:
-                return await self._call_host(person, Invocation.of(method, *args, **kwargs))
+                return await self._call_host(person, Invocation(method.__name__, args, kwargs, find_part(method)))
             except (ActorUnavailable, Fenced) as error:
                 # A lost node is silent until Ray gives it up. A vote can wait for that: its room has a deadline.
                 if isinstance(error, ActorUnresponsive) and error_type is not VoteError:
@@ -110,9 +122,16 @@ class Directory:
         ) from last_error
 
 
-async def _abandon(host: Actor[TwinActor], invocation: Invocation) -> None:
+def find_part(method: object) -> str | None:
+    """Return the attribute of a twin that has this method, or None for the twin's own."""
+    if method in vars(TwinMemory).values():
+        return "memory"
+    return "editor" if method in vars(ProfileEditor).values() else None
+
+
+async def _abandon(host: Actor[TwinHost], invocation: Invocation) -> None:
     with suppress(ActorUnavailable):
-        await host.call(TwinActor.abandon, invocation.id)
+        await host.call(TwinHost.abandon, invocation.id)
 
 
 def _choose_error_type(method: object) -> type[TwinError]:
@@ -124,22 +143,22 @@ def _choose_error_type(method: object) -> type[TwinError]:
 
 
 class TwinHandle:
-    """A handle to one person's `Twin`, wherever it runs: `await handle.call(Twin.profile)`."""
+    """A handle to one person's `Twin`, wherever it runs: `await handle.call(TwinMemory.profile)`."""
 
     def __init__(self, person: str, directory: Directory) -> None:
         self.person, self._directory = person, directory
 
-    async def call[**P, R](self, method: Method[Twin, P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
-        """Call a method of the twin. Raises like `Directory.call`."""
+    async def call[T: TwinPart, **P, R](self, method: Method[T, P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
+        """Call a method of the twin, its memory or its editor. Raises like `Directory.call`."""
         return await self._directory.call(self.person, method, *args, **kwargs)
 
     async def sleep(self) -> None:
         """Evict the twin from memory. The next call restores it from the journal."""
         await self._directory.sleep(self.person)
 
-    # Rooms and the projector take a twin and its handle alike.
+    # Rooms and the projector take a handle in place of a twin or its memory.
     write_position = Forwarded(Twin.write_position)
     write_reply = Forwarded(Twin.write_reply)
     propose_days = Forwarded(Twin.propose_days)
     cast_ballot = Forwarded(Twin.cast_ballot)
-    observe = Forwarded(Twin.observe)
+    observe = Forwarded(TwinMemory.observe)

@@ -1,6 +1,6 @@
 """Type-checked calls to an object in another process.
 
-The caller passes the method itself, as in `twin.call(Twin.vote, proposal, options)`, so the type checker knows the
+The caller passes the method itself, as in `twin.call(Twin.cast_ballot, proposal)`, so the type checker knows the
 arguments and the result. Only the method's name is sent.
 """
 
@@ -31,6 +31,7 @@ class Invocation:
     method: str
     args: tuple[object, ...]
     kwargs: Mapping[str, object]
+    part: str | None = None  # the attribute of the target that has the method, unless the target itself has it
     cause: Cause = field(default_factory=current_cause)
     llm_time_s: float | None = field(default_factory=get_llm_time)
     id: UUID = field(default_factory=uuid4, compare=False)
@@ -42,8 +43,9 @@ class Invocation:
 
     async def run(self, target: object) -> Any:
         """Make the call on `target`."""
+        receiver = getattr(target, self.part) if self.part else target
         with bind_cause(self.cause), limit_llm_time(self.llm_time_s):
-            return await getattr(target, self.method)(*self.args, **self.kwargs)
+            return await getattr(receiver, self.method)(*self.args, **self.kwargs)
 
 
 @dataclass(frozen=True)

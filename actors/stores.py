@@ -13,7 +13,7 @@ from actors.local_stores import LocalStores, StoreName
 from actors.ray_calls import ActorFailed, ActorUnavailable, ActorUnresponsive
 from actors.remote import Forwarded, Invocation, Method
 from actors.tracing import call_span
-from actors.twin_actor import TwinActor
+from actors.twin_host import TwinHost
 from actors.twin_hosts import ListHosts, broadcast
 from memory.encoders.caching import CachingEmbedder
 from parley.errors import RetrievalError
@@ -96,14 +96,14 @@ class _RemoteStore[T]:
         name = choose_host(hosts, _find_partition(invocation))
         if self._local is not None and name == self._local.host:
             return await self._invoke_locally(self._local, invocation)
-        return await hosts[name].call(TwinActor.call_store, self._store, invocation)
+        return await hosts[name].call(TwinHost.call_store, self._store, invocation)
 
     async def _invoke_locally(self, local: LocalStores, invocation: Invocation) -> Any:
         """Like a remote call, it continues if the caller is cancelled: a write must keep its lock to the end."""
         return await asyncio.shield(local.invoke(self._store, invocation))
 
     async def _invoke_everywhere(self, invocation: Invocation) -> None:
-        await broadcast(await self._list_hosts(), TwinActor.call_store, self._store, invocation)
+        await broadcast(await self._list_hosts(), TwinHost.call_store, self._store, invocation)
 
 
 class RemoteRecall(_RemoteStore[Recall]):

@@ -9,7 +9,7 @@ from actors.local_stores import BuildStores
 from actors.ray_calls import ActorUnavailable, ActorUnreachable, ActorUnresponsive, list_nodes, place_on_node
 from actors.remote import Method
 from actors.runtime import Actor, get_actor
-from actors.twin_actor import OpenFactory, TwinActor
+from actors.twin_host import OpenFactory, TwinHost
 from parley.errors import SyncError
 from parley.liveness import CachedCall
 from parley.settings import Settings
@@ -17,7 +17,7 @@ from parley.settings import Settings
 _CPUS_PER_HOST = 8  # A host runs Python on one core, and its embedder on several.
 _NODE_LIST_TTL_S = 1.0
 
-type HostsByName = Mapping[str, Actor[TwinActor]]
+type HostsByName = Mapping[str, Actor[TwinHost]]
 type ListHosts = Callable[[], Awaitable[HostsByName]]
 
 
@@ -40,7 +40,7 @@ class TwinHosts:
     def start(self) -> None:
         """Start the hosts that are not running. Blocks, but does not wait until they are ready."""
         for host in self.find().values():
-            host.send(TwinActor.prepare)
+            host.send(TwinHost.prepare)
 
     async def list_current(self) -> HostsByName:
         """Return the hosts as `find` does, without blocking. The result is at most a second old."""
@@ -50,13 +50,13 @@ class TwinHosts:
         """Return the hosts by name, such as "twins/local/0". On a cluster, it blocks while Ray lists the nodes."""
         settings = self._settings
         nodes = list_nodes() if self._is_cluster else {"local": settings.ray.cpus}
-        hosts: dict[str, Actor[TwinActor]] = {}
+        hosts: dict[str, Actor[TwinHost]] = {}
         for node, cpus in nodes.items():
             options = place_on_node(node, may_move=False) if self._is_cluster else {}
             for number in range(self._count_hosts(cpus)):
                 name = f"twins/{node}/{number}"
                 arguments = (settings, name, self._open_factory, self._build_stores)
-                hosts[name] = get_actor(settings, name, TwinActor, *arguments, **options)
+                hosts[name] = get_actor(settings, name, TwinHost, *arguments, **options)
         return hosts
 
     def _count_hosts(self, cpus: float) -> int:
@@ -66,7 +66,7 @@ class TwinHosts:
 
 
 async def broadcast[**P](
-    hosts: HostsByName, method: Method[TwinActor, P, object], /, *args: P.args, **kwargs: P.kwargs
+    hosts: HostsByName, method: Method[TwinHost, P, object], /, *args: P.args, **kwargs: P.kwargs
 ) -> None:
     """Call a method that drops something from memory on every host. A dead host holds nothing, and is skipped.
 

@@ -42,7 +42,7 @@ class HostedTwinFactory:
         self.shared, self._llm_settings = _build_twin_dependencies(self.adapters), llm.settings
         return True
 
-    async def wake(self, person: str) -> Twin:
+    async def activate(self, person: str) -> Twin:
         """Load a person's twin and acquire its lease.
 
         Raises:
@@ -53,11 +53,12 @@ class HostedTwinFactory:
         hosts = await self.adapters.twin_hosts.list_current()
         if await self.adapters.leases.assign_host(person, list(hosts)) != self.host:
             raise Fenced(f"{person}'s twin lives in another host")
-        return await Twin(Principal(known.uid, known.name, known.aliases, known.timezone), self.shared).wake(self.host)
+        principal = Principal(known.uid, known.name, known.aliases, known.timezone)
+        return await Twin(principal, self.shared).activate(self.host)
 
     async def release(self, twin: Twin) -> None:
         """Release the twin's lease, so that another host can load it."""
-        await self.adapters.leases.release(twin.fence)
+        await self.adapters.leases.release(twin.memory.fence)
 
 
 async def open_twin_factory(settings: Settings, stores: LocalStores) -> HostedTwinFactory:

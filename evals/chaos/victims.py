@@ -19,7 +19,7 @@ def _find_store(name: str, server: TemporaryServer) -> list[int]:
 
 SUPERVISOR = "supervisor"
 VICTIMS: dict[str, Callable[[TemporaryServer], list[int]]] = {
-    "twins": partial(_find, "ray::TwinActor"),
+    "twins": partial(_find, "ray::TwinHost"),
     "rooms": lambda server: _find("ray::RoomHost", server) or _find("ray::ProjectorHost", server),
     "projector": partial(_find, "ray::ProjectorHost"),
     "reader": lambda server: _find("ray::run_task", server) or _find("ray::IDLE", server),

@@ -181,7 +181,7 @@ async def _build_twin(
 ) -> VolatileTwin:
     """Import the raw messages, and their entities if there is a graph. No preferences are extracted."""
     now = max(each.at for each in turns if each.at)
-    person = await VolatileTwin(embedder, name, now, graph, recall=recall).wake()
+    person = await VolatileTwin(embedder, name, now, graph, recall=recall).activate()
     text = "\n".join(each.text for each in turns)
     document = ParsedDocument(name="chat", media_type="text/plain", text=text, text_is_upload=True, items=tuple(turns))
     upload = UploadContext(person=person.author, sha256="0" * 64, name="chat", size=len(text), uploaded_at=now)

@@ -62,7 +62,7 @@ async def _collect_hits(cases: Sequence[PrefEvalCase], progress: Progress) -> di
     embedder, found = BenchEmbedder(), defaultdict[str, list[list[bool]]](list)
     for start in range(0, len(cases), PREFERENCES_PER_PERSON):
         preferences = [case.preference for case in cases[: start + PREFERENCES_PER_PERSON][-PREFERENCES_PER_PERSON:]]
-        person, index = await VolatileTwin(embedder).wake(), KeywordIndex()
+        person, index = await VolatileTwin(embedder).activate(), KeywordIndex()
         for text in preferences:
             await person.send_message(text)
             index.add(text, text)

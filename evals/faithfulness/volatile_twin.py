@@ -115,7 +115,7 @@ class _EmptyStores:
 
 
 class VolatileTwin:
-    """One person and their twin. Call `wake` first.
+    """One person and their twin. Call `activate` first.
 
     Without `graph`, facts are discarded. Without `recall`, exact cosine search in memory replaces Mem0.
     Without `model`, the twin works offline. A `matcher` replaces its own.
@@ -157,14 +157,14 @@ class VolatileTwin:
         )
         self.twin, self._retrieval = Twin(me, ports), Retrieval(me, ports)
 
-    async def wake(self) -> "VolatileTwin":
+    async def activate(self) -> "VolatileTwin":
         """Activate the twin and return this object."""
-        await self.twin.wake("bench")
+        await self.twin.activate("bench")
         return self
 
     async def learn(self, drafts: Sequence[Draft]) -> None:
         """Append events to the journal and wait until the twin has projected them."""
-        await self.twin.observe(await self._journal.append(drafts, self._next_id()))
+        await self.twin.memory.observe(await self._journal.append(drafts, self._next_id()))
 
     async def send_message(self, text: str) -> None:
         """Record a chat message from the person in a new session, without answering it."""

@@ -42,7 +42,7 @@ class Twins:
 
     async def build_empty(self) -> VolatileTwin:
         """Return a twin that knows nothing."""
-        return await VolatileTwin(self.embedder, _NAME, model=self.model).wake()
+        return await VolatileTwin(self.embedder, _NAME, model=self.model).activate()
 
     async def build(self, person: Respondent) -> VolatileTwin:
         """Return a twin that knows the person's answers and earlier choices."""
@@ -50,7 +50,7 @@ class Twins:
         for question, chosen, other in person.choices:
             await twin.rate(question, {chosen: CHOSEN_SCORE, other: NOT_CHOSEN_SCORE})
         await twin.import_file(*person.build_file(_NAME, NOW))
-        await twin.twin.refresh_values(force=True)
+        await twin.twin.editor.refresh_values(force=True)
         return twin
 
 

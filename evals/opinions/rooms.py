@@ -156,7 +156,7 @@ async def _compare_methods(
 async def _build_twin(person: str, comments: Sequence[str], embedder: BenchEmbedder, model: ChatModel | None) -> Twin:
     volatile = await VolatileTwin(
         embedder, person.title(), model=model, uid=person, projects=frozenset([_PROJECT])
-    ).wake()
+    ).activate()
     if comments:
         await volatile.import_file("note.md", "\n\n".join(comments).encode())
     return volatile.twin

@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence, Set
 
 from actors.profile.plain_views import is_releasable
-from actors.twin import Twin
+from actors.twin_memory import TwinMemory
 from memory.journal.speakers import SELF, UNNAMED
 from memory.journal.uploads import FileStatus, UploadStatus
 from parley.messages import Source
@@ -44,9 +44,9 @@ async def build_review(replica: Replica, upload: UploadStatus) -> UploadReview:
     others = [file for file in files.values() if file.sha256 not in replacing]
 
     new = files.keys() & await replica.adapters.documents.list_contributing_files(upload.id)
-    profile = await twin.call(Twin.profile)
+    profile = await twin.call(TwinMemory.profile)
     entries = list_file_entries(profile, new)
-    before = await twin.call(Twin.build_profile_without, {entry.id for entry in entries})
+    before = await twin.call(TwinMemory.build_profile_without, {entry.id for entry in entries})
     difference = compare_profiles(before, profile, new)
     spans = [*(entry.span for entry in entries), *(each.busy.span for each in profile.busy)]
     is_offline = replica.adapters.llm.model is None

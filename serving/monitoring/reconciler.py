@@ -5,7 +5,7 @@ from typing import Any
 
 from actors.directory import Directory
 from actors.reconciliation import ProjectionAuditor, ProjectionDifference
-from actors.twin import Twin
+from actors.twin_memory import TwinMemory
 from ingestion.pipeline import DONE, JobOutcome
 from memory.journal.registry import Person
 from memory.monitoring.metrics import MetricsStore, ProjectionCounts, ReconciliationReport
@@ -64,7 +64,7 @@ async def _repair(person: str, adapters: Adapters, twins: Directory) -> bool:
         return False
     try:
         twin = twins.twin(person)
-        consistent = await twin.call(Twin.repair_projections)
+        consistent = await twin.call(TwinMemory.repair_projections)
         await twin.sleep()  # Its keyword index was built from the stale projection.
         return consistent
     finally:

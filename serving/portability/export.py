@@ -10,7 +10,7 @@ from typing import IO, Any, Self
 from zipfile import ZIP_DEFLATED, ZipFile
 
 from actors.directory import TwinHandle
-from actors.twin import Twin
+from actors.twin_memory import TwinMemory
 from memory.erasure.export import RowsByTable, export_rows, export_shared_events, list_shared_streams
 from memory.files.originals import OriginalStore
 from negotiation.state import RoomHistory
@@ -35,7 +35,7 @@ async def write_export(adapters: Adapters, twin: TwinHandle, uid: str, file: IO[
     Args:
         file: Receives the export as a ZIP archive.
     """
-    person, profile = await adapters.registry.get_person(uid), await twin.call(Twin.profile)
+    person, profile = await adapters.registry.get_person(uid), await twin.call(TwinMemory.profile)
     tables = await adapters.postgres.run(
         partial(export_rows, person.uid)
     )  # Before the journal, which then covers them.

@@ -4,7 +4,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 
 from actors.profile.disclosure import DisclosureOut
+from actors.profile_editor import ProfileEditor
 from actors.twin import Twin
+from actors.twin_memory import TwinMemory
 from negotiation.audit import find_own_event
 from negotiation.journal import find_opening
 from negotiation.state import RoomHistory, RoundRecord
@@ -45,7 +47,7 @@ _UNDESCRIBED = "A post of yours, an appointment, or something since removed"
 async def get_disclosure(replica: Replica, access: Access, uid: Uid, id: Uid) -> DisclosureOut:
     """Get your mode in a project, and what the group and the mediator may hear."""
     await replica.adapters.registry.get_person(uid)
-    return await replica.twin(uid).call(Twin.get_disclosure, id)
+    return await replica.twin(uid).call(ProfileEditor.get_disclosure, id)
 
 
 @operation(is_self("uid"))
@@ -59,8 +61,8 @@ async def change_disclosure(replica: Replica, access: Access, uid: Uid, id: Uid,
     if body.mode == "speak_for_me":
         await require_member_or_guest(replica, uid, id)  # Somebody who has left may only restrict.
     twin = replica.twin(uid)
-    await twin.call(Twin.change_disclosure, DisclosureChange(project=id, mode=body.mode), new_transaction())
-    return await twin.call(Twin.get_disclosure, id)
+    await twin.call(ProfileEditor.change_disclosure, DisclosureChange(project=id, mode=body.mode), new_transaction())
+    return await twin.call(ProfileEditor.get_disclosure, id)
 
 
 async def list_own_ratings(view: RoomView, uid: str, replica: Replica) -> list[OwnRating]:
@@ -72,8 +74,8 @@ async def list_own_ratings(view: RoomView, uid: str, replica: Replica) -> list[O
     ratings = record.ballots[uid].index_ratings()
     ids = {id for rating in ratings.values() for id in _collect_evidence(rating)}
     evidence = await load_evidence(replica.adapters.journal, twin_address(uid), sorted(ids))
-    descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
-    evidence = await replica.twin(uid).call(Twin.remove_forgotten, evidence)
+    descriptions = _describe_entries(await replica.twin(uid).call(TwinMemory.profile))
+    evidence = await replica.twin(uid).call(TwinMemory.remove_forgotten, evidence)
     hidden, lost = history.debate.list_hidden_ids(), history.find_lost_candidates(record)
     explanations = await replica.twin(uid).call(Twin.load_explanations, history.get_config().proposal.room, hidden)
     reasons = [OwnReason(description=descriptions.get(each.id, ""), evidence=each) for each in evidence]
@@ -129,7 +131,7 @@ async def list_disclosures(
     by_room: dict[str, list[Episode[Disclosed]]] = {}
     for logged in await replica.feedback.list_disclosures(uid):
         by_room.setdefault(logged.event.record.room, []).append(logged)
-    descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
+    descriptions = _describe_entries(await replica.twin(uid).call(TwinMemory.profile))
     return [
         await _summarise_room(events, descriptions, replica) for events in [*by_room.values()][offset : offset + limit]
     ]
@@ -139,7 +141,7 @@ async def list_disclosures(
 async def list_notices(replica: Replica, access: Access, uid: Uid) -> list[Notice]:
     """List the decisions that went against your veto or an unused constraint."""
     await replica.adapters.registry.get_person(uid)
-    descriptions = _describe_entries(await replica.twin(uid).call(Twin.profile))
+    descriptions = _describe_entries(await replica.twin(uid).call(TwinMemory.profile))
     journal, notices = replica.adapters.journal, list[Notice]()
     for room in await load_recent_rooms(journal, uid, _MAX_CHECKED_ROOMS):
         if room.summary.closings and room.is_current(replica.adapters.clock.now()):

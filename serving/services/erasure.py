@@ -5,7 +5,7 @@ from typing import Annotated
 from pydantic import Field
 
 from actors.profile.memories import cite_memory, list_profile_memory_ids
-from actors.twin import Twin
+from actors.twin_memory import TwinMemory
 from parley.records import Evidence
 from serving.auth.access import Access
 from serving.auth.rules import is_self, owns_upload
@@ -43,7 +43,7 @@ async def list_memories(
     """List or search a twin's memories, with the IDs needed to erase them."""
     await replica.adapters.registry.get_person(uid)
     if about:
-        memories = await replica.twin(uid).call(Twin.search_memories, about, min(offset + limit, _MAX_MEMORIES))
+        memories = await replica.twin(uid).call(TwinMemory.search_memories, about, min(offset + limit, _MAX_MEMORIES))
     else:
         memories = sorted(
             await replica.stores.recall.list_memories(uid), key=lambda each: (each.metadata["created_at"], each.id)

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import AsyncGenerator, Sequence
 from datetime import datetime
 
-from actors.twin import Twin
+from actors.twin_memory import TwinMemory
 from ingestion.events.attribution import find_provenance
 from memory.journal.messages import MessageStore, StoredMessage
 from memory.journal.registry import Person
@@ -105,7 +105,7 @@ async def correct_message(
 async def _take_from_rooms(withdrawn: StoredMessage, replica: Replica) -> None:
     """A twin that catches up tells the rooms in which it used the message. After a crash, the projector wakes it."""
     if withdrawn.event.by:
-        await replica.twin(withdrawn.event.by).call(Twin.profile)
+        await replica.twin(withdrawn.event.by).call(TwinMemory.profile)
 
 
 @operation(in_project("id"), limit="rooms")

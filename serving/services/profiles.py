@@ -12,7 +12,9 @@ from actors.profile.forms import Form
 from actors.profile.golden import GoldenFactResult, build_golden_set
 from actors.profile.plain_views import release_plain_view
 from actors.profile.voice import estimate_manner, measure_manner
+from actors.profile_editor import ProfileEditor
 from actors.twin import Twin
+from actors.twin_memory import TwinMemory
 from ingestion.extraction.privacy import is_private_entry
 from memory.monitoring.metrics import MetricsStore
 from parley.errors import RequestError
@@ -61,7 +63,7 @@ async def get_profile(
 ) -> ProfileOut:
     """Get a twin's profile entries and values with their evidence, its writing style and its accuracy."""
     person = await replica.adapters.registry.get_person(uid)
-    stored = await replica.twin(uid).call(Twin.profile)
+    stored = await replica.twin(uid).call(TwinMemory.profile)
     entries, stream = [*list_entries(stored), *find_routines(stored, replica.adapters.clock.now())], twin_address(uid)
     counts = await replica.adapters.journal.count_by_kind(stream)
     stats = ProfileStats(
@@ -73,7 +75,7 @@ async def get_profile(
         position=await replica.adapters.leases.get_position(stream),
         head=await replica.adapters.journal.head(stream),
     )
-    style = await replica.twin(uid).call(Twin.voice)
+    style = await replica.twin(uid).call(TwinMemory.voice)
     return ProfileOut(
         person=uid,
         name=person.name,
@@ -107,7 +109,9 @@ async def _save(replica: Replica, uid: str, entries: Sequence[EntryIn], replaces
         replaces=replaces,
         sets_audience=all(entry.audience for entry in entries),
     )
-    return [present_entry(entry, person.timezone) for entry in await replica.twin(uid).call(Twin.save_form, form)]
+    return [
+        present_entry(entry, person.timezone) for entry in await replica.twin(uid).call(ProfileEditor.save_form, form)
+    ]
 
 
 def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
@@ -138,7 +142,7 @@ def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
 async def correct_entry(replica: Replica, access: Access, uid: Uid, entry: Uid, body: CorrectionIn) -> CorrectionOut:
     """Correct an entry and its repetitions, or set its audience. Answers change at once, and rooms follow."""
     await replica.adapters.registry.get_person(uid)
-    profile = await replica.twin(uid).call(Twin.correct, entry, body.change, new_transaction())
+    profile = await replica.twin(uid).call(ProfileEditor.correct, entry, body.change, new_transaction())
     return CorrectionOut(
         id=entry,
         change=body.change,
@@ -151,7 +155,7 @@ async def correct_entry(replica: Replica, access: Access, uid: Uid, entry: Uid, 
 async def add_value(replica: Replica, access: Access, uid: Uid, body: ValueIn) -> ValuesOut:
     """Add a statement to your values, or rewrite one. Your twin never changes it. Safe to retry."""
     await replica.adapters.registry.get_person(uid)
-    profile = await replica.twin(uid).call(Twin.edit_values, body.replaces, body.text, new_transaction())
+    profile = await replica.twin(uid).call(ProfileEditor.edit_values, body.replaces, body.text, new_transaction())
     return ValuesOut(values=list(profile.account))
 
 
@@ -159,7 +163,7 @@ async def add_value(replica: Replica, access: Access, uid: Uid, body: ValueIn) -
 async def delete_value(replica: Replica, access: Access, uid: Uid, id: ValueId) -> ValuesOut:
     """Delete a statement of your values. Your twin does not write it again."""
     await replica.adapters.registry.get_person(uid)
-    profile = await replica.twin(uid).call(Twin.edit_values, id, None, new_transaction())
+    profile = await replica.twin(uid).call(ProfileEditor.edit_values, id, None, new_transaction())
     return ValuesOut(values=list(profile.account))
 
 
@@ -168,8 +172,8 @@ async def refresh_values(replica: Replica, access: Access, uid: Uid) -> ValuesOu
     """Have the LLM write your values again now. Without one, they quote your reasons and are always current."""
     await replica.adapters.registry.get_person(uid)
     twin = replica.twin(uid)
-    await twin.call(Twin.refresh_values, force=True)
-    return ValuesOut(values=list((await twin.call(Twin.profile)).account))
+    await twin.call(ProfileEditor.refresh_values, force=True)
+    return ValuesOut(values=list((await twin.call(TwinMemory.profile)).account))
 
 
 @operation(is_self("uid"))
@@ -191,7 +195,8 @@ async def rate_answer(replica: Replica, access: Access, uid: Uid, body: RatingIn
     await adapters.journal.append([draft], transaction)
     twin = replica.twin(uid)
     return RatingOut(
-        id=str(draft.id), manner=estimate_manner(await twin.call(Twin.voice), (await twin.call(Twin.profile)).tuning)
+        id=str(draft.id),
+        manner=estimate_manner(await twin.call(TwinMemory.voice), (await twin.call(TwinMemory.profile)).tuning),
     )
 
 
@@ -203,7 +208,11 @@ async def run_selftest(replica: Replica, access: Access, uid: Uid, body: Selftes
     """
     await replica.adapters.registry.get_person(uid)
     twin = replica.twin(uid)
-    facts = build_golden_set(await twin.call(Twin.profile))[-MAX_SELFTEST_FACTS:] if body.facts is None else body.facts
+    facts = (
+        build_golden_set(await twin.call(TwinMemory.profile))[-MAX_SELFTEST_FACTS:]
+        if body.facts is None
+        else body.facts
+    )
     results = [(await twin.call(Twin.examine, fact)).graded for fact in facts]
     if results:
         await MetricsStore(replica.adapters.postgres).record_evaluation(

@@ -10,7 +10,8 @@ from contextlib import suppress
 from textwrap import shorten
 from typing import get_args
 
-from actors.twin import Twin
+from actors.profile_editor import ProfileEditor
+from actors.twin_memory import TwinMemory
 from memory.journal.listings import Listings
 from memory.notifications.inbox import InboxStore
 from parley.errors import RequestError, VoteError
@@ -87,7 +88,7 @@ async def answer_question(replica: Replica, access: Access, uid: Uid, body: Answ
     match body.question.split(":"):
         case ["twin", "unread", *id]:
             _choose(body, (_DISMISS,))
-            await replica.twin(uid).call(Twin.dismiss_unread, [":".join(id)])
+            await replica.twin(uid).call(ProfileEditor.dismiss_unread, [":".join(id)])
         case [room, id] if id not in get_args(QuestionKind):
             return await answer_room(replica, access, room, uid, body.model_copy(update={"question": id}))
         case _:
@@ -183,7 +184,7 @@ async def _ask_about_uploads(person: str, replica: Replica) -> AsyncIterator[Que
 
 async def _ask_about_unread(person: str, replica: Replica) -> list[Question]:
     questions = []
-    for each in (await replica.twin(person).call(Twin.profile)).unread:
+    for each in (await replica.twin(person).call(TwinMemory.profile)).unread:
         quote = shorten(each.quote, 600, placeholder="…")
         others = " Dismissing it also covers further passages that could not be read." if each.failed == "many" else ""
         question = Question(

@@ -6,6 +6,7 @@ from uuid import uuid4
 
 from actors.rating.recommendation import ISSUE_NAME, build_candidates, build_proposal, record_choice, record_scores
 from actors.twin import Twin
+from actors.twin_memory import TwinMemory
 from memory.journal.registry import Person
 from negotiation.context.scope import name_issue
 from negotiation.goals import describe_assumption
@@ -73,7 +74,7 @@ async def recommend(replica: Replica, access: Access, body: RecommendationIn) ->
 async def get_recommendation(replica: Replica, access: Access, id: Uid) -> StoredRecommendationsOut:
     """Get an earlier ranking and the option that the person chose."""
     uid, record = await _load_record(id, replica)
-    decisions = (await replica.twin(uid).call(Twin.profile)).decisions.values()
+    decisions = (await replica.twin(uid).call(TwinMemory.profile)).decisions.values()
     return StoredRecommendationsOut(
         **dict(await _present(record, uid, replica)),
         context=record.request.context,
@@ -219,7 +220,7 @@ async def _present_advice(advice: Advice, uid: str, replica: Replica) -> Recomme
     is_violated = advice.is_ruled_out or any(check.status == "violated" for check in advice.checks)
     ids = dict.fromkeys(rating.evidence + rating.unknown_constraints)
     evidence = await load_evidence(replica.adapters.journal, twin_address(uid), ids)
-    evidence = await replica.twin(uid).call(Twin.remove_forgotten, evidence)
+    evidence = await replica.twin(uid).call(TwinMemory.remove_forgotten, evidence)
     breaks_context = any(each.status == "violated" for each in advice.context)
     cited = {each.source: each for each in (*advice.notes, *advice.context)}
     return Recommendation(
@@ -283,6 +284,6 @@ async def _load_record(id: str, replica: Replica) -> tuple[str, RecommendationRe
     if (episode := await replica.feedback.find_recommendation(id)) is None:
         raise RequestError(f"There is no recommendation {id!r}.", 404, "Ask for one: POST /recommendations/generate.")
     uid = parse_owner(episode.stream)
-    if await replica.twin(uid).call(Twin.has_forgotten_since, episode.version):
+    if await replica.twin(uid).call(TwinMemory.has_forgotten_since, episode.version):
         raise RequestError("That recommendation may rest on something that has been forgotten.", 404, "Ask again.")
     return uid, episode.event.recommendation

@@ -3,7 +3,7 @@
 from collections.abc import AsyncGenerator, Sequence
 from typing import BinaryIO
 
-from actors.twin import Twin
+from actors.profile_editor import ProfileEditor
 from ingestion.parsers.base import RejectedInputError, UnpackedFile
 from memory.journal.registry import Person
 from memory.journal.uploads import NewUpload
@@ -119,7 +119,7 @@ async def release_upload(replica: Replica, access: Access, id: str) -> UploadRev
     """Let the group hear what an upload's review lists as `releasable`, and return the review. Safe to retry."""
     upload = await replica.adapters.documents.get_upload(id)
     review = await build_review(replica, upload)
-    await replica.twin(upload.person).call(Twin.release_entries, [each.id for each in review.releasable])
+    await replica.twin(upload.person).call(ProfileEditor.release_entries, [each.id for each in review.releasable])
     return await build_review(replica, upload)
 
 

@@ -10,7 +10,7 @@ from collections import deque
 from collections.abc import Awaitable, Callable, Sequence
 
 from actors.directory import TwinHandle
-from actors.twin import Twin
+from actors.twin_memory import TwinMemory
 from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS
 from memory.text_queue.store import READ_TEXT_TASK, QueuedText, TextQueue
 from parley.errors import LlmError, LlmUnavailable, is_outage
@@ -47,12 +47,12 @@ class QueueReader:
 
         async def read(batch: Batch) -> None:
             ids = [each.id for each in batch]
-            await twin.call(Twin.read_messages, ids)
+            await twin.call(TwinMemory.read_messages, ids)
             await self._queue.mark(ids, None)
 
         async def set_aside(batch: Batch) -> None:
             ids = [each.id for each in batch]
-            await twin.call(Twin.set_messages_aside, ids)
+            await twin.call(TwinMemory.set_messages_aside, ids)
             await self._queue.mark(ids, "failed")
 
         batch = await self._queue.list_messages()

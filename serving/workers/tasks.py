@@ -10,8 +10,8 @@ from importlib import import_module
 from typing import Any
 
 from actors.directory import Directory
+from actors.profile_editor import ProfileEditor
 from actors.ray_calls import ActorUnavailable
-from actors.twin import Twin
 from ingestion.entities import EntityExtraction, EntityExtractor, select_backends
 from ingestion.entities.spacy_pipeline import SpacyExtractor
 from ingestion.events.mentions import MentionTagger
@@ -97,7 +97,7 @@ class Dispatcher:
             return await self._find_names(args.get("person"), model)
         if task == VALUES_TASK:
             with suppress(LlmRefusal, LlmUnusable, LlmTooLarge):  # Only an outage is worth a retry.
-                await self._twins.twin(args["person"]).call(Twin.refresh_values)
+                await self._twins.twin(args["person"]).call(ProfileEditor.refresh_values)
             return None
         if task == POLL_TASK:
             return await self._pool.run(_poll, args, cpus=0)

@@ -110,7 +110,7 @@ def assert_recalls(client: ApiClient, person: str) -> None:
 
 def assert_recalls_alone(cluster: TwoNodeServer, node: RunningServer, other: RunningServer) -> None:
     """A twin on `node` embeds a question, and searches Mem0 and the graph, while the other node's host is stopped."""
-    [own_host], [other_host] = node.descendants("ray::TwinActor"), other.descendants("ray::TwinActor")
+    [own_host], [other_host] = node.descendants("ray::TwinHost"), other.descendants("ray::TwinHost")
     raylet = " ".join(psutil.Process(own_host).parent().cmdline())
     leases = cluster.database.execute("SELECT address, owner FROM lease WHERE starts_with(owner, 'twins/')")
     twins = [address for address, host in leases if f"--node_id={host.split('/')[1]}" in raylet]

@@ -57,7 +57,7 @@ def test_hanging_twin_host_is_reported_and_gives_503(ray_client: ApiClient, ray_
     uid = ray_client.create_person("hanna")
     ray_client.upload(uid, {"a.md": LIKES_SUSHI})
     ray_client.ask(uid, QUESTION)
-    [host] = ray_server.descendants("ray::TwinActor")
+    [host] = ray_server.descendants("ray::TwinHost")
     with hanging(host):
         wait_for_outage(ray_client, "memories", "graph")
         assert assert_problem(ray_client.chat(uid, QUESTION), 503)["code"] == "RETRIEVAL_ERROR"

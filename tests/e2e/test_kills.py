@@ -35,7 +35,7 @@ def test_killed_twins_answer_every_message_once(ray_client: ApiClient, ray_serve
         request = []
         for start in range(0, len(messages), 4):
             request += [pool.submit(ray_client.ask, uid, QUESTION, **each) for each in messages[start : start + 4]]
-            kill(*wait_for(lambda: ray_server.descendants("ray::TwinActor"), "a twin is running"))
+            kill(*wait_for(lambda: ray_server.descendants("ray::TwinHost"), "a twin is running"))
         answers = [each.result() for each in request]
     assert [answer["message_id"] for answer in answers] == [each["message_id"] for each in messages]
     assert {answer["answer"] for answer in answers} == {expected}
@@ -49,7 +49,7 @@ def test_killed_replica_gives_503_and_the_retry_is_answered(ray_client: ApiClien
     uid = ray_client.create_person("orpheus")
     ray_client.ask(uid, QUESTION)
     message = {"session_id": "late", "message_id": "m1"}
-    twins = ray_server.descendants("ray::TwinActor")
+    twins = ray_server.descendants("ray::TwinHost")
     with ThreadPoolExecutor(1) as pool:
         try:
             for pid in twins:
@@ -108,7 +108,7 @@ def test_stream_ends_once_when_its_twin_is_killed(ray_client: ApiClient, ray_ser
     message = {"session_id": "burning", "message_id": "m1"}
     with ThreadPoolExecutor(1) as pool:
         stream = pool.submit(ray_client.stream_chat, uid, QUESTION, **message)
-        kill(*wait_for(lambda: ray_server.descendants("ray::TwinActor"), "a twin is running"))
+        kill(*wait_for(lambda: ray_server.descendants("ray::TwinHost"), "a twin is running"))
         events = stream.result()
     assert [event.kind for event in events].count("done") == 1
     assert events[-1].json == ray_client.ask(uid, QUESTION, **message)

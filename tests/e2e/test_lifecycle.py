@@ -86,7 +86,7 @@ def test_every_listening_socket_is_on_loopback(ray_server: RunningServer) -> Non
         with suppress(psutil.NoSuchProcess):
             sockets = [each for each in psutil.Process(pid).net_connections() if each.status == psutil.CONN_LISTEN]
             listeners += [(each.laddr.ip.removeprefix("::ffff:"), read_command_line(pid)) for each in sockets]
-    for expected in ("gcs_server", "raylet", "ProxyActor", "TwinActor"):
+    for expected in ("gcs_server", "raylet", "ProxyActor", "TwinHost"):
         assert any(expected in command for _, command in listeners), expected
     assert [(host, command) for host, command in listeners if not ip_address(host).is_loopback] == []
 

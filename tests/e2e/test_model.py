@@ -390,11 +390,11 @@ def test_values_are_written_by_a_job_exported_and_erased_with_uncited_evidence(
 def test_a_killed_twin_returns_with_its_memory_and_its_answers(client: ApiClient, model_server: RunningServer) -> None:
     message = {"session_id": "killed", "message_id": "m1"}
     answer, entries = client.ask("ana-dinner", "Do you love sushi?", **message), client.list_preferences("ana-dinner")
-    hosts = model_server.descendants("ray::TwinActor")
+    hosts = model_server.descendants("ray::TwinHost")
     assert hosts
     for pid in hosts:
         os.kill(pid, signal.SIGKILL)
 
     assert client.ask("ana-dinner", "Do you love sushi?", **message) == answer
     assert client.list_preferences("ana-dinner") == entries
-    assert set(model_server.descendants("ray::TwinActor")).isdisjoint(hosts)
+    assert set(model_server.descendants("ray::TwinHost")).isdisjoint(hosts)

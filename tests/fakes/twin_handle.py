@@ -3,13 +3,13 @@
 from types import SimpleNamespace
 from typing import Any
 
-from actors.directory import TwinHandle
+from actors.directory import TwinHandle, find_part
 from actors.remote import Invocation
 
 
 def make_handle(twin: object) -> TwinHandle:
     async def call(_person: str, method: Any, *args: object, **kwargs: object) -> object:
-        return await Invocation.of(method, *args, **kwargs).run(twin)
+        return await Invocation(method.__name__, args, kwargs, find_part(method)).run(twin)
 
     directory: Any = SimpleNamespace(call=call)
     return TwinHandle(getattr(twin, "person", ""), directory)

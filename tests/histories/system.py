@@ -7,6 +7,7 @@ from itertools import count
 from typing import Any
 
 from actors.profile.forms import Form
+from actors.profile_editor import ProfileEditor
 from actors.twin import Twin
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal, RoomSuspended, build_opening, build_submission_drafts
@@ -33,6 +34,7 @@ from serving.projection.recounts import RecountScheduler
 from serving.room_index import read_stream
 from serving.schemas.rooms import RoomState
 from serving.views.room_view import RoomView
+from tests.fakes.twin_handle import make_handle
 from tests.unit.actors.world import PROJECT, TwinWorld
 
 PEOPLE = [f"p{number:02}" for number in range(60)]
@@ -91,7 +93,7 @@ class _Handle:
         if self.is_down:
             raise VoteError("the twin's host is down")
         self.twin = self.twin or await self._world.twin(self.person)
-        return await method(self.twin, *arguments)
+        return await make_handle(self.twin).call(method, *arguments)
 
     async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
         """Stands for an LLM that loves every wording, and finds nothing against it."""
@@ -159,13 +161,15 @@ class System:
             valid_from=now,
             audience="self" if confidential else "mediator",
         )
-        [entry] = await self.twins[uid].save_form(Form(statements=(statement,), transaction=next(self._keys)))
+        [entry] = await self.twins[uid].call(
+            ProfileEditor.save_form, Form(statements=(statement,), transaction=next(self._keys))
+        )
         await self._recounts.review(uid, next(self._keys))
         return entry.id
 
     async def end_entry(self, uid: str, entry: str) -> None:
         self.clock.advance(timedelta(seconds=1))
-        await self.twins[uid].correct(entry, "not_any_more", next(self._keys))
+        await self.twins[uid].call(ProfileEditor.correct, entry, "not_any_more", next(self._keys))
         await self._recounts.review(uid, next(self._keys))
 
     async def settle(self, down: str | None = None) -> None:

@@ -39,7 +39,7 @@ async def harness(
 async def import_notes(harness: TwinHarness, uid: str) -> None:
     """Share all notes except BAKERY with a project of the same ID as the person."""
     await harness.project(uid, await harness.person(uid))
-    await harness.wake(uid)
+    await harness.activate(uid)
     for number, text in enumerate([SISTER, BAKERY, PLACE, *DISTRACTORS]):
         await harness.upload(uid, f"{number}.md", text, None if text == BAKERY else uid)
     await harness.project_everything()
@@ -56,7 +56,7 @@ async def extract_entities(harness: TwinHarness, uid: str) -> None:
 
 async def retrieve(harness: TwinHarness, uid: str, question: str, projects: frozenset[str] | None = None) -> list[str]:
     twin, request = harness.twins[uid], RetrievalRequest(question, "s", "", "guest" if projects else uid, projects)
-    found = await twin._retrieval.gather(request, partial(redact_memory, twin._fold))
+    found = await twin.memory.retrieval.gather(request, partial(redact_memory, twin.memory.fold))
     assert found.evidence
     return [evidence.quote for evidence in found.evidence]
 

@@ -50,7 +50,7 @@ def make_eraser(harness: TwinHarness, **options: object) -> Eraser:
 
 async def create_person(harness: TwinHarness, uid: str, notes: str) -> ErasureTarget:
     await harness.upload(await harness.person(uid), "notes.md", notes)
-    await harness.wake(uid)
+    await harness.activate(uid)
     await harness.project_everything()
     return ErasureTarget(what="person", of=uid)
 
@@ -73,13 +73,13 @@ async def test_spared_part_of_a_sentence_is_erased_with_it(harness: TwinHarness,
     assert "I still know" in (await harness.twins[uid].reply("s", "1")).text
     await harness.project_everything()
     await make_eraser(harness, rewrite_after_s=3600).catch_up()  # The request itself cannot be undone.
-    await harness.wake(uid)
+    await harness.activate(uid)
     [memory] = [each for each in await harness.recall.list_memories(uid) if each.metadata["source"] == source]
 
     await make_eraser(harness, rewrite_after_s=3600).erase(
         ErasureTarget(what="memory", of=uid, name=memory.metadata["journal_id"])
     )
-    await harness.wake(uid)  # the erasure has fenced it
+    await harness.activate(uid)  # the erasure has fenced it
 
     assert not [each for each in await harness.adapters.journal.read(twin_address(uid)) if "lupin" in str(each.event)]
 
@@ -97,7 +97,7 @@ async def test_a_later_statement_does_not_keep_the_key_of_an_erased_one(harness:
     await make_eraser(harness, rewrite_after_s=3600).erase(
         ErasureTarget(what="memory", of="keys", name=str(drafts[0].id))
     )
-    await harness.wake("keys")
+    await harness.activate("keys")
 
     events = await harness.adapters.journal.read(stream)
     assert "quinzel" not in str(events) and events[2].event.statement.supersedes == (kept.key,)
@@ -231,14 +231,14 @@ async def test_graph_files_lose_only_the_erased_persons_facts(
 
 async def test_undo_restores_memories_when_the_eraser_runs_before_the_projector(harness: TwinHarness) -> None:
     await create_person(harness, "wanda", "I love rowing.")
-    twin = await harness.wake("wanda")
+    twin = await harness.activate("wanda")
     before = {each.id for each in await harness.recall.list_memories("wanda")}
     for id, message in enumerate(("Forget what I said about rowing.", "undo")):
         await harness.project_everything()
         await harness.say("wanda", message, "s", str(id))
         await twin.reply("s", str(id))
     await make_eraser(harness, rewrite_after_s=3600).catch_up()
-    await harness.wake("wanda")  # anew, as after any erasure
+    await harness.activate("wanda")  # anew, as after any erasure
     await harness.project_everything()
     assert before <= {each.id for each in await harness.recall.list_memories("wanda")}
     await make_eraser(harness, rewrite_after_s=3600).catch_up()

@@ -40,7 +40,7 @@ async def test_projection_failure_is_reported_by_code_without_user_text(
     harness: TwinHarness,
 ) -> None:
     assert (await get_health(make_replica(harness), Mock())).lag.error is None
-    harness.twins |= {await harness.person("ana"): FailingObserver()}
+    harness.twins |= {await harness.person("ana"): SimpleNamespace(memory=FailingObserver())}
     await harness.say("ana", "Anybody there?", "s", "m1")
     await harness.projector().step()
     report = await get_health(make_replica(harness), Mock())

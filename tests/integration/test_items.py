@@ -43,9 +43,9 @@ async def events[E: TwinEvent](harness: TwinHarness, uid: str, kind: type[E]) ->
 
 async def load_knowledge(harness: TwinHarness, uid: str) -> tuple[list[str], list[str], list[str]]:
     """Return the profile, memory and graph texts once the projections have caught up."""
-    twin = harness.twins.get(uid) or await harness.wake(uid)
+    twin = harness.twins.get(uid) or await harness.activate(uid)
     await harness.project_everything()
-    entries = await twin.profile()
+    entries = await twin.memory.profile()
     memories = await harness.recall.list_memories(uid)
     facts = await harness.graph.list_facts(
         person_group(uid), harness.adapters.clock.now(), source=twin_node(uid, uid.title())
@@ -74,7 +74,7 @@ async def test_only_own_messages_become_preferences(harness: TwinHarness) -> Non
 
 async def test_reply_finds_its_question_unless_that_is_hidden_or_erased(harness: TwinHarness) -> None:
     uid = await harness.person("replier")
-    await harness.wake(uid)
+    await harness.activate(uid)
     chat = telegram(message(1, "Ben", "Seen it?"), message(2, "Replier", "Twice"), message(3, "Replier", "Bye"))
     await harness.upload(uid, "result.json", chat)
     await harness.project_everything()
@@ -129,9 +129,9 @@ def ics(*events: tuple[str, str, str]) -> bytes:
 
 
 async def busy(harness: TwinHarness, uid: str) -> list[str]:
-    twin = harness.twins.get(uid) or await harness.wake(uid)
+    twin = harness.twins.get(uid) or await harness.activate(uid)
     await harness.project_everything()
-    return [f"{each.busy.title} {each.busy.start:%H:%M}" for each in (await twin.profile()).busy]
+    return [f"{each.busy.title} {each.busy.start:%H:%M}" for each in (await twin.memory.profile()).busy]
 
 
 async def test_new_calendar_export_moves_and_retracts_events(harness: TwinHarness) -> None:
@@ -153,7 +153,7 @@ async def test_new_calendar_export_moves_and_retracts_events(harness: TwinHarnes
 
 async def test_private_text_is_not_shared_with_project(harness: TwinHarness) -> None:
     uid = await harness.person("tara")
-    await harness.wake(uid)
+    await harness.activate(uid)
     await harness.project("garden", uid)
     secret = "Between us: I can't stand the neighbours. Please don't tell anyone."
     chat = telegram(message(1, "Tara", "I love tulips."), message(2, "Tara", secret), message(3, "Ben", "Roses!"))
@@ -174,7 +174,7 @@ async def test_private_text_is_not_shared_with_project(harness: TwinHarness) -> 
 
 async def test_message_before_secrecy_request_is_not_shared(harness: TwinHarness) -> None:
     uid = await harness.person("wanda")
-    await harness.wake(uid)
+    await harness.activate(uid)
     await harness.project("band", uid)
     secret, secrecy_request = "I'm going to leave the band in June. I hate karaoke.", "Please don't tell anyone."
     lines = ["I love fado.", secret, secrecy_request, "See you on Monday."]
@@ -191,7 +191,7 @@ async def test_later_export_does_not_make_private_message_public(
     harness: TwinHarness,
 ) -> None:
     uid = await harness.person("yara")
-    await harness.wake(uid)
+    await harness.activate(uid)
     await harness.project("choir", uid)
     messages = [message(1, "Yara", "I love fado."), message(2, "Yara", "I'm going to leave the choir in June.")]
     await harness.upload(
@@ -245,8 +245,8 @@ async def test_writing_style_is_one_replaceable_memory(harness: TwinHarness) -> 
     await load_knowledge(harness, uid)
     (later,) = [each for each in await harness.recall.list_memories(uid) if each.metadata["source"] == "profile"]
     assert later.id == profile.id and later.text != profile.text
-    again = await harness.wake(uid)
-    assert (await again.voice()).sentences == 8 + 39
+    again = await harness.activate(uid)
+    assert (await again.memory.voice()).sentences == 8 + 39
 
 
 async def test_twin_restart_keeps_writing_style_memory(harness: TwinHarness) -> None:
@@ -255,11 +255,11 @@ async def test_twin_restart_keeps_writing_style_memory(harness: TwinHarness) -> 
     await harness.upload(uid, "r.json", telegram(*own))
     await load_knowledge(harness, uid)
     await harness.say(uid, "Which trail?", "s", "m")
-    twin = await harness.wake(uid)
+    twin = await harness.activate(uid)
     await twin.reply("s", "m")
 
     with patch.object(harness.recall, "forget", side_effect=AssertionError("it is written anew")):
-        await twin.observe([])
+        await twin.memory.observe([])
 
     assert [each for each in await harness.recall.list_memories(uid) if each.metadata["source"] == "profile"]
 

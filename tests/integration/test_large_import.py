@@ -94,7 +94,7 @@ async def owner(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> Upload
     monkeypatch.setattr("serving.text_queue.job._OFFLINE_BATCH_CHARS", 1)
     monkeypatch.setattr("serving.text_queue.job._MAX_GATHER_S", 0)
     uid, postgres = await harness.person(f"p{new_transaction()[-12:]}"), harness.adapters.postgres
-    twin = await harness.wake(uid, is_importing=harness.adapters.documents.has_unfinished_import)
+    twin = await harness.activate(uid, is_importing=harness.adapters.documents.has_unfinished_import)
     return Uploader(harness, uid, twin, TextQueue(postgres, uid))
 
 
@@ -146,7 +146,7 @@ async def test_a_message_is_shared_only_after_it_was_found_not_to_be_private(own
 async def test_a_newer_statement_ends_one_that_is_extracted_later(owner: Uploader, last: str, constraints: int) -> None:
     await owner.upload([OLDEST, *FILLER, last])
     await owner.finish()
-    assert len((await owner.twin.profile()).constraints) == constraints
+    assert len((await owner.twin.memory.profile()).constraints) == constraints
 
 
 async def test_crashes_and_a_newer_export_repeat_no_request(owner: Uploader, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -173,7 +173,7 @@ async def test_crashes_and_a_newer_export_repeat_no_request(owner: Uploader, mon
 async def test_an_older_message_does_not_restore_a_removed_entry(owner: Uploader) -> None:
     await owner.upload(["I really like sushi.", "I like jazz.", *FILLER, RECENT])
     await owner.step()
-    await owner.twin.correct((await owner.find(RECENT)).id, "not_me", new_transaction())
+    await owner.twin.editor.correct((await owner.find(RECENT)).id, "not_me", new_transaction())
     await owner.finish()
     assert await owner.list_subjects() == ["jazz"]
 
@@ -183,7 +183,7 @@ async def test_a_constraint_can_be_ended_before_it_is_extracted(owner: Uploader,
     await owner.upload(HISTORY)
     if in_chat:
         await owner.harness.say(owner.uid, "I am not vegan.", "session", "message")
-        await owner.twin.profile()
+        await owner.twin.memory.profile()
     else:
         await owner.upload([*HISTORY, "I am not vegan."])
     await owner.finish()
@@ -204,7 +204,7 @@ async def test_an_older_message_does_not_publish_an_entry_that_was_made_private(
     project, older = await owner.harness.project("team", owner.uid), "I really like sushi."
     await owner.upload([older, *FILLER, RECENT], project=project)
     await owner.step()
-    await owner.twin.correct((await owner.find(RECENT)).id, "private", new_transaction())
+    await owner.twin.editor.correct((await owner.find(RECENT)).id, "private", new_transaction())
     await owner.finish()
     assert (await owner.find(older)).private and older not in await owner.list_shared(project)
 
@@ -214,7 +214,7 @@ async def test_an_older_message_does_not_share_what_the_person_has_hidden(owner:
     project, older = await owner.harness.project(f"hid-{owner.uid}", owner.uid), "I really like sushi."
     await owner.upload([older, *HISTORY], ScriptedExtraction(), project)
     await owner.step(ScriptedExtraction([FINDS_SUSHI]))
-    await owner.twin.correct((await owner.find(RECENT)).id, change, new_transaction())
+    await owner.twin.editor.correct((await owner.find(RECENT)).id, change, new_transaction())
     await owner.finish(ScriptedExtraction(*[()] * 7, [claim("like", older, "sushi")]))
     assert await owner.list_shared(project) & {older, *FILLER} == {*FILLER}
 

@@ -126,7 +126,7 @@ async def test_chat_and_upload_give_the_same_values(harness: TwinHarness, mode: 
         place = await receive(harness, uids[form], build_file(form, uids[form], text))
         await IngestionPipeline(build_ingestion_stores(harness.adapters, has_llm=bool(model))).import_file(place)
         await drain(harness, uids[form], model)
-    twin = await harness.wake(uids["chat"], extractor=build_extractor(model))
+    twin = await harness.activate(uids["chat"], extractor=build_extractor(model))
     await harness.say(uids["chat"], text, "s", "m")
     await twin.reply("s", "m")
     chat, note, export = [

@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Sequence
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
@@ -25,7 +26,7 @@ async def test_slow_stream_blocks_no_other_and_starts_only_once(
 ) -> None:
     async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
         slow, quick, projector, outbox = Observer(), Observer(), harness.projector(), harness.adapters.outbox
-        harness.twins |= {"slow": slow, "quick": quick}
+        harness.twins |= {"slow": SimpleNamespace(memory=slow), "quick": SimpleNamespace(memory=quick)}
         quick.may_end.set()
         for uid in harness.twins:
             await harness.person(uid)
@@ -45,7 +46,7 @@ async def test_long_backlog_does_not_hide_other_streams(
     monkeypatch.setattr("serving.projection.projector._BATCH_ROWS", 2)
     async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
         for uid in ("first", "second"):
-            harness.twins[await harness.person(uid)] = observer = Observer()
+            harness.twins[await harness.person(uid)] = SimpleNamespace(memory=(observer := Observer()))
             observer.may_end.set()
             for message in "ab":
                 await harness.say(uid, "Anybody there?", "s", message)

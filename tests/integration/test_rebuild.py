@@ -45,7 +45,7 @@ async def populate(harness: TwinHarness) -> None:
     """Create two people with files, a chat and a shared project."""
     for uid in PEOPLE:
         await harness.person(uid)
-        await harness.wake(uid)
+        await harness.activate(uid)
     await harness.project("rebuilt-trip", *PEOPLE)
     for uid, files in FILES.items():
         for name, text in files.items():
@@ -115,7 +115,7 @@ async def test_rebuilt_projections_are_identical(harness: TwinHarness) -> None:
         assert await harness.adapters.leases.get_position(twin_address(uid)) == 0
 
     for uid in PEOPLE:
-        await harness.wake(uid)
+        await harness.activate(uid)
     await harness.project_everything()
     after = await take_snapshot(harness)
     for what in before:
@@ -149,6 +149,6 @@ async def test_another_embedder_is_refused_until_a_rebuild(harness: TwinHarness,
 
     require_model(fresh_database, harness.embedder.model)
     for uid in PEOPLE:
-        await harness.wake(uid)
+        await harness.activate(uid)
     await harness.project_everything()
     assert len(await harness.recall.list_memories("rita")) == memories > 0

@@ -21,7 +21,7 @@ async def test_repair_removes_entries_without_event_id(
     tmp_path: Path, fresh_database: str, falkordb_socket: str
 ) -> None:
     async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
-        twin = await harness.wake(uid := await harness.person("strayed"))
+        twin = await harness.activate(uid := await harness.person("strayed"))
         await harness.upload(uid, "notes.md", "I love rowing.\n\nI hate golf.\n")
         await harness.project_everything()
 
@@ -36,5 +36,5 @@ async def test_repair_removes_entries_without_event_id(
             for damage in DAMAGE:
                 graph.execute_command("GRAPH.QUERY", f"person-{uid}", damage)
         assert await read_projections() != intact
-        assert await twin.repair_projections()
+        assert await twin.memory.repair_projections()
         assert await read_projections() == intact

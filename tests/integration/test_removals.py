@@ -33,9 +33,9 @@ async def harness(
 
 
 async def busy(harness: TwinHarness, uid: str) -> list[str]:
-    twin = harness.twins.get(uid) or await harness.wake(uid)
+    twin = harness.twins.get(uid) or await harness.activate(uid)
     await harness.project_everything()
-    return sorted(f"{each.busy.start:%d} {each.busy.title}" for each in (await twin.profile()).busy)
+    return sorted(f"{each.busy.start:%d} {each.busy.title}" for each in (await twin.memory.profile()).busy)
 
 
 def export(*events: str) -> bytes:
@@ -88,7 +88,7 @@ class Uploader:
 
         target = ErasureTarget(what="upload", name=await self.harness.adapters.postgres.run(find))
         await make_eraser(self.harness, rewrite_after_s=3600).erase(target)
-        await self.harness.wake(self.uid)
+        await self.harness.activate(self.uid)
 
     async def load_knowledge(self) -> tuple[list[str], list[str], list[str]]:
         return await test_items.load_knowledge(self.harness, self.uid)
@@ -111,7 +111,7 @@ async def test_newer_export_is_reported_and_undone(harness: TwinHarness) -> None
     ]
     assert await gil.review(new) == [("replaced", removed)]
     assert "Audit" in str(before[0]) and "Audit" not in str(await gil.load_knowledge())
-    assert len((await harness.twins["gil"].profile()).calendars) == 1
+    assert len((await harness.twins["gil"].memory.profile()).calendars) == 1
 
     await gil.answer(new, old, replaces=False)
     assert await gil.review(new) == [("kept", removed)]
@@ -126,7 +126,7 @@ async def test_newer_export_is_reported_and_undone(harness: TwinHarness) -> None
 
 async def test_edited_note_replaces_its_earlier_version_once_confirmed(harness: TwinHarness) -> None:
     ida = Uploader(harness, await harness.person("ida"))
-    twin = await harness.wake("ida")
+    twin = await harness.activate("ida")
     await harness.project("shed", "ida")
     old, new, last = (
         b"I love sushi.\n\nI love jazz.\n\nI love chess.\n",
@@ -134,9 +134,9 @@ async def test_edited_note_replaces_its_earlier_version_once_confirmed(harness: 
         b"I love tea.\n",
     )
     await harness.upload("ida", "notes.md", old, project="shed")
-    entries = {each.quote: each.id for each in (await twin.profile()).current}
-    await twin.correct(entries["I love chess."], "confirm", new_transaction())
-    await twin.correct(entries["I love jazz."], "private", new_transaction())
+    entries = {each.quote: each.id for each in (await twin.memory.profile()).current}
+    await twin.editor.correct(entries["I love chess."], "confirm", new_transaction())
+    await twin.editor.correct(entries["I love jazz."], "private", new_transaction())
     await harness.upload("ida", "notes (1).md", new, project="shed")
     shared = SharedContext("ida", harness.build_dependencies())
 
@@ -151,7 +151,7 @@ async def test_edited_note_replaces_its_earlier_version_once_confirmed(harness: 
     for replaces in (False, True, False, True, True):
         await ida.answer(new, old, replaces=replaces)
         assert await find_sushi() == [not replaces] * 5
-    private = {each.value.describe(): each.private for each in (await twin.profile()).current}
+    private = {each.value.describe(): each.private for each in (await twin.memory.profile()).current}
     assert private == {"Loves chess": False, "Loves jazz": True, "Loves tea": False}
 
     await harness.upload("ida", "other.md", last)
@@ -165,7 +165,7 @@ async def test_edited_note_replaces_its_earlier_version_once_confirmed(harness: 
 
 async def test_renamed_note_is_recognised_by_its_text(harness: TwinHarness) -> None:
     kim = Uploader(harness, await harness.person("kim"))
-    await harness.wake("kim")
+    await harness.activate("kim")
     old = b"I love sushi.\n\nWe planted three rows of beans behind the shed.\n"
     new, other = old.replace(b"sushi", b"tea"), b"I love tea.\n\nThe gate needs a new hinge before winter.\n"
     for name, data in {"garden.md": old, "allotment.txt": new, "repairs.md": other}.items():
@@ -206,7 +206,7 @@ async def test_next_snapshot_leaves_a_restored_appointment(harness: TwinHarness)
 
 async def test_corrected_minutes_replace_the_turns_that_no_other_file_has(harness: TwinHarness) -> None:
     mia = Uploader(harness, await harness.person("mia"))
-    await harness.wake("mia")
+    await harness.activate("mia")
     new = b"Mia: I love tea.\nBen: The gate needs a new hinge before winter.\nMia: Agreed.\nBen: Anything else?\n"
     old = new + b"Mia: I love jazz.\nBen: Anything else?\nMia: I am vegan.\n"
     other = b"Mia: I love jazz.\nBen: Then come to the concert.\nMia: When is it?\nBen: Soon.\n"
@@ -227,7 +227,7 @@ async def test_corrected_minutes_replace_the_turns_that_no_other_file_has(harnes
 
 async def test_structured_facts_are_replaced_and_restored(harness: TwinHarness) -> None:
     noa = Uploader(harness, await harness.person("noa"))
-    await harness.wake("noa")
+    await harness.activate("noa")
     old, new = b"Title,Stars\nTides,1\nGolf,5\n", b"Title,Stars\nTides,5\n"
     for data in (old, new):
         await harness.upload("noa", "ratings.csv", data)
@@ -240,12 +240,12 @@ async def test_structured_facts_are_replaced_and_restored(harness: TwinHarness) 
 
 async def test_corrections_outlast_the_first_of_two_identical_uploads(harness: TwinHarness) -> None:
     oli = Uploader(harness, await harness.person("oli"))
-    twin, note = await harness.wake("oli"), b"I love rowing.\n"
+    twin, note = await harness.activate("oli"), b"I love rowing.\n"
     for _ in range(2):
         await harness.upload("oli", "notes.md", note)
-    await twin.correct((await twin.profile()).current[0].id, "private", new_transaction())
+    await twin.editor.correct((await twin.memory.profile()).current[0].id, "private", new_transaction())
     await oli.delete(note)
-    assert [each.private for each in (await harness.twins["oli"].profile()).current] == [True]
+    assert [each.private for each in (await harness.twins["oli"].memory.profile()).current] == [True]
     await oli.delete(note)
     assert await oli.load_knowledge() == ([], [], [])
 

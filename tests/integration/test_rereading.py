@@ -51,17 +51,17 @@ class Owner:
         return "\n".join(model.prompts)
 
     async def list_subjects(self) -> list[str]:
-        return sorted(each.value.key.partition(":")[2] for each in (await self.twin.profile()).entries)
+        return sorted(each.value.key.partition(":")[2] for each in (await self.twin.memory.profile()).entries)
 
     async def find(self, quote: str) -> ProfileEntry:
-        [entry] = [each for each in (await self.twin.profile()).entries if each.quote == quote]
+        [entry] = [each for each in (await self.twin.memory.profile()).entries if each.quote == quote]
         return entry
 
 
 @pytest.fixture
 async def owner(harness: TwinHarness) -> Owner:
     uid = await harness.person(f"p{new_transaction()[-12:]}")
-    return Owner(harness, uid, await harness.wake(uid), TextQueue(harness.adapters.postgres, uid))
+    return Owner(harness, uid, await harness.activate(uid), TextQueue(harness.adapters.postgres, uid))
 
 
 @both_forms
@@ -69,7 +69,7 @@ async def test_replaces_offline_entries_but_keeps_a_missed_constraint(owner: Own
     await owner.import_offline(form, OPERA, SUSHI, JAZZ, "I am vegan.")
     diet = await owner.find("I am vegan.")
     await owner.reread(ScriptedExtraction([FINDS_OPERA, claim("like", SUSHI, "raw fish")]))
-    keys = {each.value.key for each in (await owner.twin.profile()).entries}
+    keys = {each.value.key for each in (await owner.twin.memory.profile()).entries}
     assert keys == {diet.value.key, "preference:opera", "preference:raw fish"}
     span = (await owner.find(SUSHI)).span
     assert (
@@ -84,10 +84,10 @@ async def test_replaces_offline_entries_but_keeps_a_missed_constraint(owner: Own
 @pytest.mark.parametrize("change", ["not_me", "not_any_more", "private", "weaker"])
 async def test_another_wording_does_not_undo_a_correction(owner: Owner, form: str, change: Change) -> None:
     await owner.import_offline(form, SUSHI, OPERA)
-    before = await owner.twin.correct((await owner.find(SUSHI)).id, change, new_transaction())
+    before = await owner.twin.editor.correct((await owner.find(SUSHI)).id, change, new_transaction())
     found = [FINDS_OPERA] if change == "not_me" else [FINDS_OPERA, claim("like", SUSHI, "raw fish")]
     prompt = await owner.reread(ScriptedExtraction(found))
-    assert {*(await owner.twin.profile()).entries} == {*before.entries, await owner.find(OPERA)}
+    assert {*(await owner.twin.memory.profile()).entries} == {*before.entries, await owner.find(OPERA)}
     assert (SUSHI in prompt) == (change != "not_me")
 
 
@@ -97,7 +97,7 @@ async def test_a_decision_made_while_the_llm_reads_is_kept(owner: Owner) -> None
 
     class Interrupted(ScriptedExtraction):
         async def complete(self, *args: Any, **kwargs: Any) -> str:
-            await owner.twin.correct(entry.id, "self", new_transaction())
+            await owner.twin.editor.correct(entry.id, "self", new_transaction())
             return await super().complete(*args, **kwargs)
 
     await owner.reread(Interrupted([claim("like", SUSHI, "raw fish")]))
@@ -170,7 +170,7 @@ async def test_only_own_calendar_notes_are_read_and_they_stay_private(owner: Own
     place = await receive(harness, owner.uid, NewFile(name="a.ics", media_type="text/calendar", data=data))
     await IngestionPipeline(build_ingestion_stores(adapters, has_llm=True)).import_file(place)
     await owner.import_offline("note", JAZZ)
-    await owner.twin.correct((await owner.find(JAZZ)).id, "not_me", new_transaction())
+    await owner.twin.editor.correct((await owner.find(JAZZ)).id, "not_me", new_transaction())
     await drain(harness, owner.uid, model)
     assert (await owner.find(OPERA)).private and (await owner.find(SUSHI)).value.key == "preference:raw fish"
     assert not any(word in model.prompts[0] for word in ("jazz", "golf", "Café"))

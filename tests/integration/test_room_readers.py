@@ -76,7 +76,7 @@ async def ana(
         await harness.project("p", await harness.person("ana"), await harness.person("ben"))
         for name in ("Hosts", "build_directory"):  # A real host would outlive this database.
             monkeypatch.setattr(f"serving.replica.{name}", Mock(return_value=AsyncMock()))
-        monkeypatch.setattr(Replica, "twin", Mock(return_value=make_handle(await harness.wake("ana"))))
+        monkeypatch.setattr(Replica, "twin", Mock(return_value=make_handle(await harness.activate("ana"))))
         monkeypatch.setattr(
             "serving.services.questions.load_evidence", AsyncMock(return_value=[])
         )  # of a scripted twin

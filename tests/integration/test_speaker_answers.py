@@ -79,7 +79,7 @@ async def test_changed_answer_corrects_every_export_and_the_project(harness: Twi
     assert await answer(harness, uid, longer, "Ben") == ["I love golf."]
     assert await answer(harness, uid, longer, "Storm") == ["I love jazz.", "I love tea."]
     assert await list_shared(harness, project) == ["Ben: I love golf.", "sailor: I love jazz.", "sailor: I love tea."]
-    await harness.wake(uid)
+    await harness.activate(uid)
     await harness.project_everything()
     memories = await harness.recall.list_memories(uid)
     assert [each.text for each in memories if each.metadata["source"] == "context"] == ["I love golf."]

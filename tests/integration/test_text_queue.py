@@ -78,14 +78,14 @@ class Writer(Owner):
     model: FlakyModel
     project: str
 
-    async def wake(self, model: FlakyModel | None, **overrides: object) -> None:
+    async def activate(self, model: FlakyModel | None, **overrides: object) -> None:
         dependencies = {
             "model": model,
             "extractor": build_extractor(model),
             "is_importing": self.harness.adapters.documents.has_unfinished_import,
             "queue_messages": lambda _, ids: self.queue.add_messages(ids),
         }
-        self.twin = await self.harness.wake(self.uid, **dependencies | overrides)
+        self.twin = await self.harness.activate(self.uid, **dependencies | overrides)
 
     async def upload(self, form: str, *texts: str, project: str | None = None) -> FileKey:
         place = await receive(self.harness, self.uid, build_file(form, self.uid, *texts), project or self.project)
@@ -130,7 +130,7 @@ class Writer(Owner):
         await make_eraser(self.harness, rewrite_after_s=3600).erase(
             ErasureTarget(what="upload", of=self.uid, name=place.upload)
         )
-        await self.wake(self.model)
+        await self.activate(self.model)
 
     async def get_status(self, place: FileKey) -> FileStatus:
         return (await self.harness.adapters.documents.get_upload(place.upload)).files[0]
@@ -142,14 +142,14 @@ class Writer(Owner):
         return [each.event.text for each in shared]
 
     async def list_unread(self) -> list[tuple[str, str | None]]:
-        return [(each.quote, each.failed) for each in (await self.twin.profile()).unread]
+        return [(each.quote, each.failed) for each in (await self.twin.memory.profile()).unread]
 
 
 async def create_writer(harness: TwinHarness, model: FlakyModel) -> Writer:
     uid = await harness.person(f"p{new_transaction()[-12:]}")
     queue, project = TextQueue(harness.adapters.postgres, uid), await harness.project(f"club-{uid}", uid)
-    writer = Writer(harness, uid, await harness.wake(uid), queue, model, project)
-    await writer.wake(model)
+    writer = Writer(harness, uid, await harness.activate(uid), queue, model, project)
+    await writer.activate(model)
     return writer
 
 
@@ -168,14 +168,14 @@ async def test_text_waits_until_the_llm_returns_or_is_disconnected(
     await ana.write(form, SUSHI)
     with pytest.raises(LlmUnavailable):
         await ana.drain()
-    assert await ana.twin.has_waiting_text() and not await ana.list_subjects() and not await ana.list_shared()
-    assert SUSHI in [each.text for each in await ana.twin.search_memories("sushi", 5)]
+    assert await ana.twin.memory.has_waiting_text() and not await ana.list_subjects() and not await ana.list_shared()
+    assert SUSHI in [each.text for each in await ana.twin.memory.search_memories("sushi", 5)]
 
     ana.model.error = None
-    await ana.wake(ana.model if has_llm else None)
+    await ana.activate(ana.model if has_llm else None)
     await ana.drain(has_llm=has_llm)
     assert await ana.list_subjects() == [subject]
-    assert not await ana.twin.has_waiting_text() and not await ana.queue.has_waiting()
+    assert not await ana.twin.memory.has_waiting_text() and not await ana.queue.has_waiting()
 
 
 async def test_an_upload_says_why_it_waits_and_a_guest_gets_none_of_it(ana: Writer) -> None:
@@ -203,7 +203,7 @@ async def test_refused_text_is_unread_until_it_is_redriven(ana: Writer, form: st
     await ana.write(form, text)
     await ana.drain()
     assert await ana.list_unread() == [(text, "one")] and await ana.list_subjects() == ["celery"]
-    assert not await ana.twin.has_waiting_text() and not await ana.list_shared()
+    assert not await ana.twin.memory.has_waiting_text() and not await ana.list_shared()
     await ana.redrive()
     assert not await ana.list_unread() and set(await ana.list_subjects()) == {"celery", "raw fish"}
 
@@ -318,10 +318,10 @@ async def test_a_result_that_cannot_be_stored_does_not_block_the_twin(ana: Write
         found = await offline.extract(*arguments)
         return Extraction.model_validate_json(found.model_dump_json().replace("sushi", r"su\u0000shi"))
 
-    await ana.wake(ana.model, extractor=Mock(extract=extract, mark_unread=offline.mark_unread))
+    await ana.activate(ana.model, extractor=Mock(extract=extract, mark_unread=offline.mark_unread))
     await ana.write("posts", SUSHI)
     await ana.write("chat", JAZZ)
-    assert await ana.twin.has_waiting_text()
+    assert await ana.twin.memory.has_waiting_text()
     await ana.drain()
     assert await ana.list_unread() == [(SUSHI, "one")] and await ana.list_subjects() == ["jazz"]
 
@@ -337,7 +337,7 @@ async def test_an_event_that_a_working_store_refuses_is_left_out(ana: Writer, mo
     monkeypatch.setattr(ana.harness.recall, "write", refuse)
     await ana.upload("export", SUSHI, JAZZ)
     with pytest.raises(SyncError):  # A store that refuses everything is waited for.
-        await ana.twin.observe([])
+        await ana.twin.memory.observe([])
     refused = "sushi"
     await ana.drain()
     stored = {each.text for each in await ana.harness.recall.list_memories(ana.uid)}

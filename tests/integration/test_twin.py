@@ -50,41 +50,43 @@ async def test_observe_is_idempotent(harness: TwinHarness) -> None:
     uid = await harness.person("twice")
     await harness.upload(uid, "notes.md", NOTES)
     episodes = await read_journal(harness, uid)
-    twin = await harness.wake(uid)
-    assert await twin.observe(episodes) == episodes[-1].version
+    twin = await harness.activate(uid)
+    assert await twin.memory.observe(episodes) == episodes[-1].version
     projections = await read_projections(harness, uid)
     assert (len(projections[0]), len(projections[1])) == (
         3,
         3,
     )  # two preferences, and a passage in one and a document in the other
-    assert await twin.observe(episodes) == episodes[-1].version
-    assert await twin.observe(episodes[:2]) == episodes[-1].version
+    assert await twin.memory.observe(episodes) == episodes[-1].version
+    assert await twin.memory.observe(episodes[:2]) == episodes[-1].version
     await harness.adapters.leases.rewind(twin_address(uid))
-    again = await harness.wake(uid)
-    assert await again.observe(episodes) == episodes[-1].version
+    again = await harness.activate(uid)
+    assert await again.memory.observe(episodes) == episodes[-1].version
     assert await read_projections(harness, uid) == projections
 
 
 async def test_older_instance_is_fenced(harness: TwinHarness) -> None:
     uid = await harness.person("double")
-    older = await harness.wake(uid)
-    newer = await harness.wake(uid)
+    older = await harness.activate(uid)
+    newer = await harness.activate(uid)
     await harness.upload(uid, "notes.md", NOTES)
     await harness.say(uid, QUESTION, "s", "m1")
     episodes = await read_journal(harness, uid)
     with pytest.raises(Fenced):
-        await older.observe(episodes)
+        await older.memory.observe(episodes)
     with pytest.raises(Fenced):
         await older.reply("s", "m1")
     assert await list_turns(harness, uid) == [("m1", "person")]
-    assert await newer.observe(episodes) == episodes[-1].version + 1  # It also journals the message's extraction.
+    assert (
+        await newer.memory.observe(episodes) == episodes[-1].version + 1
+    )  # It also journals the message's extraction.
     assert "sardines" in (await newer.reply("s", "m1")).text
     assert await list_turns(harness, uid) == [("m1", "person"), ("m1", "twin")]
 
 
 async def test_messages_of_a_session_are_answered_in_the_order_they_were_sent(harness: TwinHarness) -> None:
     uid = await harness.person("orderly")
-    twin = await harness.wake(uid)
+    twin = await harness.activate(uid)
     for message in ("m1", "m2", "m3"):
         await harness.say(uid, QUESTION, "s", message)
     await harness.say(uid, QUESTION, "another", "m4")
@@ -92,12 +94,12 @@ async def test_messages_of_a_session_are_answered_in_the_order_they_were_sent(ha
     answered = [message for message, role in await list_turns(harness, uid) if role == "twin"]
     assert answered == ["m1", "m2", "m3"]
     assert await twin.reply("s", "m3") == last
-    assert await twin.reply("s", "m1") == await (await harness.wake(uid)).reply("s", "m1")
+    assert await twin.reply("s", "m1") == await (await harness.activate(uid)).reply("s", "m1")
     assert [message for message, role in await list_turns(harness, uid) if role == "twin"] == ["m1", "m2", "m3"]
 
 
 async def test_a_message_that_is_not_in_the_journal_cannot_be_answered(harness: TwinHarness) -> None:
-    twin = await harness.wake(await harness.person("lonely"))
+    twin = await harness.activate(await harness.person("lonely"))
     with pytest.raises(RetrievalError, match="no message m9"):
         await twin.reply("s", "m9")
 
@@ -105,9 +107,9 @@ async def test_a_message_that_is_not_in_the_journal_cannot_be_answered(harness: 
 async def test_answer_reports_unavailable_graph(harness: TwinHarness, tmp_path: Path) -> None:
     uid = await harness.person("graphless")
     await harness.upload(uid, "notes.md", NOTES)
-    await (await harness.wake(uid)).observe(await read_journal(harness, uid))
+    await (await harness.activate(uid)).memory.observe(await read_journal(harness, uid))
     unavailable = open_graph(str(tmp_path / "no.sock"), harness.embedder, harness.adapters.clock)
-    twin = await harness.wake(uid, graph=unavailable)
+    twin = await harness.activate(uid, graph=unavailable)
     await harness.say(uid, QUESTION, "s", "m1")
     answer = await twin.reply("s", "m1")
     assert "sardines" in answer.text
@@ -118,10 +120,10 @@ async def test_answer_reports_unavailable_graph(harness: TwinHarness, tmp_path: 
 async def test_answer_reports_unavailable_memories(harness: TwinHarness, tmp_path: Path) -> None:
     uid = await harness.person("forgetful")
     await harness.upload(uid, "notes.md", NOTES)
-    await (await harness.wake(uid)).observe(await read_journal(harness, uid))
+    await (await harness.activate(uid)).memory.observe(await read_journal(harness, uid))
     nowhere = f"host={tmp_path} dbname=postgres user=nobody"
     unavailable = Mem0Recall(nowhere, harness.embedder, harness.adapters.clock, deadline_s=0.1)
-    twin = await harness.wake(uid, recall=unavailable)
+    twin = await harness.activate(uid, recall=unavailable)
     await harness.say(uid, QUESTION, "s", "m1")
     answer = await twin.reply("s", "m1")
     assert "sardines" in answer.text
@@ -133,23 +135,23 @@ async def test_failed_projection_is_not_acknowledged_and_is_retried(harness: Twi
     await harness.upload(uid, "notes.md", NOTES)
     episodes = await read_journal(harness, uid)
     unavailable = open_graph(str(tmp_path / "no.sock"), harness.embedder, harness.adapters.clock)
-    twin = await harness.wake(uid, graph=unavailable)
+    twin = await harness.activate(uid, graph=unavailable)
     with pytest.raises(Exception, match="cannot be written") as caught:
-        await twin.observe(episodes)
+        await twin.memory.observe(episodes)
     assert getattr(caught.value, "retryable", False)
     assert await harness.adapters.leases.get_position(twin_address(uid)) == 0
     await unavailable.close()
-    recovered = await harness.wake(uid)
-    assert await recovered.observe(episodes) == episodes[-1].version
+    recovered = await harness.activate(uid)
+    assert await recovered.memory.observe(episodes) == episodes[-1].version
     assert len((await read_projections(harness, uid))[1]) == 3
 
 
 async def test_a_new_name_and_time_zone_reach_a_twin_that_is_awake(harness: TwinHarness) -> None:
-    twin = await harness.wake(await harness.person("renata"))
-    profile = await twin.profile()
+    twin = await harness.activate(await harness.person("renata"))
+    profile = await twin.memory.profile()
     assert (profile.name, profile.timezone) == ("Renata", "UTC")
     again = Registered(uid="renata", name="Renée", aliases=("Ren",), timezone="Europe/Lisbon")
     await harness.adapters.registry.put_person(again, new_transaction())
-    profile = await twin.profile()
+    profile = await twin.memory.profile()
     assert (profile.name, profile.timezone) == ("Renée", "Europe/Lisbon")
     assert (twin.principal.name, twin.principal.aliases) == ("Renée", ("Ren",))

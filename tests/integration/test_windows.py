@@ -110,16 +110,16 @@ async def test_message_is_cited_before_and_after_embedding(harness: TwinHarness)
     uid, adapters = await harness.person("early"), harness.adapters
     await harness.upload(uid, CHAT, make_export("Early", 210))
     for session in ("before", "after"):
-        twin = await harness.wake(uid)
-        assert [each.text for each in await twin.search_memories("kayak boathouse", 1)] == [KAYAK]
+        twin = await harness.activate(uid)
+        assert [each.text for each in await twin.memory.search_memories("kayak boathouse", 1)] == [KAYAK]
         await harness.say(uid, "Where is the kayak?", session, "1")
         evidence = (await twin.reply(session, "1")).evidence[0]
         event = await adapters.journal.find_by_id(evidence.id.partition(":")[0])
         assert event and (evidence.quote, evidence.whose, event.event.text) == (KAYAK, "own", KAYAK)
-        position = await twin.observe([])
+        position = await twin.memory.observe([])
         auditor = ProjectionAuditor(adapters.journal, harness.recall, harness.graph, adapters.clock)
         assert not any(await auditor.compare(uid, "Early", position))
-    assert KAYAK in [each.text for each in await harness.twins[uid].search_memories("canoe in a shed", 3)]
+    assert KAYAK in [each.text for each in await harness.twins[uid].memory.search_memories("canoe in a shed", 3)]
 
 
 async def test_backlog_survives_a_restart_and_follows_retractions(
@@ -127,17 +127,17 @@ async def test_backlog_survives_a_restart_and_follows_retractions(
 ) -> None:
     uid, journal = await harness.person("late"), harness.adapters.journal
     await harness.upload(uid, CHAT, make_export("Late", 210))
-    monkeypatch.setattr("actors.twin._BATCH_SIZE", 205)
+    monkeypatch.setattr("actors.twin_memory._BATCH_SIZE", 205)
     with monkeypatch.context() as patch, pytest.raises(SyncError):
         patch.setattr(harness.recall, "write", fail)
-        await (await harness.wake(uid)).observe([])  # leaves a snapshot that is ahead of the projections
-    twin = await harness.wake(uid)
-    (found,) = await twin.search_memories("kayak", 1)
+        await (await harness.activate(uid)).memory.observe([])  # leaves a snapshot that is ahead of the projections
+    twin = await harness.activate(uid)
+    (found,) = await twin.memory.search_memories("kayak", 1)
     retraction = Retracted(ids=[found.metadata["journal_id"]])
     draft = Draft(stream=twin_address(uid), key="gone", occurred_at=NOW, event=retraction)
     await journal.append([draft], new_transaction())
-    assert await twin.search_memories("kayak", 1) == []
-    await twin.observe([])
+    assert await twin.memory.search_memories("kayak", 1) == []
+    await twin.memory.observe([])
     stored = [each.text for each in await harness.recall.list_memories(uid) if each.metadata["domain"] == "message"]
     assert len(stored) == 209 and KAYAK not in stored
 
@@ -145,8 +145,8 @@ async def test_backlog_survives_a_restart_and_follows_retractions(
 async def test_erasing_one_message_keeps_its_neighbours(harness: TwinHarness, fresh_database: str) -> None:
     uid, adapters = await harness.person("erin"), harness.adapters
     await harness.upload(uid, CHAT, make_export("Erin", 210))
-    position = await (twin := await harness.wake(uid)).observe([])
-    (found,) = await twin.search_memories("kayak", 1)
+    position = await (twin := await harness.activate(uid)).memory.observe([])
+    (found,) = await twin.memory.search_memories("kayak", 1)
     target = ErasureTarget(what="memory", of=uid, name=found.metadata["journal_id"])
     receipt = await make_eraser(harness, rewrite_after_s=3600).erase(target)
     assert receipt.removed["mem0"] == 1 and "kayak" not in "".join(read_rows(fresh_database, uid))

@@ -79,11 +79,11 @@ class TwinHarness:
         await self.adapters.registry.put_project(Project(id=id, title=id, members=members), new_transaction())
         return id
 
-    async def wake(self, uid: str, **overrides: object) -> Twin:
+    async def activate(self, uid: str, **overrides: object) -> Twin:
         """Wake a new instance of the person's twin and register it with the projector."""
-        self.twins[uid] = await Twin(Principal(uid, uid.title(), (), "UTC"), self.build_dependencies(**overrides)).wake(
-            "test"
-        )
+        self.twins[uid] = await Twin(
+            Principal(uid, uid.title(), (), "UTC"), self.build_dependencies(**overrides)
+        ).activate("test")
         return self.twins[uid]
 
     async def upload(
@@ -123,7 +123,7 @@ class TwinHarness:
                 documents=adapters.documents,
                 leases=adapters.leases,
                 graph=self.graph,
-                observer=lambda uid: self.twins[uid],
+                observer=lambda uid: self.twins[uid].memory,
             )
         )
 

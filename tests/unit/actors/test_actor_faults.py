@@ -9,7 +9,7 @@ import pytest
 from actors.local_stores import LocalStores
 from actors.remote import Invocation
 from actors.twin import Twin
-from actors.twin_actor import TwinActor
+from actors.twin_host import TwinHost
 from parley.errors import RetrievalError
 from parley.log import JsonLinesFormatter
 from parley.ports import Recall
@@ -38,7 +38,7 @@ def check(line: dict[str, object], method: str) -> None:
 
 async def test_twin_error_is_logged(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     with caplog.at_level(logging.ERROR), pytest.raises(OverflowError):
-        await TwinActor(Settings(state=tmp_path), "twins/0", broken, broken).ask("ana", Invocation.of(Twin.ready))
+        await TwinHost(Settings(state=tmp_path), "twins/0", broken, broken).ask("ana", Invocation.of(Twin.ready))
     check(read_log_line(caplog), "twin")
 
 

@@ -90,19 +90,19 @@ async def test_private_entry_is_removed_from_shared_text() -> None:
     )
     await world.upload("ana", "me.md", text)
     ana, bo = await world.twin("ana"), await world.twin("bo")
-    entries = {each.value.subject: each.id for each in (await ana.profile()).current}
+    entries = {each.value.subject: each.id for each in (await ana.memory.profile()).current}
 
     async def shared() -> str:
         return str(await SharedContext(bo.person, world.dependencies).search("trip", "", 9))
 
     for thing in ("karaoke", "liver", "saunas"):
         assert thing in await shared()
-        await ana.correct(entries[thing], "private", thing)
+        await ana.editor.correct(entries[thing], "private", thing)
         assert thing not in await shared()
 
 
 async def test_a_choice_says_nothing_about_other_options() -> None:
-    tom = await VolatileTwin(BenchEmbedder()).wake()
+    tom = await VolatileTwin(BenchEmbedder()).activate()
     await tom.send_message("I enjoy bowling.")
     await tom.choose(await tom.recommend("What to do on Sunday?", ["Museum", "Bowling", "Swimming"]), "Museum")
     unrelated = (await tom.recommend("Where to?", ["Lisbon", "Turkey", "Stay home"])).advice
@@ -112,7 +112,7 @@ async def test_a_choice_says_nothing_about_other_options() -> None:
 
 
 async def test_shared_words_do_not_reverse_an_earlier_choice() -> None:
-    ana = await VolatileTwin(BenchEmbedder()).wake()
+    ana = await VolatileTwin(BenchEmbedder()).activate()
     never, always = "Never show income on a profile", "Always show income on a profile"
     await ana.choose(await ana.recommend("Should profiles show income?", [never, always]), never)
     options = ["Never let users hide their salary", "Always let users hide their salary"]

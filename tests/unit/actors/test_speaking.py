@@ -142,7 +142,7 @@ async def test_sources_are_journalled_before_the_call() -> None:
     with pytest.raises(OSError):
         await twin.write_position(DINNER)
     [logged] = select_events(await world.journal.read("twin/ana"), Disclosed)
-    assert set(logged.record.named) == {each.id for each in (await twin.profile()).current}
+    assert set(logged.record.named) == {each.id for each in (await twin.memory.profile()).current}
 
 
 async def test_an_entry_that_is_restricted_just_before_its_use_is_not_used(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -150,7 +150,7 @@ async def test_an_entry_that_is_restricted_just_before_its_use_is_not_used(monke
     twin, append = await world.twin("ana"), world.journal.append_batched
 
     async def restrict_first(draft: Draft, fence: Fence) -> None:
-        await twin.correct((await twin.profile()).current[0].id, "self", "restriction")
+        await twin.editor.correct((await twin.memory.profile()).current[0].id, "self", "restriction")
         await append(draft, fence)
 
     monkeypatch.setattr(world.journal, "append_batched", restrict_first)

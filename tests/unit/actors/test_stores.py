@@ -11,7 +11,7 @@ from actors.ray_calls import ActorUnavailable, ActorUnreachable
 from actors.remote import Invocation
 from actors.runtime import LocalActor
 from actors.stores import Stores, choose_host
-from actors.twin_actor import TwinActor
+from actors.twin_host import TwinHost
 from actors.twin_hosts import TwinHosts, broadcast
 from memory.encoders.priority import run_in_thread
 from parley.errors import SyncError
@@ -52,7 +52,7 @@ class TwoHosts:
     def __init__(self) -> None:
         self.clients = {"a": AsyncMock(), "b": AsyncMock()}
         builds = {name: AsyncMock(return_value=[client] * 3) for name, client in self.clients.items()}
-        hosts = {name: LocalActor(TwinActor(Settings(), name, AsyncMock(), builds[name])) for name in builds}
+        hosts = {name: LocalActor(TwinHost(Settings(), name, AsyncMock(), builds[name])) for name in builds}
         self.outside = Stores(AsyncMock(return_value=hosts))
         self.in_a = Stores(AsyncMock(return_value=hosts), LocalStores(Settings(), "a", builds["a"]))
 
@@ -101,6 +101,6 @@ def test_hosts_follow_the_nodes_and_their_cpus(monkeypatch: pytest.MonkeyPatch) 
 async def test_only_a_dead_host_is_taken_to_hold_nothing() -> None:
     host = AsyncMock()
     host.call.side_effect = [ActorUnavailable("dead"), ActorUnreachable("connection reset")]
-    await broadcast({"a": host}, TwinActor.sleep, "ana")
+    await broadcast({"a": host}, TwinHost.sleep, "ana")
     with pytest.raises(SyncError):
-        await broadcast({"a": host}, TwinActor.sleep, "ana")
+        await broadcast({"a": host}, TwinHost.sleep, "ana")

@@ -158,8 +158,8 @@ class TwinWorld:
 
     async def twin(self, uid: str) -> Twin:
         """Wake a twin and bring its projections up to date."""
-        twin = await Twin(Principal(uid, self.names[uid], (), "UTC"), self.dependencies).wake("test")
-        await twin.observe([])
+        twin = await Twin(Principal(uid, self.names[uid], (), "UTC"), self.dependencies).activate("test")
+        await twin.memory.observe([])
         return twin
 
     async def upload(self, uid: str, name: str, text: str, shared: bool = True) -> None:
@@ -215,7 +215,7 @@ class TwinWorld:
             )
             await self.journal.append([build_message_draft(turn)], id)
             answers.append((await twin.reply(session, id)).text)
-            await twin.observe([])
+            await twin.memory.observe([])
         return answers
 
     def set_log(self, entries: list[LogEntry]) -> None:

@@ -162,7 +162,7 @@ async def test_the_organiser_does_not_wait_for_a_call(
 
 async def test_a_room_waits_for_text_that_is_being_read(scene: Scene, monkeypatch: pytest.MonkeyPatch) -> None:
     with monkeypatch.context() as patch:
-        patch.setattr(scene.twins["cara"], "has_waiting_text", lambda: asyncio.sleep(0, True))
+        patch.setattr(scene.twins["cara"].memory, "has_waiting_text", lambda: asyncio.sleep(0, True))
         room = await scene.decide(*MENU)
     state = await scene.read(room, "ben")
     assert state.headline == "Sushi leads. Waiting until everybody's files and messages have been read."
@@ -210,7 +210,7 @@ async def test_text_that_the_llm_refused_makes_a_result_on_any_topic_provisional
     await send(world, "Fridays are out for me.")
     [message] = select(await world.dependencies.journal.read("twin/ana"), MessageSent)
     scene.twins["ana"], scene.error = await world.twin("ana"), None
-    await scene.twins["ana"].set_messages_aside([str(message.id)])
+    await scene.twins["ana"].memory.set_messages_aside([str(message.id)])
     room = await scene.decide("sushi", "maki", question="What shall we call the app?", topics=())
     assert [each.kind for each in (await scene.read(room, "ana")).verdict.pending] == ["unread"]
 

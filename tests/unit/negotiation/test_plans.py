@@ -117,7 +117,7 @@ async def add_entry(group: Group, person: str, value: ProfileValue, *, disclosed
     statement = Statement.model_validate(
         make_entry(value).model_dump(include=set(Statement.model_fields)) | {"status": "confirmed"}
     )
-    await group.twins[person].save_form(Form(statements=(statement,), transaction=value.key))
+    await group.twins[person].editor.save_form(Form(statements=(statement,), transaction=value.key))
     if disclosed:
         await group.allow_everything(person)
 

@@ -97,7 +97,7 @@ async def test_weekly_hours_add_up_over_six_weeks(secret: bool) -> None:
     assert state.headline.startswith("Decided")
     assert (design.person, build.person) == ("ben", "ana")
     assert design.end < build.start
-    assert not (await group.twins["ana"].profile()).busy
+    assert not (await group.twins["ana"].memory.profile()).busy
 
 
 async def test_dates_keep_absences_order_due_dates_and_different_people() -> None:

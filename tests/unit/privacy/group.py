@@ -40,19 +40,19 @@ class Group:
         return cls(world, {uid: await world.twin(uid) for uid in diaries})
 
     async def find_entry(self, person: str, words: str) -> str:
-        (entry,) = (each for each in (await self.twins[person].profile()).current if words in each.quote)
+        (entry,) = (each for each in (await self.twins[person].memory.profile()).current if words in each.quote)
         return entry.id
 
     async def allow(self, person: str, **change: Any) -> None:
-        await self.twins[person].change_disclosure(
+        await self.twins[person].editor.change_disclosure(
             DisclosureChange(project=PROJECT, **change), f"t{next(self._numbers)}"
         )
 
     async def allow_everything(self, person: str) -> None:
         """Choose `speak_for_me`, and let the group hear every entry."""
         await self.allow(person, mode="speak_for_me")
-        for entry in (await self.twins[person].profile()).current:
-            await self.twins[person].correct(entry.id, "group", f"t{next(self._numbers)}")
+        for entry in (await self.twins[person].memory.profile()).current:
+            await self.twins[person].editor.correct(entry.id, "group", f"t{next(self._numbers)}")
 
     async def decide(self, *options: str, question: str = "What shall we have for dinner?", **terms: Any) -> str:
         """Run a room of everybody to its verdict, and return its ID. Without options, the twins propose."""

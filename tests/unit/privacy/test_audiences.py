@@ -29,7 +29,7 @@ async def tell(messages: list[str], *answers: list[ScriptedClaim]) -> Twin:
 
 async def list_heard(twin: Twin) -> tuple[set[str], set[str]]:
     """Return the wordings for the group, and those for the mediator."""
-    disclosure = await twin.get_disclosure(PROJECT)
+    disclosure = await twin.editor.get_disclosure(PROJECT)
     assert disclosure.group or disclosure.mediator or disclosure.kept
     return {each.text for each in disclosure.group}, {each.text for each in disclosure.mediator}
 
@@ -56,8 +56,8 @@ async def test_without_an_audience_and_its_wording_only_a_bare_limit_is_heard(ga
 async def test_only_its_person_gives_a_hard_limit_to_the_group_and_never_its_sentence() -> None:
     twin = await tell([LADDERS], [LIMIT | {"audience": "group", "wording": "No ladders.", "private": True}])
     assert await list_heard(twin) == (set(), {"No ladders."})
-    [entry] = (await twin.profile()).current
-    [widened] = (await twin.correct(entry.id, "group", "t")).current
+    [entry] = (await twin.memory.profile()).current
+    [widened] = (await twin.editor.correct(entry.id, "group", "t")).current
     assert await list_heard(twin) == ({"No ladders."}, set()) and widened.private
 
 
@@ -89,7 +89,7 @@ async def test_a_repetition_keeps_an_earlier_reason_and_a_change_of_mind_ends_it
 async def test_widening_an_entry_does_not_widen_the_wording_of_its_repetition() -> None:
     wish = DISLIKE | {"audience": "mediator"}
     twin = await tell([TACOS, TACOS], [wish], [wish | {"wording": "No tacos."}])
-    await twin.correct((await twin.profile()).current[0].id, "group", "t")
+    await twin.editor.correct((await twin.memory.profile()).current[0].id, "group", "t")
     assert await list_heard(twin) == ({"No tacos."}, {wish["wording"]})
 
 
@@ -101,7 +101,7 @@ async def test_amending_a_quiet_wish_does_not_tell_the_group() -> None:
 
 async def test_a_correction_leaves_no_stale_wording() -> None:
     twin = await tell([TACOS], [DISLIKE | {"strength": 1}])
-    await twin.correct((await twin.profile()).current[0].id, "weaker", "t")
+    await twin.editor.correct((await twin.memory.profile()).current[0].id, "weaker", "t")
     assert await list_heard(twin) == ({"I do not like tacos."}, set())
 
 
@@ -113,7 +113,7 @@ async def test_offline_a_chats_plain_views_are_heard_at_once_and_a_files_after_t
 
     twin = (await Group.create(ana="\n\n".join(sentences))).twins["ana"]
     assert await list_heard(twin) == (set(), expected[1])
-    await twin.release_entries([each.id for each in (await twin.profile()).current])
+    await twin.editor.release_entries([each.id for each in (await twin.memory.profile()).current])
     assert await list_heard(twin) == expected
 
 
@@ -121,7 +121,7 @@ async def test_offline_a_chats_plain_views_are_heard_at_once_and_a_files_after_t
 async def test_a_restriction_outlasts_a_repetition_and_the_entry_still_counts(change: Change) -> None:
     group = await Group.create(ana="I hate tacos.", ben="")
     await group.allow_everything("ana")
-    await group.twins["ana"].correct(await group.find_entry("ana", "tacos"), change, "restrict")
+    await group.twins["ana"].editor.correct(await group.find_entry("ana", "tacos"), change, "restrict")
     await group.world.chat("ana", "I really hate tacos.")
     group.twins["ana"] = await group.world.twin("ana")
     heard, confided = await list_heard(group.twins["ana"])
@@ -134,21 +134,21 @@ async def test_a_restriction_outlasts_a_repetition_and_the_entry_still_counts(ch
 async def test_an_unused_limit_is_neither_heard_nor_counted() -> None:
     group = await Group.create(ana="I am allergic to peanuts.\n\nI like jazz.", ben="")
     assert list_ruled_out(await group.read(await group.decide("Peanut curry", "Rice"), "ben")) == ["Peanut curry"]
-    await group.twins["ana"].correct(await group.find_entry("ana", "peanuts"), "do_not_use", "off")
+    await group.twins["ana"].editor.correct(await group.find_entry("ana", "peanuts"), "do_not_use", "off")
     assert await list_heard(group.twins["ana"]) == (set(), set())
     assert not list_ruled_out(await group.read(await group.decide("Peanut curry", "Rice"), "ben"))
 
 
 async def test_an_unused_entry_counts_neither_itself_nor_through_its_passage() -> None:
     group = await Group.create(ana="I love sushi.\n\nI like pizza.\n", ben="")
-    await group.twins["ana"].correct(await group.find_entry("ana", "sushi"), "do_not_use", "t")
+    await group.twins["ana"].editor.correct(await group.find_entry("ana", "sushi"), "do_not_use", "t")
     scores = find_scores(await group.read(await group.decide("Sushi", "Pizza"), "ana"), "ana")
     assert scores["Sushi"] == 2.5 < scores["Pizza"]
 
 
 async def test_only_its_owner_learns_of_a_conflict_with_an_unused_allergy() -> None:
     group = await Group.create(ana="Between us, I'm allergic to mussels.", ben="I love mussels.")
-    await group.twins["ana"].correct(await group.find_entry("ana", "mussels"), "do_not_use", "t")
+    await group.twins["ana"].editor.correct(await group.find_entry("ana", "mussels"), "do_not_use", "t")
     room = await group.decide("Mussels", "Pizza")
     view = await group.view(room, "ana")
     proposal, verdict = view.history.build_proposal(view.history.current), view.build_state().verdict

@@ -33,7 +33,7 @@ async def band() -> Group:
     )
     for person in ("ana", "ben"):
         await group.allow_everything(person)
-    await group.twins["cleo"].correct(await group.find_entry("cleo", "jazz"), "group", "widen")
+    await group.twins["cleo"].editor.correct(await group.find_entry("cleo", "jazz"), "group", "widen")
     return group
 
 
@@ -62,7 +62,7 @@ async def test_offline_equal_subjects_are_compared_until_they_are_taken_back(ban
         "karaoke": {"For": ["ana"], "Against": ["ben"]},
     }
     assert AGAINST in str(points)
-    await band.twins["ben"].correct(await band.find_entry("ben", "karaoke"), "self", "restrict")
+    await band.twins["ben"].editor.correct(await band.find_entry("ben", "karaoke"), "self", "restrict")
     assert "karaoke" not in str(compare_offline(await gather(band)))
 
 
@@ -99,7 +99,7 @@ async def test_hours_over_a_period_count_only_disclosed_absences() -> None:
     await group.allow_everything("ana")
     totals = [(await group.twins["ana"].brief(PROJECT, "Work", FORTNIGHT)).hours_in_period]
     for words in ("away", "hours"):
-        await group.twins["ana"].correct(await group.find_entry("ana", words), "mediator", words)
+        await group.twins["ana"].editor.correct(await group.find_entry("ana", words), "mediator", words)
         totals.append((await group.twins["ana"].brief(PROJECT, "Work", FORTNIGHT)).hours_in_period)
     assert totals == [10, 20, None]
 

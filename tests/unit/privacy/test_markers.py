@@ -9,7 +9,7 @@ import pytest
 from pydantic_core import to_json
 
 from actors.matching.job import build_matcher
-from actors.twin import Twin
+from actors.twin_memory import TwinMemory
 from ingestion.extraction.job import build_extractor
 from negotiation.mediator_llm import build_mediator
 from negotiation.messages import write_comment, write_note, write_position, write_withdrawal
@@ -103,7 +103,7 @@ class Table(Group):
         elif how in ("only_vote", "show_me_first"):
             await self.allow("ana", mode=how)
         else:
-            await self.twins["ana"].correct(await self.find_entry("ana", marker), how, f"t{next(self._numbers)}")
+            await self.twins["ana"].editor.correct(await self.find_entry("ana", marker), how, f"t{next(self._numbers)}")
 
 
 @pytest.mark.parametrize(
@@ -167,7 +167,7 @@ async def test_an_entry_is_withdrawn_each_time_that_it_is_narrowed() -> None:
 async def test_a_twin_that_died_before_the_withdrawal_makes_it_once_when_it_wakes() -> None:
     table = await Table.seat()
     room = await table.debate()
-    with patch.object(Twin, "_withdraw_restricted"):
+    with patch.object(TwinMemory, "withdraw_restricted"):
         await table.take_back("self")
     assert await table.find_shown() == {"zqxsaid"}
     for _ in range(2):

@@ -30,7 +30,7 @@ async def post(group: Group, person: str, text: str, *context: Episode) -> Episo
 
 async def withdraw(group: Group, message: Episode[MessagePosted]) -> None:
     await group.world.journal.append(build_withdrawal_drafts(message, group.world.clock.now()), "withdrawal")
-    await group.twins[message.event.by].profile()
+    await group.twins[message.event.by].memory.profile()
 
 
 async def restart(group: Group, person: str, **dependencies: Any) -> None:
@@ -39,7 +39,7 @@ async def restart(group: Group, person: str, **dependencies: Any) -> None:
 
 
 async def list_quotes(group: Group, person: str) -> list[str]:
-    return [each.quote for each in (await group.twins[person].profile()).current]
+    return [each.quote for each in (await group.twins[person].memory.profile()).current]
 
 
 async def test_a_message_is_used_in_rooms_until_it_is_withdrawn() -> None:

@@ -29,11 +29,11 @@ async def test_a_member_has_the_default_and_a_guest_only_votes_until_they_choose
     group = await Group.create(ana="")
     group.world.dependencies = replace(group.world.dependencies, default_mode=default)
     ana = group.twins["ana"] = await group.world.twin("ana")
-    before = await ana.get_disclosure(PROJECT)
+    before = await ana.editor.get_disclosure(PROJECT)
     await group.allow("ana", mode="show_me_first")
-    after = await ana.get_disclosure(PROJECT)
+    after = await ana.editor.get_disclosure(PROJECT)
     assert [(each.mode, each.has_chosen) for each in (before, after)] == [(default, False), ("show_me_first", True)]
-    assert (await ana.get_disclosure("as-a-guest")).mode == "only_vote"
+    assert (await ana.editor.get_disclosure("as-a-guest")).mode == "only_vote"
     assert (await load_policy(group, is_guest=True)).mode == "show_me_first"
 
 
@@ -50,5 +50,5 @@ async def test_a_post_is_said_only_to_its_projects_members_and_counts_everywhere
     for policy in (with_guests, await load_policy(group, "another")):
         assert (policy.list_entries("group"), policy.list_posts(), policy.profile.current) == ([], [], (entry,))
 
-    await group.twins["ana"].correct(entry.id, "self", "restrict")
+    await group.twins["ana"].editor.correct(entry.id, "self", "restrict")
     assert (await load_policy(group, posts=[POST])).list_posts() == []

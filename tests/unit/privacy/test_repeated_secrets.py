@@ -29,7 +29,7 @@ async def state(pair: Pair, fields: dict[str, Any]) -> None:
 
 async def find_leaks(pair: Pair) -> set[str]:
     await pair.allow("ana", mode="speak_for_me")
-    await pair.ana.refresh_values()
+    await pair.ana.editor.refresh_values()
     texts = {"brief": await pair.ana.brief(PROJECT, "sushi"), "values": pair.model.prompts["WrittenValues"][-1]}
     return {name for name, text in texts.items() if "sushi" in str(text).lower()}
 
@@ -48,13 +48,13 @@ async def test_a_copy_is_secret_until_the_person_releases_it(pair: Pair, date: d
         await state(pair, fields)
     assert await find_leaks(pair) == set()
 
-    [entry] = [each for each in (await pair.ana.profile()).current if each.private]
-    await pair.ana.correct(entry.id, "group", "release")
+    [entry] = [each for each in (await pair.ana.memory.profile()).current if each.private]
+    await pair.ana.editor.correct(entry.id, "group", "release")
     assert "brief" in await find_leaks(pair)
 
 
 async def test_values_that_were_written_from_a_copy_are_withdrawn(pair: Pair) -> None:
     await state(pair, COPY)
-    await pair.ana.refresh_values()
+    await pair.ana.editor.refresh_values()
     await state(pair, SECRET)
-    assert VALUE not in str((await pair.ana.profile()).account)
+    assert VALUE not in str((await pair.ana.memory.profile()).account)

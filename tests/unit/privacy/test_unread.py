@@ -15,19 +15,19 @@ DIARY = f"I love pizza.\n\nPrawns again at work. {SENTENCE}"
 
 
 async def list_unread(group: Group, person: str = "ana") -> list[str]:
-    return [each.quote for each in (await group.twins[person].profile()).unread]
+    return [each.quote for each in (await group.twins[person].memory.profile()).unread]
 
 
 async def dismiss_all(group: Group) -> None:
     twin = group.twins["ana"]
-    await twin.dismiss_unread([each.id for each in (await twin.profile()).unread])
+    await twin.editor.dismiss_unread([each.id for each in (await twin.memory.profile()).unread])
 
 
 async def test_a_sentence_is_listed_once_and_is_no_entry() -> None:
     group = await Group.create(ana=DIARY)
     await group.world.upload("ana", "copy.md", f"{DIARY}\n\nRain.", shared=False)
     assert await list_unread(group) == [f"Prawns again at work. {SENTENCE}"]
-    assert {each.quote for each in (await group.twins["ana"].profile()).entries} == {"I love pizza."}
+    assert {each.quote for each in (await group.twins["ana"].memory.profile()).entries} == {"I love pizza."}
 
 
 async def test_a_dismissal_covers_a_later_copy_of_the_file() -> None:
@@ -97,7 +97,7 @@ async def test_a_command_about_a_known_limit_is_not_listed(command: str) -> None
 
 async def test_it_is_erased_with_its_file() -> None:
     group = await Group.create(ana=DIARY)
-    [sentence] = (await group.twins["ana"].profile()).unread
+    [sentence] = (await group.twins["ana"].memory.profile()).unread
     kept = []
     for each in await group.world.journal.read(twin_address("ana")):
         payload = each.event.model_dump()  # The query `file_events` finds a file's events by these fields.
@@ -115,7 +115,7 @@ async def test_a_request_for_secrecy_can_name_it() -> None:
     await world.upload("ana", "shared.md", text)
     assert all(["zqxpen" in await world.ask(twin, question, "m1", "ben") for twin in ("ana", "ben")])
     answer = await send(world, "Keep the stairs thing private")
-    [sentence] = (await (await world.twin("ana")).profile()).unread
+    [sentence] = (await (await world.twin("ana")).memory.profile()).unread
     assert sentence.confidential and [each.id for each in answer.evidence] == [sentence.id]
     assert answer.text == f'I\'ll keep this private: "{text}".'
     assert not any(["zqxpen" in await world.ask(twin, question, "m2", "ben") for twin in ("ana", "ben")])

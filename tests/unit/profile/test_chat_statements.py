@@ -10,7 +10,7 @@ from tests.unit.actors.world import TwinWorld
 
 async def chat(world: TwinWorld, *messages: str) -> Profile:
     await world.chat("ana", *messages)
-    return await (await world.twin("ana")).profile()
+    return await (await world.twin("ana")).memory.profile()
 
 
 @pytest.mark.parametrize(

@@ -69,8 +69,8 @@ async def send(world: TwinWorld, text: str, role: str = "person") -> str:
 
 async def report(twin: Twin, message: str) -> ProfileUpdate:
     """Return what a chat would report as recorded from a message."""
-    await twin.profile()
-    return await twin._recorder.report(message)
+    await twin.memory.profile()
+    return await twin.memory.recorder.report(message)
 
 
 async def test_a_message_is_extracted_once_even_if_it_states_nothing(
@@ -80,7 +80,7 @@ async def test_a_message_is_extracted_once_even_if_it_states_nothing(
     greeting = await send(world, "Hello")
     await send(world, "egg")
     await send(world, "kiwi", role="guest")
-    await asyncio.gather(twin.profile(), twin.profile(), twin.observe([]))
+    await asyncio.gather(twin.memory.profile(), twin.memory.profile(), twin.memory.observe([]))
     recorded = await report(await world.twin("ana"), greeting)
     assert [source.text for source in extractor.texts] == ["Hello", "egg"]
     assert recorded == ProfileUpdate()
@@ -89,9 +89,9 @@ async def test_a_message_is_extracted_once_even_if_it_states_nothing(
 async def test_extraction_resumes_after_crash(world: TwinWorld, extractor: ScriptedExtractor) -> None:
     await send(world, "egg")
     extractor.crashes = True
-    assert await (await world.twin("ana")).has_waiting_text()
+    assert await (await world.twin("ana")).memory.has_waiting_text()
     extractor.crashes = False
-    assert [entry.quote for entry in (await (await world.twin("ana")).profile()).entries] == ["egg"]
+    assert [entry.quote for entry in (await (await world.twin("ana")).memory.profile()).entries] == ["egg"]
 
 
 async def test_a_reply_is_read_with_its_question_and_only_the_persons_earlier_turns(
@@ -111,7 +111,7 @@ async def test_a_reply_is_read_with_its_question_and_only_the_persons_earlier_tu
 async def test_an_amendment_ends_an_entry_and_inherits_its_privacy(world: TwinWorld) -> None:
     twin = await world.twin("ana")
     (kiwi,) = (await report(twin, await send(world, "kiwi"))).entries
-    await twin.correct(kiwi.id, "private", "t")
+    await twin.editor.correct(kiwi.id, "private", "t")
     recorded = await report(twin, await send(world, "egg not kiwi"))
     assert [entry.id for entry in recorded.ended] == [kiwi.id]
     assert [(entry.private, entry.confidential) for entry in recorded.entries] == [(True, True)]
@@ -120,6 +120,6 @@ async def test_an_amendment_ends_an_entry_and_inherits_its_privacy(world: TwinWo
 async def test_a_confirmed_constraint_is_reported_instead_of_ended(world: TwinWorld) -> None:
     twin = await world.twin("ana")
     (kiwi,) = (await report(twin, await send(world, "kiwi"))).entries
-    await twin.correct(kiwi.id, "confirm", "t")
+    await twin.editor.correct(kiwi.id, "confirm", "t")
     recorded = await report(twin, await send(world, "egg not kiwi"))
     assert (recorded.ended, [entry.id for entry in recorded.protected]) == ((), [kiwi.id])

@@ -114,11 +114,11 @@ class Pair(Group):
     async def enter(self, value: ProfileValue, **fields: Any) -> None:
         now = self.world.clock.advance(timedelta(minutes=1))
         statement = Statement(value=value, quote="", origin="form", stated_at=now, valid_from=now, **fields)
-        await self.ana.save_form(Form(statements=(statement.restate(),), transaction=str(now)))
+        await self.ana.editor.save_form(Form(statements=(statement.restate(),), transaction=str(now)))
 
     async def list_values(self) -> list[str]:
         await self.restart()
-        account = (await self.ana.profile()).account
+        account = (await self.ana.memory.profile()).account
         stored = " ".join(each.text for each in await self.world.recall.list_memories("ana"))
         assert (VALUE in stored) == any(each.text == VALUE for each in account)
         return [each.text for each in account]
@@ -138,7 +138,7 @@ async def pair() -> Pair:
 async def test_an_opinion_keeps_its_reason_condition_importance_and_rank(pair: Pair) -> None:
     more = [{"because": "my last launch flopped"}, {"only_if": "tests pass"}, {"importance": "high"}, {"rank": 1}]
     await pair.say("Ship weekly if tests pass. My last launch flopped.", kind="agree", object="Ship weekly", more=more)
-    entry = (await pair.ana.profile()).current[-1]
+    entry = (await pair.ana.memory.profile()).current[-1]
     assert entry.value.describe() == "Agrees: Ship weekly, if tests pass (choice 1) (matters a lot)"
     assert entry.reason == "My last launch flopped"
     assert await pair.list_values() == ["Ship weekly if tests pass. My last launch flopped."]
@@ -150,14 +150,14 @@ async def test_a_reason_must_be_in_the_persons_adjacent_words(pair: Pair, rest: 
     await pair.say(
         f"Darts is OK, I guess.{rest}", kind="like", object="darts", strength=0.1, more=[{"because": "is cheap"}]
     )
-    entry = (await pair.ana.profile()).current[-1]
+    entry = (await pair.ana.memory.profile()).current[-1]
     assert (entry.value.describe(), entry.reason) == ("Does not mind darts", None)
 
 
 async def test_a_sensitive_reason_counts_in_the_ballot_but_not_in_the_values(pair: Pair) -> None:
     more = [{"because": "it eases my zqxpain"}]
     await pair.say("Pizza, because it eases my zqxpain.", kind="like", object="pizza", private=True, more=more)
-    await pair.ana.refresh_values()
+    await pair.ana.editor.refresh_values()
     assert await pair.score_pizza() == 4
     assert "zqxpain" in str(pair.model.prompts.pop("Judgements")) and "zqxpain" not in str(
         pair.model.prompts["WrittenValues"]
@@ -172,7 +172,7 @@ async def test_a_repetition_keeps_the_reason(pair: Pair, kind: str, private: boo
     await pair.say("As for soup, well.", kind=kind, object="soup")
     await pair.decide("Pizza", "Soup")
     shown = (
-        list_entries(await pair.ana.profile())[-1].reason,
+        list_entries(await pair.ana.memory.profile())[-1].reason,
         await pair.list_values(),
         pair.model.prompts["Judgements"],
     )
@@ -184,14 +184,14 @@ async def test_a_secret_vote_stays_out_of_the_account(pair: Pair) -> None:
     vote = Decision(subject="room/r#chair", question="Who?", options=options, at=NOW, why="Fair.", is_secret=True)
     draft = Draft(stream="twin/ana", key="vote", occurred_at=NOW, event=ChoiceMade(decision=vote))
     await pair.world.journal.append([draft], "t")
-    await pair.ana.refresh_values()
+    await pair.ana.editor.refresh_values()
     assert "Zqxchair" not in str(pair.model.prompts["WrittenValues"])
 
 
 async def test_unreleased_reasons_and_values_reach_only_their_person_and_the_judge(pair: Pair) -> None:
     await pair.enter(Preference(subject="sushi", score=1), reason="of zqxreason", audience="group")
-    await pair.ana.edit_values(None, "I want zqxown.", "own")
-    await pair.ana.refresh_values()
+    await pair.ana.editor.edit_values(None, "I want zqxown.", "own")
+    await pair.ana.editor.refresh_values()
     await pair.allow("ana", mode="speak_for_me")
     await pair.say("What matters to me?")
     private = [pair.model.prompts["chat"][-1]]
@@ -255,7 +255,7 @@ async def test_this_time_counts_only_in_its_decision(
 async def test_this_time_ends_with_its_room_but_counts_if_that_is_reopened(pair: Pair) -> None:
     await pair.enter(Diet(excludes=("cheese",)), only_for=())
     room = await pair.decide("Cheese", "Apples")
-    assert not (await pair.ana.profile()).constraints
+    assert not (await pair.ana.memory.profile()).constraints
     await pair.submit(room, ProfileChanged(person="ana"))
     assert list_ruled_out(await pair.read(room, "ana")) == ["Cheese"]
 
@@ -264,7 +264,7 @@ async def test_this_time_does_not_wait_for_ever(pair: Pair) -> None:
     await pair.enter(Preference(subject="pizza", score=-1), only_for=())
     pair.world.clock.advance(timedelta(days=8))
     assert await pair.score_pizza() > 2.5
-    assert not any(entry.is_one_off for entry in (await pair.ana.profile()).current)
+    assert not any(entry.is_one_off for entry in (await pair.ana.memory.profile()).current)
 
 
 @pytest.mark.parametrize("is_entered", [False, True])
@@ -278,79 +278,79 @@ async def test_only_the_person_makes_an_allergy_soft(pair: Pair, is_entered: boo
 
 async def test_an_allergy_is_never_read_as_one_off(pair: Pair) -> None:
     await pair.say("No kiwi this time, it chokes me.", kind="allergy", object="kiwi", more=[{"once": True}])
-    assert [entry.is_one_off for entry in (await pair.ana.profile()).constraints] == [False]
+    assert [entry.is_one_off for entry in (await pair.ana.memory.profile()).constraints] == [False]
 
 
 async def test_the_account_is_written_in_the_background_and_only_when_due(pair: Pair) -> None:
     assert (pair.scheduled, pair.model.prompts) == (["ana"], {})
     for number in range(6):
-        await pair.ana.refresh_values()
+        await pair.ana.editor.refresh_values()
         await pair.enter(Preference(subject=f"thing {number}", score=1))
     assert len(pair.model.prompts["WrittenValues"]) == 2
     assert await pair.list_values() == [VALUE]
-    assert [each.quote for each in (await pair.ana.profile()).account[0].evidence] == ["I love pizza."]
+    assert [each.quote for each in (await pair.ana.memory.profile()).account[0].evidence] == ["I love pizza."]
 
 
 async def test_a_failing_llm_leaves_the_account_as_it_is(pair: Pair) -> None:
-    await pair.ana.refresh_values()
+    await pair.ana.editor.refresh_values()
     pair.model.values = [{"text": "Uncited.", "cites": []}]
     with pytest.raises(LlmError):
-        await pair.ana.refresh_values(force=True)
+        await pair.ana.editor.refresh_values(force=True)
     assert await pair.list_values() == [VALUE]
 
 
 @pytest.mark.parametrize("change", ["not_me", "not_any_more", "private", "do_not_use"])
 async def test_taking_back_uncited_evidence_withdraws_the_account(pair: Pair, change: Change) -> None:
-    await pair.ana.refresh_values()
+    await pair.ana.editor.refresh_values()
     assert await pair.list_values() == [VALUE]
-    await pair.ana.correct(await pair.find_entry("ana", "karaoke"), change, "c")
+    await pair.ana.editor.correct(await pair.find_entry("ana", "karaoke"), change, "c")
     assert await pair.list_values() == []
-    await pair.ana.refresh_values()
+    await pair.ana.editor.refresh_values()
     assert ["karaoke" in prompt for prompt in pair.model.prompts["WrittenValues"]] == [True, False]
 
 
 async def test_a_version_that_crosses_a_correction_is_ignored(pair: Pair) -> None:
     entry = await pair.find_entry("ana", "karaoke")
-    pair.model.meanwhile = lambda: pair.ana.correct(entry, "private", "c")
-    await pair.ana.refresh_values()
+    pair.model.meanwhile = lambda: pair.ana.editor.correct(entry, "private", "c")
+    await pair.ana.editor.refresh_values()
     assert await pair.list_values() == []
 
 
 async def test_a_withdrawn_account_is_no_longer_shown_as_evidence(pair: Pair) -> None:
-    await pair.ana.refresh_values()
-    cited = [cite_value(each) for each in (await pair.ana.profile()).account]
-    assert await pair.ana.remove_forgotten(cited) == cited
-    await pair.ana.correct(await pair.find_entry("ana", "karaoke"), "not_me", "c")
-    assert await pair.ana.remove_forgotten(cited) == []
+    await pair.ana.editor.refresh_values()
+    cited = [cite_value(each) for each in (await pair.ana.memory.profile()).account]
+    assert await pair.ana.memory.remove_forgotten(cited) == cited
+    await pair.ana.editor.correct(await pair.find_entry("ana", "karaoke"), "not_me", "c")
+    assert await pair.ana.memory.remove_forgotten(cited) == []
 
 
 async def test_explanations_that_cross_a_request_to_forget_are_not_kept(pair: Pair) -> None:
     entry = await pair.find_entry("ana", "pizza")
-    pair.model.meanwhile = lambda: pair.ana.correct(entry, "not_me", "c")
+    pair.model.meanwhile = lambda: pair.ana.editor.correct(entry, "not_me", "c")
     assert "I love pizza" not in str(await pair.ana.load_explanations(await pair.decide("Pizza", "Soup")))
 
 
 async def test_a_change_of_mind_ends_what_cites_the_old_view(pair: Pair) -> None:
-    await pair.ana.refresh_values()
+    await pair.ana.editor.refresh_values()
     await pair.say("I have gone off pizza.", kind="dislike", object="pizza")
     assert await pair.list_values() == []
 
 
 @pytest.mark.parametrize("own", [[], ["Company matters most."]])
 async def test_corrections_survive_a_new_version(pair: Pair, own: list[str]) -> None:
-    await pair.ana.refresh_values()
-    [written] = (await pair.ana.profile()).account
-    await pair.ana.edit_values(written.id, "".join(own), "edit")
-    await pair.ana.refresh_values(force=True)
+    await pair.ana.editor.refresh_values()
+    [written] = (await pair.ana.memory.profile()).account
+    await pair.ana.editor.edit_values(written.id, "".join(own), "edit")
+    await pair.ana.editor.refresh_values(force=True)
     assert await pair.list_values() == own
     assert "pizza" not in pair.model.prompts["WrittenValues"][-1]
     with pytest.raises(RequestError):
-        await pair.ana.edit_values(written.id, None, "again")
+        await pair.ana.editor.edit_values(written.id, None, "again")
 
 
 async def test_an_own_statement_can_be_forgotten_and_restored() -> None:
     world = TwinWorld({"ana": "Ana"})
-    await (await world.twin("ana")).edit_values(None, "Punctuality matters most to me.", "own")
+    await (await world.twin("ana")).editor.edit_values(None, "Punctuality matters most to me.", "own")
     for message, count in (("Forget what I said about punctuality.", 0), ("Undo", 1)):
         await world.chat("ana", message)
-        assert len((await (await world.twin("ana")).profile()).account) == count
+        assert len((await (await world.twin("ana")).memory.profile()).account) == count

@@ -97,10 +97,10 @@ def make_policy(*known: ProfileEntry | Busy, mode: SpeakingMode = "speak_for_me"
 
 async def opt_in(twin: Twin, project: str) -> None:
     """Let a twin speak, and the group hear everything that is not private."""
-    await twin.change_disclosure(DisclosureChange(project=project, mode="speak_for_me"), f"opt-in-{project}")
-    for entry in (await twin.profile()).current:
+    await twin.editor.change_disclosure(DisclosureChange(project=project, mode="speak_for_me"), f"opt-in-{project}")
+    for entry in (await twin.memory.profile()).current:
         if not entry.private:
-            await twin.correct(entry.id, "group", f"opt-in-{entry.id}")
+            await twin.editor.correct(entry.id, "group", f"opt-in-{entry.id}")
 
 
 async def evaluate(profile: Profile, *issues: Issue) -> Evaluation:

@@ -80,8 +80,8 @@ async def test_confidential_absence_looks_like_any_unnamed_one() -> None:
     for known in (plain, confidential):
         harness, ana = RoomHarness(config), await make_twin(known)
         if known is plain:
-            [entry] = (await ana.profile()).current
-            await ana.correct(entry.id, "mediator", "unnamed")
+            [entry] = (await ana.memory.profile()).current
+            await ana.editor.correct(entry.id, "mediator", "unnamed")
         verdict = await harness.room(cast(Any, ana), RoomPerson("ben", {"27": 5})).run()
         assert [each.label for each in verdict.certificate.vetoes] == ["27"]
         events_by_run.append(sorted(each.event.model_dump_json() for each in await harness.events()))

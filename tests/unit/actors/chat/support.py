@@ -78,4 +78,4 @@ async def state(world: TwinWorld, text: str, source: str) -> None:
 
 
 async def list_profile(world: TwinWorld) -> set[str]:
-    return {entry.value.describe() for entry in (await (await world.twin("ana")).profile()).current}
+    return {entry.value.describe() for entry in (await (await world.twin("ana")).memory.profile()).current}

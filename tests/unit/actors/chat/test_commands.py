@@ -147,7 +147,7 @@ async def test_undo_restores_everything_once(world: TwinWorld) -> None:
     await send(world, text, "Forget what I said about celery.", "1")
     assert GATE in read_projections(world)
     assert (await send(world, "No wait, undo that!")).text == "Undone: I remember it again."
-    assert len((await (await world.twin("ana")).profile()).entries) == len(await list_profile(world)) == 2
+    assert len((await (await world.twin("ana")).memory.profile()).entries) == len(await list_profile(world)) == 2
     assert [memory.text for memory in world.recall.stored.values() if "4411" in memory.text] == [text]
     assert any("celery" in fact.text for fact in world.graph.stored)
 

@@ -108,7 +108,7 @@ async def test_without_the_llms_answer_nothing_is_forgotten_and_the_reply_says_s
     await world.upload("ana", "notes.md", "I love jazz.")
     answer = await send(world, "Forget the jazz.")
     assert "The LLM is unavailable." in answer.text and "I have not done that." in answer.text
-    assert (await (await world.twin("ana")).profile()).current
+    assert (await (await world.twin("ana")).memory.profile()).current
 
 
 @pytest.mark.parametrize("calls_answered", [0, 1, 2])
@@ -117,7 +117,7 @@ async def test_a_request_for_secrecy_holds_without_the_llms_answer(calls_answere
     world = make_world(ScriptedModel(*script, *[LlmUnavailable("down")] * 2))
     await world.upload("ana", "notes.md", "I love jazz.")
     answer = await send(world, "Keep jazz private.")
-    [entry] = (await (await world.twin("ana")).profile()).current
+    [entry] = (await (await world.twin("ana")).memory.profile()).current
     assert entry.private and "not done" not in answer.text
 
 
@@ -140,7 +140,7 @@ async def test_the_cost_of_an_answer_includes_the_extraction_of_its_message(worl
 
 
 async def test_messages_are_found_and_forgotten_while_the_projections_lag(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("actors.twin.Twin.observe", AsyncMock())
+    monkeypatch.setattr("actors.twin_memory.TwinMemory.observe", AsyncMock())
     world, question = make_world(), "What is the code word?"
     assert "walrus" in (await send(world, "The code word is walrus.", question)).text
     assert "walrus" not in await world.ask("ana", question, "m1", "ben")

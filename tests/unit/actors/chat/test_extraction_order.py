@@ -45,7 +45,7 @@ async def test_a_bare_question_is_never_extracted_even_if_it_is_projected_first(
     with pytest.raises(RuntimeError):
         await world.ask("ana", "Where should we eat?", "m1", "ana")
     twin = await world.twin("ana")
-    await twin.observe([])
+    await twin.memory.observe([])
     assert (await twin.reply("of ana", "m1")).text == "At Lume."
     assert not await list_profile(world) and not extractor.prompts
 
@@ -68,7 +68,7 @@ async def test_neither_the_answer_nor_a_guest_waits_for_the_extraction(monkeypat
     world, extractor = set_up("At Lume. [statement]", "Hello. [chat]")
     twin = await world.twin("ana")
     monkeypatch.setattr(world, "twin", AsyncMock(return_value=twin))
-    monkeypatch.setattr(twin, "observe", AsyncMock())
+    monkeypatch.setattr(twin.memory, "observe", AsyncMock())
     extractor.released.clear()
     owner = asyncio.create_task(world.chat("ana", SESAME))
     await extractor.asked.wait()
@@ -89,9 +89,9 @@ async def test_a_statement_survives_a_crash_after_the_answer() -> None:
     extractor.released.set()
     world.dependencies = replace(world.dependencies, queue_messages=(queue := AsyncMock()))
     successor = await world.twin("ana")
-    await successor.profile()
-    await successor.read_messages(queue.call_args.args[1])
-    assert len((await successor.profile()).constraints) == 1
+    await successor.memory.profile()
+    await successor.memory.read_messages(queue.call_args.args[1])
+    assert len((await successor.memory.profile()).constraints) == 1
     assert "Recorded: Allergic to sesame" in (await successor.reply("of ana", "m1")).text
     assert len(extractor.prompts) == 1
 
@@ -110,7 +110,7 @@ async def test_a_statement_survives_a_crash_after_the_answer() -> None:
 async def test_offline_a_limit_inside_a_question_is_listed_as_unread(question: str, states_limit: bool) -> None:
     world = TwinWorld({"ana": "Ana"})
     [answer] = await world.chat("ana", question)
-    profile = await (await world.twin("ana")).profile()
+    profile = await (await world.twin("ana")).memory.profile()
     assert bool(profile.unread) == ("I cannot read it" in answer) == states_limit and not profile.constraints
 
 
@@ -132,5 +132,5 @@ async def test_an_interviews_short_answers_are_recorded_with_their_questions() -
     assert "Recorded: Allergic to sesame" in (await send(world, "Sesame")).text
     first, second = extractor.prompts
     assert "<question>Are you vegan?" in first and "<question>Any allergies?" in second
-    profile = await (await world.twin("ana")).profile()
+    profile = await (await world.twin("ana")).memory.profile()
     assert {entry.value.type for entry in profile.constraints} == {"diet", "allergy"}

@@ -28,7 +28,9 @@ def world() -> TwinWorld:
 
 async def list_private(world: TwinWorld) -> set[str]:
     return {
-        entry.value.describe() for entry in (await (await world.twin("ana")).profile()).current if entry.confidential
+        entry.value.describe()
+        for entry in (await (await world.twin("ana")).memory.profile()).current
+        if entry.confidential
     }
 
 
@@ -132,7 +134,7 @@ async def test_naming_a_known_limit_in_a_command_adds_no_second_one() -> None:
 async def test_a_limit_that_a_command_mentions_first_is_kept() -> None:
     world = TwinWorld({"ana": "Ana Sousa"})
     asked = await send(world, "I'm allergic to sesame.", "Keep my latex allergy private")
-    [unread] = (await (await world.twin("ana")).profile()).unread
+    [unread] = (await (await world.twin("ana")).memory.profile()).unread
     assert unread.confidential and unread.quote in asked.text
 
 

@@ -42,7 +42,7 @@ class TwinFactory(Protocol):
         """Return whether the LLM has changed since the last call, so that loaded twins are outdated."""
         ...
 
-    async def wake(self, person: str) -> "Twin":
+    async def activate(self, person: str) -> "Twin":
         """Restore a person's twin from the journal and take its lease.
 
         Raises:
@@ -52,7 +52,7 @@ class TwinFactory(Protocol):
         ...
 
     async def release(self, twin: "Twin") -> None:
-        """Give up a twin's lease, so that any host may wake it. Raises `SyncError` if that fails."""
+        """Give up a twin's lease, so that any host may activate it. Raises `SyncError` if that fails."""
         ...
 
 
@@ -70,8 +70,8 @@ class _Slot:
     idle_timer: asyncio.TimerHandle | None = None
 
 
-class TwinActor:
-    """Wakes a twin on its first call, and evicts it after `idle_s` idle seconds or when the host is full."""
+class TwinHost:
+    """Activates a twin on its first call, and evicts it after `idle_s` idle seconds or when the host is full."""
 
     def __init__(
         self,
@@ -152,7 +152,7 @@ class TwinActor:
 
     def _enter(self, person: str) -> _Slot:
         if person not in self._slots:
-            self._slots[person] = _Slot(AsyncLazy(partial(self._wake, person)))
+            self._slots[person] = _Slot(AsyncLazy(partial(self._activate, person)))
         self._slots.move_to_end(person)
         slot = self._slots[person]
         slot.active_calls += 1
@@ -160,8 +160,8 @@ class TwinActor:
             slot.idle_timer.cancel()
         return slot
 
-    async def _wake(self, person: str) -> "Twin":
-        return await (await self._factory()).wake(person)
+    async def _activate(self, person: str) -> "Twin":
+        return await (await self._factory()).activate(person)
 
     def _leave(self, person: str, slot: _Slot) -> None:
         slot.active_calls -= 1

@@ -11,7 +11,7 @@ import pytest
 from actors.directory import Directory
 from actors.remote import Invocation
 from actors.runtime import LocalActor
-from actors.twin_actor import TwinActor
+from actors.twin_host import TwinHost
 from parley.errors import Fenced, LlmUnavailable, RequestError
 from parley.llm.deadline import limit_llm_time
 from parley.llm.job import Job
@@ -53,13 +53,13 @@ class Factory:
         has_changed, self.has_changed = self.has_changed, False
         return has_changed
 
-    def host(self, idle_s: float = 900.0, **ray: int) -> TwinActor:
+    def host(self, idle_s: float = 900.0, **ray: int) -> TwinHost:
         async def opened(*_: object) -> Any:
             return self
 
-        return TwinActor(Settings.model_validate({"ray": ray}), self.name, opened, AsyncMock(), idle_s=idle_s)
+        return TwinHost(Settings.model_validate({"ray": ray}), self.name, opened, AsyncMock(), idle_s=idle_s)
 
-    async def wake(self, person: str) -> FakeTwin:
+    async def activate(self, person: str) -> FakeTwin:
         await asyncio.sleep(0)
         if person == "nobody":
             raise RequestError("There is no such person.", 404, "Create them.")

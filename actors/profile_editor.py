@@ -1,0 +1,133 @@
+"""Changes to a profile: corrections, forms, the account of values, and who may hear what."""
+
+import asyncio
+from collections.abc import Collection, Sequence
+
+from actors.dependencies import TwinDependencies
+from actors.profile.corrections import find_entry, plan_correction, plan_dismissal, plan_release
+from actors.profile.disclosure import DisclosureOut, DisclosurePolicy
+from actors.profile.forms import Form, plan_form
+from actors.rating.ballot import remove_mediated
+from actors.twin_memory import TwinMemory
+from actors.values.corrections import plan_value_edit
+from actors.values.llm import WRITE_VALUES
+from actors.values.writer import AccountWriter
+from parley.disclosure import DisclosureChange
+from parley.events.twin import ConsentChanged
+from parley.identity import new_transaction, twin_address
+from parley.journal import Draft
+from parley.profile.entries import Change, Profile, ProfileEntry
+from parley.proposals import Proposal
+
+
+class ProfileEditor:
+    """Journals each change under the lease of the twin's memory. Methods may run concurrently."""
+
+    def __init__(self, memory: TwinMemory, dependencies: TwinDependencies) -> None:
+        self._memory, self._fold, self._dependencies = memory, memory.fold, dependencies
+        self._uid, self._stream = memory.principal.uid, twin_address(memory.principal.uid)
+        self._edit_lock, self._values_lock = asyncio.Lock(), asyncio.Lock()
+
+    async def correct(self, entry: str, change: Change, transaction: str) -> Profile:
+        """Apply a correction once per transaction, and return the profile. Raises RequestError (404, 422).
+
+        Args:
+            entry: The journal ID of the profile entry or decision to correct.
+            change: The correction, such as "confirm" or "not_any_more".
+            transaction: The idempotency key. A second call with the same one changes nothing.
+        """
+        async with self._edit_lock:
+            await self._memory.refresh()
+            if await self._dependencies.journal.find(self._stream, f"correction:{transaction}") is None:
+                drafts = plan_correction(self._fold, entry, change, transaction, self._dependencies.clock.now())
+                await self._dependencies.journal.append(drafts, transaction, fence=self._memory.fence)
+        return await self._memory.profile()
+
+    async def dismiss_unread(self, ids: Sequence[str]) -> Profile:
+        """Take the unread sentences with these IDs off the person's list, and return the profile. Safe to retry."""
+        async with self._edit_lock:
+            await self._memory.refresh()
+            transaction = new_transaction()
+            if drafts := plan_dismissal(self._fold, ids, transaction, self._dependencies.clock.now()):
+                await self._dependencies.journal.append(drafts, transaction, fence=self._memory.fence)
+        return await self._memory.profile()
+
+    async def save_form(self, form: Form) -> list[ProfileEntry]:
+        """Save a form in one commit, and return its entries in order. Raises RequestError (404, 409)."""
+        async with self._edit_lock:
+            await self._memory.refresh()
+            plan = plan_form(self._fold, form)
+            await self._dependencies.journal.append(plan.drafts, form.transaction, fence=self._memory.fence)
+            await self._memory.refresh()
+            return [find_entry(self._fold.profile, entry_id) for entry_id in plan.entry_ids]
+
+    # --- the account of values
+
+    async def refresh_values(self, *, force: bool = False) -> None:
+        """Have the LLM, if any, write the account again. Chats and ballots do not wait for it.
+
+        Args:
+            force: Write it even if little is new, or if an import is still running.
+
+        Raises:
+            LlmError: Nothing has changed.
+        """
+        dependencies = self._dependencies
+        async with self._values_lock:
+            self._fold.is_importing = await dependencies.is_importing(self._uid)
+            await self._memory.refresh()
+            if dependencies.model is None or not (force or self._fold.state.account.is_due):
+                return
+            if self._fold.is_importing and not force:
+                await dependencies.schedule_values(self._uid)
+                return
+            writer = AccountWriter(self._fold, dependencies.clock.now())
+            await self._memory.index_backlog()
+            material = await writer.gather(self._memory.retrieval.load_namespace)
+            written, transaction = await WRITE_VALUES.run(dependencies.model, material), new_transaction()
+            draft = writer.build_draft(material, written, transaction)
+            await dependencies.journal.append([draft], transaction, fence=self._memory.fence)
+
+    async def edit_values(self, remove: str | None, add: str | None, transaction: str) -> Profile:
+        """Remove the statement with an ID, add the person's own text, or both. Raises RequestError (404, 422)."""
+        async with self._edit_lock:
+            drafts = plan_value_edit(
+                await self._memory.profile(), remove, add, transaction, self._dependencies.clock.now()
+            )
+            await self._dependencies.journal.append(drafts, transaction, fence=self._memory.fence)
+        return await self._memory.profile()
+
+    # --- audiences and modes
+
+    async def get_disclosure(self, project: str) -> DisclosureOut:
+        """Return the person's mode in a project, and what each audience may hear there."""
+        await self._memory.refresh()
+        return (await self.load_policy(project)).build_overview()
+
+    async def change_disclosure(self, change: DisclosureChange, transaction: str) -> None:
+        """Set the person's mode in a project, once per transaction."""
+        event, now = ConsentChanged(change=change), self._dependencies.clock.now()
+        draft = Draft(stream=self._stream, key=f"consent:{transaction}", occurred_at=now, event=event)
+        await self._memory.commit([draft], transaction)
+
+    async def release_entries(self, ids: Collection[str]) -> None:
+        """Let the group hear those of these entries that are plain views. Safe to retry."""
+        async with self._edit_lock:
+            await self._memory.refresh()
+            transaction = new_transaction()
+            if drafts := plan_release(self._fold, set(ids), transaction, self._dependencies.clock.now()):
+                await self._dependencies.journal.append(drafts, transaction, fence=self._memory.fence)
+
+    async def load_policy(self, project: str, proposal: Proposal | None = None, topic: str = "") -> DisclosurePolicy:
+        """Return what the twin may use and say in a project, for a room's proposal or on a topic."""
+        return DisclosurePolicy(
+            self._fold,
+            project,
+            is_guest=project not in await self._dependencies.people.get_memberships(self._uid),
+            default_mode=self._dependencies.default_mode,
+            proposal=proposal,
+            conversation=await self._memory.retrieval.shared.search_messages(remove_mediated(proposal))
+            if proposal
+            else (),
+            posts=await self._memory.retrieval.shared.list_own_posts(project, proposal.question if proposal else topic),
+        )

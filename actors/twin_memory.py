@@ -1,0 +1,376 @@
+"""What a twin knows: its person's journal, folded into a profile and projected into the stores."""
+
+import asyncio
+import logging
+from collections.abc import Collection, Sequence
+from contextlib import suppress
+
+from actors.chat.retraction import load_restored
+from actors.chat.retrieval import Retrieval
+from actors.dependencies import Principal, TwinDependencies
+from actors.mailbox import Mailbox
+from actors.profile.fold import FoldState, ProfileFold
+from actors.profile.memories import (
+    build_profile_memory,
+    list_retracted_ids,
+    make_account_memory_id,
+    make_style_memory_id,
+)
+from actors.profile.recording import Recorder
+from actors.profile.withdrawals import build_withdrawal_drafts, find_restricted
+from actors.reconciliation import repair_projections, write_projections
+from parley.errors import (
+    LlmError,
+    RetrievalError,
+    SyncError,
+    is_outage,
+)
+from parley.events.chat import MessageSent
+from parley.extraction import ProfileUpdate
+from parley.identity import new_transaction, person_group, twin_address
+from parley.journal import Draft, Episode
+from parley.llm.cause import Cause, Priority, bind_cause
+from parley.llm.deadline import wait_for_llm
+from parley.profile.account import describe_account
+from parley.profile.entries import Profile
+from parley.profile.withheld import remove_withheld
+from parley.records import Evidence, Fence, Memory, Value
+from parley.style import StyleTally, describe_style
+from parley.text.quotation import sanitise_name
+
+log = logging.getLogger(__name__)
+
+_BATCH_SIZE = 1000
+_SNAPSHOT_INTERVAL = 200  # events
+_SNAPSHOT_SCHEMA = "profile-11"  # Change it when the fold changes, so that older snapshots are ignored.
+
+
+class _Snapshot(Value):
+    """The fold's state, and the keys of the unanswered messages."""
+
+    fold: FoldState
+    unanswered: tuple[str, ...]
+
+
+class TwinMemory:
+    """Follows one person's journal, and is the only writer of their Mem0 and graph projections.
+
+    Methods may run concurrently. Once another instance has claimed the lease, every write raises `Fenced`.
+    """
+
+    def __init__(self, principal: Principal, dependencies: TwinDependencies) -> None:
+        self.principal, self._dependencies = principal, dependencies
+        self._stream = twin_address(principal.uid)
+        self.fold = ProfileFold(principal.uid, principal.name, principal.timezone)
+        self.mailbox = Mailbox()
+        self.recorder, self._extraction_lock = Recorder(principal, dependencies, self.fold), asyncio.Lock()
+        self.retrieval = Retrieval(principal, dependencies)
+        self._read_lock, self._projection_lock = asyncio.Lock(), asyncio.Lock()
+        self.unprojected: list[Episode] = []  # read, but not yet projected
+        self._skipped_to, self._backlog_lock = 0, asyncio.Lock()  # see `_load_backlog`
+        self._profile_texts: dict[str, str] = {}  # of the stored memories of style and values, by their IDs
+        self._withdrawn_up_to, self._withdrawal_lock = 0, asyncio.Lock()  # see `withdraw_restricted`
+        self._position = self._snapshot_position = 0  # the last journal version in the projections, and in the snapshot
+        self._fence: Fence | None = None
+
+    async def activate(self, owner: str) -> None:
+        """Claim the lease for the host `owner`, restore the last snapshot and read the newer events."""
+        epoch, self._position = await self._dependencies.leases.claim(self._stream, owner)
+        self._fence = Fence(address=self._stream, epoch=epoch)
+        await self._restore_snapshot()
+        await self.catch_up()
+
+    @property
+    def fence(self) -> Fence:
+        """The fencing token of the lease. Raises `SyncError` before `activate`."""
+        if self._fence is None:
+            raise SyncError(f"{self._stream} was not activated")
+        return self._fence
+
+    async def _restore_snapshot(self) -> None:
+        stored = await self._dependencies.snapshots.load(self._stream, _SNAPSHOT_SCHEMA)
+        if stored is None:
+            return
+        state = _Snapshot.model_validate(stored[1])
+        self.fold.restore(state.fold)
+        self._snapshot_position = state.fold.position
+        for key in state.unanswered:
+            if (message := await self._dependencies.journal.find(self._stream, key)) is not None:
+                self.mailbox.read([message])
+        self._skipped_to = state.fold.position
+
+    async def _save_snapshot(self) -> None:
+        """Save a snapshot if enough events have been read since the last one."""
+        if self.fold.position - self._snapshot_position >= _SNAPSHOT_INTERVAL:
+            state = _Snapshot(fold=self.fold.state, unanswered=tuple(each.key for each in self.mailbox.unanswered))
+            self._snapshot_position = state.fold.position
+            await self._dependencies.snapshots.save(
+                self.fence, self._snapshot_position, _SNAPSHOT_SCHEMA, state.model_dump(mode="json")
+            )
+
+    # --- journal
+
+    async def catch_up(self) -> None:
+        """Reload the person's name and time zone, and fold the unread journal events."""
+        person = await self._dependencies.people.get_person(self.principal.uid)
+        name = sanitise_name(person.name, self.principal.uid)  # The twin would repeat a sentence that poses as a name.
+        if (name, person.aliases, person.timezone) != (
+            self.principal.name,
+            self.principal.aliases,
+            self.principal.timezone,
+        ):
+            self.principal.name, self.principal.aliases, self.principal.timezone = name, person.aliases, person.timezone
+            self.fold.rename(name, person.timezone)
+        async with self._read_lock:
+            while True:
+                self._apply_events(
+                    episodes := await self._dependencies.journal.read(
+                        self._stream, after=self.fold.position, limit=_BATCH_SIZE
+                    )
+                )
+                if len(episodes) < _BATCH_SIZE:
+                    break
+
+    async def refresh(self) -> None:
+        """Catch up without waiting for an LLM. Offline, that includes reading the waiting messages."""
+        await self.catch_up()
+        if self._dependencies.model is None:
+            await self._try_reading(self.fold.unextracted)
+        await self._retract_unposted()
+        await self.withdraw_restricted()
+
+    async def commit(self, drafts: Sequence[Draft], transaction: str) -> None:
+        """Append events, fold them, and take back from rooms whatever they restrict."""
+        await self._apply_written(await self._dependencies.journal.append(drafts, transaction, fence=self.fence))
+        await self.withdraw_restricted()
+
+    async def _apply_written(self, written: Sequence[Episode]) -> None:
+        """Fold the events that this twin has just appended, if possible without reading them back."""
+        async with self._read_lock:
+            if [each.version for each in written] == [self.fold.position + 1]:  # nobody wrote in between
+                self._apply_events(written)
+                return
+        await self.catch_up()
+
+    def _apply_events(self, episodes: Sequence[Episode]) -> None:
+        if episodes:
+            self.fold.read(episodes)
+            self.mailbox.read(episodes)
+            self.unprojected += [episode for episode in episodes if episode.version > self._position]
+
+    async def _retract_unposted(self) -> None:
+        if self.fold.state.unposted:
+            await self._apply_written(await self.recorder.retract_unposted(self.fence))
+
+    async def withdraw_restricted(self) -> None:
+        """Take back from each room what the person has forgotten or restricted since the twin used it there."""
+        journal, told = self._dependencies.journal, self.fold.state.told
+        async with self._withdrawal_lock:
+            version = told.changed_version
+            for project in list(told.rooms) if version > self._withdrawn_up_to else ():
+                posts = await self.retrieval.shared.list_own_posts(project, "")
+                for lost in list(find_restricted(self.fold, project, posts)):
+                    own, in_room = build_withdrawal_drafts(self.fold, lost, self._dependencies.clock.now())
+                    drafts = [own, in_room] if await journal.head(in_room.stream) else [own]  # It may be deleted.
+                    await journal.append(drafts, new_transaction(), fence=self.fence)
+                    await self.catch_up()
+            self._withdrawn_up_to = version
+
+    # --- waiting text
+
+    async def has_waiting_text(self) -> bool:
+        """Try to read the waiting messages, and return whether any text is left, so the profile may lack a limit."""
+        is_importing = await self._dependencies.is_importing(self.principal.uid)
+        await self.read_ahead_of_queue()
+        return is_importing or bool(self.fold.unextracted)
+
+    async def read_messages(self, event_ids: Sequence[str]) -> None:
+        """Record what these chat messages, posts and choices state, unless that has been done. Raises LlmError."""
+        await self.catch_up()
+        await self._read(event_ids)
+
+    async def set_messages_aside(self, event_ids: Sequence[str]) -> None:
+        """Stop waiting for messages that cannot be read, and put them on the person's list of unread text."""
+        async with self._extraction_lock:
+            await self.catch_up()
+            await self.recorder.set_aside(event_ids, self.fence)
+            await self.catch_up()
+
+    async def record_message(self, message: Episode[MessageSent], *, states_nothing: bool = False) -> ProfileUpdate:
+        """Return what a chat message changed in the profile. A guest never waits for the owner's extractions."""
+        if message.event.role == "guest":
+            return ProfileUpdate()
+        if states_nothing:
+            await self._try_reading([str(message.id)], states_nothing=True)
+        elif self.fold.unextracted:
+            await self.read_ahead_of_queue()
+        return await self.recorder.report(str(message.id))
+
+    async def read_ahead_of_queue(self) -> None:
+        """Catch up for work that needs the LLM anyway, and would have to be repeated once the queue has drained."""
+        await self.catch_up()
+        await self._try_reading(self.fold.unextracted)
+        await self._retract_unposted()
+
+    async def _try_reading(self, event_ids: Sequence[str], *, states_nothing: bool = False) -> None:
+        """Leave to the queue what cannot be read now, so that no message can block the twin."""
+        try:
+            await self._read(event_ids, states_nothing=states_nothing)
+        except Exception as error:
+            if is_outage(error) and not isinstance(error, LlmError):
+                raise
+            log.warning("a message is left to the queue", extra={"error": type(error).__name__})
+            await self._dependencies.queue_messages(self.principal.uid, event_ids)
+
+    async def _read(self, event_ids: Sequence[str], *, states_nothing: bool = False) -> None:
+        """Extract messages in order, so that each can supersede the one before."""
+        while any(map(self.recorder.is_unread, event_ids)):
+            acquiring = self._extraction_lock.acquire()  # Its holder may have more time for the LLM than this caller.
+            await (wait_for_llm(acquiring) if self._dependencies.model else acquiring)
+            try:
+                if unread := list(filter(self.recorder.is_unread, event_ids)):
+                    with bind_cause(Cause(self.principal.uid, Priority.INTERACTIVE)):  # The author pays, whoever asks.
+                        written = await self.recorder.record(unread, self.fence, states_nothing=states_nothing)
+                    await self._apply_written(written)
+            finally:
+                self._extraction_lock.release()
+
+    # --- projections
+
+    async def observe(self, batch: Sequence[Episode]) -> int:
+        """Write all pending journal events to Mem0 and the graph, and queue new messages. It never waits for an LLM.
+
+        Args:
+            batch: New events, oldest first. They only announce a version: the twin reads the journal itself.
+
+        Returns:
+            The version of the last projected event.
+
+        Raises:
+            SyncError: A store is unavailable, or the journal does not have the batch yet. Retry later.
+        """
+        await self.refresh()
+        in_chat = {str(each.id) for each in self.mailbox.unanswered}  # Their answer tells whether they state anything.
+        if waiting := [id for id in self.fold.unextracted if id not in in_chat]:
+            await self._dependencies.queue_messages(self.principal.uid, waiting)
+        if batch and batch[-1].version > self.fold.position:
+            raise SyncError(f"{self._stream} has no event {batch[-1].version} yet", retryable=True)
+        async with self._projection_lock:
+            await self._load_backlog()
+            if not self.unprojected:  # Check the lease even if nothing is new: only its owner may acknowledge.
+                await self._dependencies.leases.advance(self.fence, self._position, self._position)
+            if len(self.unprojected) > _BATCH_SIZE:  # A restart need not fold a long backlog again.
+                await self._save_snapshot()
+            while self.unprojected:
+                await self._project(self.unprojected[:_BATCH_SIZE])
+            await self._update_profile_memories()
+            await self._save_snapshot()
+        if self._dependencies.model and self.fold.state.account.is_due:
+            await self._dependencies.schedule_values(self.principal.uid)
+        return self._position
+
+    async def _project(self, episodes: list[Episode]) -> None:
+        """Write events to both projections, then acknowledge them. This is idempotent."""
+        episodes = [*await load_restored(episodes, self._dependencies.journal), *episodes]
+        retracted_ids = list_retracted_ids(episodes)
+        try:
+            memories = await write_projections(self.principal, self._dependencies, episodes)
+            if retracted_ids:
+                await self._dependencies.recall.forget(self.principal.uid, retracted_ids)
+                await self._dependencies.graph.retract(person_group(self.principal.uid), retracted_ids)
+        except RetrievalError as error:
+            raise SyncError(f"a projection of {self._stream} cannot be written: {error}", retryable=True) from error
+        await self.retrieval.update_index(memories, retracted_ids)
+        reached = episodes[-1].version
+        await self._dependencies.leases.advance(self.fence, self._position, reached)
+        self._position = reached
+        self.unprojected = [episode for episode in self.unprojected if episode.version > reached]
+
+    async def repair_projections(self) -> bool:
+        """Repair Mem0 and the graph from the journal, and return whether they now agree with it."""
+        async with self._projection_lock:
+            return await repair_projections(
+                self.principal.uid, self.principal.name, self._dependencies, self.fence, self._position
+            )
+
+    async def _update_profile_memories(self) -> None:
+        """Bring the memories of the person's writing style and of their values up to date."""
+        uid = self.principal.uid
+        style = describe_style(self.fold.style, self.principal.name)
+        if style:
+            await self._replace_memory(make_style_memory_id(uid), style)
+        if self.fold.state.account.has_begun:
+            await self._replace_memory(make_account_memory_id(uid), describe_account(self.fold.profile.account))
+
+    async def _replace_memory(self, journal_id: str, text: str) -> None:
+        """An empty text only removes the memory."""
+        memory = build_profile_memory(journal_id, text, self._dependencies.clock.now())
+        if text == self._profile_texts.get(journal_id) or self.retrieval.is_indexed(memory):
+            return
+        memories = [memory] if text else []
+        try:
+            await self._dependencies.recall.forget(self.principal.uid, [memory.journal_id])
+            await self._dependencies.recall.write(self.principal.uid, memories)
+        except RetrievalError as error:
+            raise SyncError(f"the profile of {self._stream} cannot be written: {error}", retryable=True) from error
+        await self.retrieval.update_index([], [memory.journal_id])
+        await self.retrieval.update_index(memories, [])
+        self._profile_texts[journal_id] = text
+
+    async def _load_backlog(self) -> None:
+        """Read the unprojected events that the snapshot skipped. The profile and rooms do not need them."""
+        async with self._backlog_lock:
+            skipped, after = list[Episode](), self._position
+            while after < self._skipped_to:
+                limit = min(_BATCH_SIZE, self._skipped_to - after)
+                skipped += await self._dependencies.journal.read(self._stream, after=after, limit=limit)
+                after += limit
+            self.unprojected[:0], self._skipped_to = skipped, 0
+
+    async def index_backlog(self) -> None:
+        """Let searches find the events that are not projected yet."""
+        await self._load_backlog()
+        with suppress(RetrievalError):  # The search that follows reports it.
+            await self.retrieval.index_backlog(self.unprojected)
+
+    # --- queries
+
+    async def voice(self) -> StyleTally:
+        """Return up-to-date statistics of the person's writing style."""
+        await self.catch_up()
+        return self.fold.style
+
+    async def profile(self) -> Profile:
+        """Return the profile, without waiting for what an LLM has yet to read."""
+        await self.refresh()
+        if self.fold.unextracted:  # A crash may have left a chat message unanswered, which `observe` passes over.
+            await self._dependencies.queue_messages(self.principal.uid, self.fold.unextracted)
+        return self.fold.profile
+
+    async def build_profile_without(self, entries: Collection[str]) -> Profile:
+        """Return the profile as if the entries with these IDs had never been stated."""
+        await self.catch_up()
+        return self.fold.build_profile_without(entries)
+
+    async def search_memories(self, query: str, limit: int) -> list[Memory]:
+        """Return the memories closest to a query, including messages that are not embedded yet."""
+        await self.catch_up()
+        await self.index_backlog()
+        return await self.retrieval.find_similar(query, limit)
+
+    async def has_forgotten_since(self, version: int) -> bool:
+        """Return whether the person has had anything forgotten after this version of their journal."""
+        await self.catch_up()
+        return self.fold.state.forgotten_version > version
+
+    async def remove_forgotten(self, evidence: Sequence[Evidence]) -> list[Evidence]:
+        """Remove what is forgotten from quotes of the journal, which keeps a file's text and withdrawn values."""
+        await self.catch_up()
+        kept, values = [], {each.id for each in self.fold.profile.account}
+        for each in evidence:
+            if each.source == "profile" and each.id not in values:
+                continue
+            quote = remove_withheld(each.quote, self.fold.silenced)
+            if quote.strip() and each.id.partition(":")[0] not in self.fold.forgotten:
+                kept.append(each.replace(quote=quote))
+        return kept
