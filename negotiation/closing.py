@@ -6,8 +6,8 @@ from collections.abc import Awaitable, Callable, Collection
 from negotiation.deadline import find_deadline, find_retry, has_noted_deadline
 from negotiation.journal import RoomJournal, RoundSuperseded, is_transient
 from negotiation.lifecycle import find_close_reason, list_lasting_questions, waits_only_for
-from negotiation.outcomes.bookings import book_verdict
-from negotiation.outcomes.memories import build_verdict_memories
+from negotiation.outcomes.bookings import book_result
+from negotiation.outcomes.memories import build_result_memories
 from negotiation.questions import keep_most_urgent
 from negotiation.state import RoundRecord
 from negotiation.summary import add_summary
@@ -44,9 +44,9 @@ async def commit_result(
         await journal.write(add_summary(ResultReached(round=record.number, verdict=interim), history, now))
         return
     final = result.replace(questions=keep_most_urgent(list_lasting_questions(result, closed_by)))
-    related = book_verdict(history, final, members)
+    related = book_result(history, final, members)
     if remember:
-        related += build_verdict_memories(history, final, members)
+        related += build_result_memories(history, final, members)
     closing = ResultReached(round=record.number, verdict=final, closed_by=closed_by, checked_version=history.version)
     try:
         await journal.write(add_summary(closing, history, now), related=related)

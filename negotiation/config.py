@@ -250,7 +250,7 @@ def _name_participants(request: RoomRequest, environment: RoomEnvironment) -> di
 
 
 def sanitize_name(name: str) -> str:
-    """Make a name safe to insert into a verdict: one line, quoted if it could pass for a sentence."""
+    """Make a name safe to insert into a result: one line, quoted if it could pass for a sentence."""
     line = " ".join("".join(char if char.isprintable() else " " for char in name).split())
     if len(line) <= MAX_NAME_LENGTH and _NAME.fullmatch(line):
         return line

@@ -47,7 +47,7 @@ def has_noted_deadline(history: RoomHistory) -> bool:
 
 def find_retry(history: RoomHistory) -> datetime | None:
     """Return when an open room repeats its latest count, or None unless that has failed or met an outage."""
-    latest = history.current.verdict_episode
+    latest = history.current.result_episode
     if history.status != "open" or history.has_new_submissions:
         return None
     if latest is None or not (latest.event.verdict.outcome == "failed" or history.waiting_for == "llm"):

@@ -34,7 +34,7 @@ class RoundSuperseded(Exception):
 
 
 class RoomSuspended(Exception):
-    """The room is a draft, so it has no verdict. It has released its lease, and its confirmation resumes it."""
+    """The room is a draft, so it has no result. It has released its lease, and its confirmation resumes it."""
 
 
 def is_transient(error: Exception) -> bool:

@@ -8,8 +8,7 @@ from collections.abc import Collection
 from datetime import datetime
 
 from negotiation.deadline import find_deadline, has_noted_deadline
-from negotiation.options.opinions import has_passed
-from negotiation.options.opinions import Opinions
+from negotiation.options.opinions import Opinions, has_passed
 from negotiation.outcomes.conflicts import is_current
 from negotiation.outcomes.turnout import has_doubted_vote
 from negotiation.people.participation import can_leave
@@ -40,47 +39,45 @@ from parley.rooms.submissions import (
 _HOW_TO_REOPEN = "Reopen it first, or ask its organiser to. If its result is not possible for you, tell your twin why."
 
 
-def find_close_reason(history: RoomHistory, verdict: Result, members: Collection[str]) -> CloseReason | None:
-    """Return why `verdict`, the result of the current round, closes the room. None: the room stays open.
+def find_close_reason(history: RoomHistory, result: Result, members: Collection[str]) -> CloseReason | None:
+    """Return why the current round's `result` closes the room. None: the room stays open.
 
     Only `members`, who have access to the room, are awaited.
     """
-    if verdict.outcome == "cancelled":
+    if result.outcome == "cancelled":
         return "organiser"
-    if history.has_new_submissions or (verdict.outcome == "failed" and history.has_result):
+    if history.has_new_submissions or (result.outcome == "failed" and history.has_result):
         return None
     if history.list_since_closing(CloseRequested):
         return "organiser"
     if has_noted_deadline(history):
         return "deadline"
-    if verdict.waiting_for == "llm" or (verdict.waiting_for == "text" and history.get_config().model):
+    if result.waiting_for == "llm" or (result.waiting_for == "text" and history.get_config().model):
         return None
     if not history.get_config().wait_for_people:
         return "twins"
-    return "answered" if _has_all_answers(history, verdict, members) else None
+    return "answered" if _has_all_answers(history, result, members) else None
 
 
-def _has_all_answers(history: RoomHistory, verdict: Result, members: Collection[str]) -> bool:
+def _has_all_answers(history: RoomHistory, result: Result, members: Collection[str]) -> bool:
     """A reopened room does not wait for its turnout a second time."""
     reopenings = history.list_since_closing(Reopened)
     if reopenings:
-        return verdict.winner is not None and not any(each.stays_open for each in reopenings)
-    return (
-        verdict.turnout is not None and verdict.turnout.is_complete and not has_doubted_vote(history, verdict, members)
-    )
+        return result.winner is not None and not any(each.stays_open for each in reopenings)
+    return result.turnout is not None and result.turnout.is_complete and not has_doubted_vote(history, result, members)
 
 
-def list_lasting_questions(verdict: Result, closed_by: CloseReason) -> list[Question]:
-    """Return the questions that stay open when a verdict closes its room. An answer to one reopens the room.
+def list_lasting_questions(result: Result, closed_by: CloseReason) -> list[Question]:
+    """Return the questions that stay open when a result closes its room. An answer to one reopens the room.
 
     Where people had their chance to answer, those are only the questions on which the outcome rests.
     """
     if closed_by == "twins":
-        return list(verdict.questions)
-    binding = [each for each in verdict.questions if each.is_binding]
-    if not verdict.winner:
+        return list(result.questions)
+    binding = [each for each in result.questions if each.is_binding]
+    if not result.winner:
         return binding
-    return [each for each in binding if verdict.provisional and not each.disputed_evidence]
+    return [each for each in binding if result.provisional and not each.disputed_evidence]
 
 
 def admit_submission(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
@@ -133,9 +130,9 @@ def _check_pass(history: RoomHistory, request: PassRequested) -> None:
 
 def _check_acceptable(history: RoomHistory, option: str) -> None:
     """An open secret poll refuses every option alike, so that trying them reveals nothing."""
-    verdict = history.last_count.verdict
+    result = history.last_count.verdict
     is_hidden = history.status == "open" and history.is_secret
-    offered = (*verdict.best_attended, verdict.accepted) if verdict and not is_hidden else ()
+    offered = (*result.best_attended, result.accepted) if result and not is_hidden else ()
     if not any(each and each.option == option for each in offered):
         raise RequestError("That is not one of the best attended options.", 409, "Choose one that the result offers.")
 
@@ -157,18 +154,18 @@ def _has_voting_ended(history: RoomHistory, now: datetime) -> bool:
 
 def has_begun(history: RoomHistory, now: datetime) -> bool:
     """Return whether it is too late to count a closed room again: a time that has passed could not win any more."""
-    verdict = history.current.verdict
-    assert verdict is not None
-    if verdict.winner is None:
+    result = history.current.verdict
+    assert result is not None
+    if result.winner is None:
         return False
     opinions = Opinions(history.build_proposal(history.current), {}, now)
-    ends = [candidate.end for choice in verdict.winner.choices for candidate in choice.candidates if candidate.end]
-    return has_passed(verdict.winner, opinions) or (bool(ends) and max(ends) <= now)
+    ends = [candidate.end for choice in result.winner.choices for candidate in choice.candidates if candidate.end]
+    return has_passed(result.winner, opinions) or (bool(ends) and max(ends) <= now)
 
 
 def _admit_while_closed(history: RoomHistory, submission: Submission, now: datetime) -> list[Submission]:
-    config, verdict = history.get_config(), history.current.verdict
-    assert verdict is not None
+    config, result = history.get_config(), history.current.verdict
+    assert result is not None
     reopened = [Reopened(person=submission.person), submission]
     match submission:
         case Vote() | RoomAnswer() if has_begun(history, now):
@@ -186,10 +183,10 @@ def _admit_while_closed(history: RoomHistory, submission: Submission, now: datet
         case IssuesReviewed(issues=issues) if issues and issues != config.proposal.issues:
             return [Reopened(stays_open=config.wait_for_people), submission]
         case IssuesReviewed():
-            awaits_review = any(each.kind in ("unused", "context") for each in verdict.pending)
+            awaits_review = any(each.kind in ("unused", "context") for each in result.pending)
             return reopened if awaits_review and not has_begun(history, now) else []
         case CloseRequested(accept=accept):
-            accepts_time = accept is not None and not verdict.winner
+            accepts_time = accept is not None and not result.winner
             return reopened if accepts_time or history.awaits_acceptance(history.current) else []
         case Vote() | RoomAnswer() | DeadlineChanged():
             raise RequestError("The room is closed.", 409, _HOW_TO_REOPEN)
@@ -245,9 +242,9 @@ def _is_answer_wanted(history: RoomHistory, answer: RoomAnswer) -> bool:
 
 def waits_only_for(history: RoomHistory, person: str, now: datetime) -> bool:
     """Return whether a provisional result still lies ahead, and nobody but the person is left to answer for it."""
-    verdict = history.current.verdict
+    result = history.current.verdict
     awaited = {each.person for each in history.list_open_questions() if each.is_binding and not each.disputed_evidence}
-    if verdict is None or not verdict.provisional or person not in awaited:
+    if result is None or not result.provisional or person not in awaited:
         return False
     if not all(map(is_pseudonym, awaited - {person})):
         return False

@@ -149,7 +149,7 @@ def format_markdown(record: DecisionRecord) -> str:
 
 
 def _write_byline(history: RoomHistory) -> str:
-    closing = history.current.verdict_episode if history.status == "closed" else None
+    closing = history.current.result_episode if history.status == "closed" else None
     config = history.get_config(history.current if closing else None)
     proposal = config.proposal
     verb, at = ("Closed", closing.occurred_at) if closing else ("Asked", proposal.asked_at)

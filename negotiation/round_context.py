@@ -66,8 +66,8 @@ class RoundContext:
             await self._write(_update_precedents(context, kept, sources))
 
     @asynccontextmanager
-    async def check_decisions(self, verdict: Result) -> AsyncGenerator[None]:
-        """Take in what other rooms have decided during the round, before the block commits its verdict.
+    async def check_decisions(self, result: Result) -> AsyncGenerator[None]:
+        """Take in what other rooms have decided during the round, before the block commits its result.
 
         A project's rooms in this process take turns, so that the second of two contradicting ones sees the first.
         The LLM reads new decisions between turns. If others keep arriving meanwhile, the last are compared offline.
@@ -86,19 +86,19 @@ class RoundContext:
             async with lock:
                 sources = await self.project.load_decisions(config)
                 if not readings_left or all(each.source in config.proposal.project_context.checked for each in sources):
-                    await self._catch_up(ContextReader(), sources, verdict)
+                    await self._catch_up(ContextReader(), sources, result)
                     yield
                     return
-            await self._catch_up(reader, sources, verdict)
+            await self._catch_up(reader, sources, result)
             readings_left -= 1
 
-    async def _catch_up(self, reader: ContextReader, sources: Sequence[ContextSource], verdict: Result) -> None:
+    async def _catch_up(self, reader: ContextReader, sources: Sequence[ContextSource], result: Result) -> None:
         history = self.journal.history
         config = history.get_config(history.current)
         context = config.proposal.project_context
         new = [each for each in sources if each.source not in context.checked]
         if config.proposal.plan:
-            if new and verdict.is_firm:
+            if new and result.is_firm:
                 await self.journal.write(Submitted(submission=ContextChanged()))
                 raise RoundSuperseded
             return

@@ -100,7 +100,7 @@ class RoundRecord:
     counted: dict[str, CountedBallot] = field(default_factory=dict)
     questions: dict[str, Question] = field(default_factory=dict)
     failures: tuple[RoundFailed, ...] = ()
-    verdict_episode: Episode[ResultReached] | None = None
+    result_episode: Episode[ResultReached] | None = None
 
     @property
     def options(self) -> list[Option]:
@@ -109,13 +109,13 @@ class RoundRecord:
 
     @property
     def verdict(self) -> Result | None:
-        """The round's verdict, or None if it has not reached one."""
-        return self.verdict_episode.event.verdict if self.verdict_episode else None
+        """The round's result, or None if it has not reached one."""
+        return self.result_episode.event.verdict if self.result_episode else None
 
     @property
     def closed_by(self) -> CloseReason | None:
         """Why the round closed the room, or None if it did not."""
-        return self.verdict_episode.event.closed_by if self.verdict_episode else None
+        return self.result_episode.event.closed_by if self.result_episode else None
 
     def list_vetoers(self, option: Option) -> set[str]:
         """Return who vetoed an option. Without a ballot on it, a veto against a part counts."""
@@ -163,12 +163,12 @@ class RoomHistory:
 
     @property
     def completed_rounds(self) -> list[RoundRecord]:
-        """The rounds that reached a verdict, oldest first."""
+        """The rounds that reached a result, oldest first."""
         return [record for record in self.rounds if record.verdict]
 
     @property
     def last_count(self) -> RoundRecord:
-        """The latest round with a verdict, or else the current one. Readers may know only of the `published` one."""
+        """The latest round with a result, or else the current one. Readers may know only of the `published` one."""
         return next((record for record in reversed(self.rounds) if record.verdict), self.current)
 
     @property
@@ -205,8 +205,8 @@ class RoomHistory:
     @property
     def waiting_for(self) -> Awaited | None:
         """What the latest count of an open room lacked, apart from people's answers."""
-        verdict = self.last_count.verdict
-        return verdict.waiting_for if verdict and self.status == "open" else None
+        result = self.last_count.verdict
+        return result.waiting_for if result and self.status == "open" else None
 
     def find_llm_failure(self) -> LlmFailure | None:
         """Return why the current round lacks an answer of the LLM. An outage comes first."""
@@ -220,7 +220,7 @@ class RoomHistory:
 
     @property
     def is_settled(self) -> bool:
-        """Whether the room has nothing to count: it is a draft, or its latest verdict covers all submissions."""
+        """Whether the room has nothing to count: it is a draft, or its latest result covers all submissions."""
         return self.status == "draft" or (self.current.verdict is not None and not self.has_new_submissions)
 
     @property
@@ -332,7 +332,7 @@ class RoomHistory:
 
     def merge_unparsed_candidates(self, record: RoundRecord, draft: Option | None = None) -> Proposal:
         """Like `merge_candidates`, but with the added candidates exactly as they were proposed."""
-        end = record.verdict_episode.version if record.verdict_episode else self.version
+        end = record.result_episode.version if record.result_episode else self.version
         added = [*record.days.values(), *self.debate.list_proposed(record.input_version, end)]
         for submission in self.get_submissions(record).values():
             if isinstance(submission, Vote | CandidateAnswer):
@@ -379,8 +379,8 @@ class RoomHistory:
 
     def list_new_submissions(self) -> list[Submission]:
         """Return the submissions that have yet to be counted."""
-        verdict = self.current.verdict
-        if self.status in ("draft", "closed") or (verdict is not None and verdict.outcome == "cancelled"):
+        result = self.current.verdict
+        if self.status in ("draft", "closed") or (result is not None and result.outcome == "cancelled"):
             return []
         new = (each.event.submission for each in self.submissions[self._count_submissions(self.current) :])
         return [each for each in new if each.kind != "comment"]
@@ -391,14 +391,14 @@ class RoomHistory:
         episode = self.last.with_event(event).replace(occurred_at=at).narrow(ResultReached)
         questions = {each.id: each for each in event.verdict.questions}
         later = copy(self)
-        later.rounds = [*self.rounds[:-1], replace(self.current, verdict_episode=episode, questions=questions)]
+        later.rounds = [*self.rounds[:-1], replace(self.current, result_episode=episode, questions=questions)]
         later.last, later._proposals = episode, dict(self._proposals)  # noqa: SLF001
         _advance_status(later, episode)
         return later
 
     def _find_offer(self, option: str, before_version: int) -> Attendance | None:
         for record in reversed(self.rounds):
-            episode = record.verdict_episode
+            episode = record.result_episode
             if episode and episode.version < before_version:
                 return next((each for each in episode.event.verdict.best_attended if each.option == option), None)
         return None
@@ -448,9 +448,9 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
             record.counted.pop(ballot.person, None)
         case RoundFailed():
             record.failures += (event,)
-        case ResultReached(verdict=verdict):
-            record.verdict_episode = episode.narrow(ResultReached)
-            record.questions |= {each.id: each for each in verdict.questions}
+        case ResultReached(verdict=result):
+            record.result_episode = episode.narrow(ResultReached)
+            record.questions |= {each.id: each for each in result.questions}
         case SupersessionConfirmed():
             record.confirmations += (event,)
         case PassStarted() | PositionWritten() | TwinReplied() | TextDrafted() | PassEnded() | PlanAdvised():

@@ -77,7 +77,7 @@ class ContextCitation(Value):
     """Words from a project's context.
 
     Attributes:
-        source: The journal ID of the entry, document passage or earlier verdict.
+        source: The journal ID of the entry, document passage or earlier result.
         origin: Which of these it is.
         source_file: The name of the document.
     """

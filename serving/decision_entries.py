@@ -25,7 +25,7 @@ def list_room_entries(episodes: Sequence[Episode], first_version: str | None) ->
     """
     history, entries = RoomHistory(episodes), list[LogEntry]()
     for record in history.closings:
-        closing = record.verdict_episode
+        closing = record.result_episode
         assert closing is not None
         replaced = []
         if entries and entries[-1].decision.invalid_at is None:
@@ -69,7 +69,7 @@ def _end(entry: LogEntry, successor: Episode) -> LogEntry:
 
 
 def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
-    closing, config = record.verdict_episode, history.get_config(record)
+    closing, config = record.result_episode, history.get_config(record)
     assert closing is not None
     result, proposal = closing.event.verdict, config.proposal
     effects, replaces = list_effects(proposal.project_context, result), list[Supersession]()

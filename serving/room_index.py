@@ -46,7 +46,7 @@ class ListedRoom:
     def from_events(cls, episodes: Sequence[Episode]) -> "ListedRoom":
         """Summarise a room's whole stream."""
         history = RoomHistory(episodes)
-        return cls(episodes[0].narrow(RoomOpened), history.last_count.verdict_episode, summarise_room(history))
+        return cls(episodes[0].narrow(RoomOpened), history.last_count.result_episode, summarise_room(history))
 
     @property
     def asked(self) -> Proposal:

@@ -15,7 +15,7 @@ from parley.results import Result
 from parley.rooms.submissions import Left, Removed
 
 
-def book_verdict(history: RoomHistory, result: Result, members: Collection[str]) -> list[Draft]:
+def book_result(history: RoomHistory, result: Result, members: Collection[str]) -> list[Draft]:
     """Build a booking event for each person whose times the current round's result reserves, changes or releases.
 
     Append them with the result that closes the room. Only `members`, who have access to the room, are booked.

@@ -112,7 +112,7 @@ def lies_ahead(closing: Closing, now: datetime) -> bool:
 
 def describe_closing(history: RoomHistory, record: RoundRecord) -> Closing:
     """Reduce a round that closed its room to what conflict checks and calendars need."""
-    episode, asked = record.verdict_episode, history.get_config(record).proposal
+    episode, asked = record.result_episode, history.get_config(record).proposal
     assert episode is not None
     result = episode.event.verdict
     chosen = {choice.issue: choice.candidates for choice in result.winner.choices} if result.winner else {}

@@ -14,7 +14,7 @@ from parley.results import Result
 from parley.text.quotation import quote_text
 
 
-def build_verdict_memories(history: RoomHistory, result: Result, members: Collection[str]) -> list[Draft]:
+def build_result_memories(history: RoomHistory, result: Result, members: Collection[str]) -> list[Draft]:
     """Build the events to append with a result that closes the room. Only `members` with access get a memory.
 
     Reasons are left out, because their owners could not withdraw them from another twin's memory.

@@ -98,7 +98,7 @@ class Retracted(Event):
 
     Attributes:
         item: Set if they were a revision of this imported item.
-        room: Set if they were a verdict of this room.
+        room: Set if they were a result of this room.
         sha256: Set if this file replaced them. Erasing it brings them back.
         restores: Events that a file had replaced, and that count again.
     """
@@ -202,7 +202,7 @@ class Recommended(Event):
 
 
 class Explained(Event):
-    """The twin took a position in a room, for reasons that only its person may read.
+    """The twin cast a ballot in a room, for reasons that only its person may read.
 
     Attributes:
         explanations: By issue name, then by candidate ID.
@@ -249,7 +249,7 @@ class TimeBooked(Event):
 
 
 class VerdictRemembered(ProjectScoped):
-    """One of the person's rooms reached a verdict. `text` has its question and result, without anybody's reasons."""
+    """One of the person's rooms reached a result. `text` has its question and outcome, without anybody's reasons."""
 
     kind: Literal["verdict_remembered"] = "verdict_remembered"
     room: str

@@ -154,7 +154,7 @@ class JournalErasure:
         return pending
 
     async def _erase_room(self, room: str) -> None:
-        """Delete the room's stream and each twin's memory and booking of its verdict, even if it cannot be read."""
+        """Delete the room's stream and each twin's memory and booking of its result, even if it cannot be read."""
         rewrite, stream = self._rewrite, room_address(room)
         ids = await rewrite.fetch_ids("stream_events", stream=stream)
         if not ids:

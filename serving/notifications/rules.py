@@ -43,7 +43,7 @@ def derive_notifications(episodes: Sequence[Episode], now: datetime, owner: str 
             remind_in_s = (remind_at - now).total_seconds()
         elif now < deadline:
             drafts += _remind(history)
-    closing = history.current.verdict_episode if history.status == "closed" else None
+    closing = history.current.result_episode if history.status == "closed" else None
     return RoomNotifications(
         project=project, drafts=tuple(drafts), remind_in_s=remind_in_s, closing=closing.version if closing else None
     )
@@ -126,7 +126,7 @@ def _tell_removed(history: RoomHistory) -> Iterator[NotificationDraft]:
 
 def _offer_reopening(history: RoomHistory, owner: str | None, now: datetime) -> Iterator[NotificationDraft]:
     """The organisers are told once per decision, unless it is over."""
-    closing = history.current.verdict_episode
+    closing = history.current.result_episode
     if closing is None or not any(each.discards_vetoes for each in history.list_late_removals()):
         return
     if is_current(history, now) or not history.has_result:

@@ -81,8 +81,8 @@ def _render_chats(turns: Iterable[Episode[ChatTurn]]) -> Iterator[str]:
             yield f"\n**{sender}:** {turn.event.content}"
 
 
-def _render_decisions(profile: Profile, verdicts: Iterable[Episode[VerdictRemembered]]) -> Iterator[str]:
+def _render_decisions(profile: Profile, results: Iterable[Episode[VerdictRemembered]]) -> Iterator[str]:
     yield "# Decisions\n"
-    decisions = [(verdict.occurred_at, verdict.event.text) for verdict in verdicts]
+    decisions = [(result.occurred_at, result.event.text) for result in results]
     decisions += [(each.at, each.description) for each in profile.decisions.values()]
     yield from (f"- {at:%Y-%m-%d}: {text}" for at, text in sorted(decisions))

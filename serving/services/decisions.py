@@ -98,7 +98,7 @@ async def explain_decisions(
 def _explain(decision: LoggedDecision, room: RoomView) -> ExplainedDecision:
     """Copy from the record of that closing, without what has been withdrawn since."""
     closing = next(each for each in select(room.episodes, ResultReached) if str(each.id) == decision.id)
-    if room.history.status != "closed" or closing != room.history.current.verdict_episode:
+    if room.history.status != "closed" or closing != room.history.current.result_episode:
         room = room.rewind_to(closing.version)
     lines, winner = {each.name: each.lines for each in room.build_record().sections}, closing.event.verdict.winner
     return ExplainedDecision(

@@ -21,7 +21,7 @@ MemoryId = Annotated[str, Field(max_length=64, description="The ID of a memory, 
 
 @operation(is_self("uid"), limit="erasures")
 async def erase_person(replica: Replica, access: Access, uid: Uid) -> ErasureReceipt:
-    """Erase a person permanently. Rooms keep their verdicts, with the person under a pseudonym."""
+    """Erase a person permanently. Rooms keep their results, with the person under a pseudonym."""
     return await replica.hosts.erase(ErasureTarget(what="person", of=uid))
 
 

@@ -109,13 +109,13 @@ async def preview_invitation(replica: Replica, access: Access, body: LinkTokenIn
         has_joined=person in project.members,
     )
     if history := await load_invited_room(link, person, replica):
-        proposal, verdict = history.get_config().proposal, history.last_count.verdict
+        proposal, result = history.get_config().proposal, history.last_count.verdict
         invitation.room, invitation.question, invitation.timezone = link.room, proposal.question, proposal.timezone
         invitation.status, invitation.version = history.status, history.get_submissions().version
         invitation.has_joined = person in proposal.participants
         invitation.needs_approval = link.needs_approval or has_expected_size(history.get_config())
         invitation.is_waiting = await replica.seats.find_request(proposal.room, person or "") is not None
-        invitation.turnout = verdict.turnout if verdict else None
+        invitation.turnout = result.turnout if result else None
         invitation.secret, invitation.notice = history.is_secret, write_ballot_notice(history.get_config())
         invitation.ballot = await fill_ballot(history, person, replica)
     return invitation

@@ -199,13 +199,13 @@ class RoomView:
     def _summarise_rounds(self) -> Iterator[RoundSummary]:
         issues = self.history.get_config(self.shown.round).proposal.issues
         for record in self.history.rounds:
-            if record.verdict_episode is None or self.history.is_withheld(record):
+            if record.result_episode is None or self.history.is_withheld(record):
                 continue
-            result = record.verdict_episode.event.verdict
+            result = record.result_episode.event.verdict
             winner = self.shown.publish_option(result.winner)
             yield RoundSummary(
                 round=record.number,
-                at=record.verdict_episode.occurred_at,
+                at=record.result_episode.occurred_at,
                 outcome="incomplete" if result.winner and not winner else result.outcome,
                 winner=format_option(winner, issues) if winner else None,
                 closed_by=record.closed_by,

@@ -1,4 +1,4 @@
-"""Delivers verdicts to webhooks (Standard Webhooks 1.0): signed, at least once, to public URLs.
+"""Delivers results to webhooks (Standard Webhooks 1.0): signed, at least once, to public URLs.
 
 Deliveries bypass the job queue, so that imports and slow receivers cannot delay each other.
 """
@@ -37,7 +37,7 @@ _TIMEOUT_S = 15.0
 
 
 class DecisionPayload(Value):
-    """A verdict without anybody's reasons. Of a room's decisions, the highest `round` applies."""
+    """A result without anybody's reasons. Of a room's decisions, the highest `round` applies."""
 
     room_id: str
     proposal_id: str
@@ -92,12 +92,12 @@ class WebhookSender:
 
     async def _deliver(self, delivery: WebhookDelivery) -> None:
         """Send one delivery. The body is rebuilt for each attempt, so that erased data is never sent."""
-        verdict, address = await self._journal.find_by_id(delivery.event), WebAddress.parse(delivery.url)
-        opening = await find_opening(self._journal, verdict.stream) if verdict else None
-        if verdict is None or opening is None or address is None:
+        result, address = await self._journal.find_by_id(delivery.event), WebAddress.parse(delivery.url)
+        opening = await find_opening(self._journal, result.stream) if result else None
+        if result is None or opening is None or address is None:
             await self._webhooks.record_result(delivery, "The verdict no longer exists.", None)
             return
-        body = _build_event(verdict.narrow(ResultReached), opening.event.config.proposal).model_dump_json().encode()
+        body = _build_event(result.narrow(ResultReached), opening.event.config.proposal).model_dump_json().encode()
         try:
             async with WebClient(self._fetcher) as pages:
                 response = await pages.post(address, body, _build_signed_headers(delivery, body))
@@ -121,17 +121,17 @@ class WebhookSender:
 
 
 def _build_event(episode: Episode[ResultReached], proposal: Proposal) -> RoomDecidedEvent:
-    verdict = episode.event.verdict
+    result = episode.event.verdict
     decision = DecisionPayload(
         room_id=proposal.room,
         proposal_id=proposal.id,
         project=proposal.project,
         question=proposal.question,
-        outcome=verdict.outcome,
-        provisional=verdict.provisional,
-        best_guess=verdict.is_best_guess,
-        winner=verdict.winner.label if verdict.winner else None,
-        choices=verdict.winner.choices if verdict.winner else (),
+        outcome=result.outcome,
+        provisional=result.provisional,
+        best_guess=result.is_best_guess,
+        winner=result.winner.label if result.winner else None,
+        choices=result.winner.choices if result.winner else (),
         round=episode.event.round,
     )
     return RoomDecidedEvent(timestamp=episode.occurred_at, data=decision)

@@ -179,7 +179,7 @@ class Referee:
             return
         winners = self._list_winners(record.verdict)
         ends = [item.hazard for item in winners if item.is_time]
-        if self._system.clock.now() > min([*ends, record.verdict_episode.occurred_at + timedelta(days=29)]):
+        if self._system.clock.now() > min([*ends, record.result_episode.occurred_at + timedelta(days=29)]):
             return
         for uid in set(group.seated) - self.accepted_absences:
             if any(map(group.people[uid].is_endangered_by, winners)):

@@ -22,7 +22,7 @@ from parley.text.words import measure_overlap
 
 _MAX_TIMES, _MAX_REASONS, _MAX_TITLES = 7, 6, 3
 _MIN_SHARED_WORDS = 0.5  # of a question or of a title
-_VERDICTS = {
+_RESULTS = {
     "free": "{} free on {}",
     "busy": "{} not free on {}",
     "partly": "{} partly free on {}",
@@ -74,12 +74,12 @@ def describe_availability(intervals: Sequence[Interval], request: AnswerRequest,
         status = check_interval(request.profile, interval)
         reasons = list(_explain_status(status, interval, request))
         evidence |= {cited.id: cited for _, cited in reasons[:_MAX_REASONS]}
-        verdict = _VERDICTS[status.status].format(subject, format_period(interval.start, interval.end, request.zone))
+        result = _RESULTS[status.status].format(subject, format_period(interval.start, interval.end, request.zone))
         listed = "; ".join(dict.fromkeys(text for text, _ in reasons[:_MAX_REASONS])) or "no calendar covers it"
         more = f" and {len(reasons) - _MAX_REASONS} more" if len(reasons) > _MAX_REASONS else ""
         opening = _YES_OR_NO.get(status.status, "") if is_yes_no else ""
         link = ", apart from" if status.status == "free" and _find_appointments(interval, request) else ":"
-        sentence = f"{opening}{verdict}{link} {listed}{more}."
+        sentence = f"{opening}{result}{link} {listed}{more}."
         sentences.append(sentence[0].upper() + sentence[1:])
     return Reply(
         kind="profile" if evidence else "unknown", text="\n".join(sentences), evidence=tuple(evidence.values())

@@ -79,7 +79,7 @@ async def test_aborts_when_commit_keeps_failing(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     harness = RoomHarness(FILMS)
-    monkeypatch.setattr("negotiation.closing.build_verdict_memories", lambda *_, **options: {}["x"])
+    monkeypatch.setattr("negotiation.closing.build_result_memories", lambda *_, **options: {}["x"])
     for _ in range(2):
         with pytest.raises(KeyError):
             await harness.room(*make_voters()).run()

@@ -16,7 +16,7 @@ def open_room(*options: str, **terms: object) -> RoomHarness:
 
 async def count(room: RoomHarness, ana: ScriptedTwin) -> Summary:
     await room.room(ana, ScriptedTwin("ben", ana.likes)).run()
-    episode = (await room.history()).current.verdict_episode
+    episode = (await room.history()).current.result_episode
     assert episode and episode.event.summary
     return episode.event.summary
 

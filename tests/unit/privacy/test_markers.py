@@ -78,7 +78,7 @@ class Table(Group):
         """The markers in the state, the stream, earlier counts, the ballot with its reasons, and the questions."""
         view = RoomView(await self.list_events(), reader)
         history, paper = view.history, build_ballot_paper(view.history)
-        counts = [view.rewind_to(each.verdict_episode.version) for each in history.completed_rounds]
+        counts = [view.rewind_to(each.result_episode.version) for each in history.completed_rounds]
         shown: list[object] = [each.build_state() for each in (*counts, view)]
         shown += [*map(view.publish_event, view.episodes), paper.issues, paper.options]
         shown.append(history.list_open_questions(reader.person))
