@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 from negotiation.state import RoomHistory
 from parley.proposals import Proposal
 from parley.questions.time import TimeIssue
-from parley.rooms.lifecycle import DEFAULT_WAIT
+from parley.rooms.config import DEFAULT_WAIT
 from parley.rooms.submissions import (
     CloseRequested,
     CountRetried,

@@ -18,7 +18,7 @@ from parley.identity import is_pseudonym
 from parley.messages import Message, Withdrawal
 from parley.outcomes import Question
 from parley.results import Result
-from parley.rooms.lifecycle import CloseReason
+from parley.rooms.config import CloseReason
 from parley.rooms.submissions import (
     CloseRequested,
     ContextChanged,

@@ -21,7 +21,7 @@ from negotiation.mediator import Mediator, Review, brief_mediator, review_draft
 from negotiation.panel import Panel
 from negotiation.round_context import ProjectRecords, RoundContext
 from negotiation.tally import Count
-from negotiation.turns import Chat, hold_group_chat, list_heard, list_speakers
+from negotiation.turns import Chat, Turn, list_heard, list_speakers
 from parley.errors import LlmError, LlmFailure, RequestError
 from parley.events.room import PassEnded, PassStarted, TextDrafted
 from parley.llm.deadline import limit_llm_time
@@ -33,6 +33,13 @@ from parley.rooms.debate import Text
 from parley.rooms.submissions import Vote
 
 log = logging.getLogger(__name__)
+
+
+async def hold_group_chat(opening: Sequence[Message], twins: Mapping[str, Turn], mediator: Turn) -> None:
+    """The `Chat` of a server: an AutoGen team."""
+    from negotiation.group_chat import run_team  # Only a process that holds a debate loads AutoGen.
+
+    await run_team(opening, twins, mediator)
 
 
 class Room:

@@ -52,8 +52,7 @@ from parley.outcomes import Attendance, Awaited, Question
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.results import Result
-from parley.rooms.config import RoomConfig
-from parley.rooms.lifecycle import CloseReason, RoomStatus
+from parley.rooms.config import CloseReason, RoomConfig, RoomStatus
 from parley.rooms.pool import Pool
 from parley.rooms.submissions import (
     CandidateAnswer,

@@ -20,15 +20,8 @@ type Chat = Callable[[Sequence[Message], Mapping[str, Turn], Turn], Coroutine[An
 """Posts the opening messages, gives the twins their turns in parallel, and then the mediator its own."""
 
 
-async def hold_group_chat(opening: Sequence[Message], twins: Mapping[str, Turn], mediator: Turn) -> None:
-    """The `Chat` of a server: an AutoGen team."""
-    from negotiation.group_chat import run_team  # Only a process that holds a debate loads AutoGen.
-
-    await run_team(opening, twins, mediator)
-
-
 async def take_turns(opening: Sequence[Message], twins: Mapping[str, Turn], mediator: Turn) -> None:
-    """The same `Chat` without AutoGen's transport, for simulations."""
+    """A `Chat` without AutoGen's transport, for simulations."""
     replies = await run_together(turn(opening) for turn in twins.values())
     await mediator([*opening, *filter(None, replies)])
 

@@ -7,7 +7,6 @@ from functools import partial
 from zoneinfo import ZoneInfo
 
 from negotiation.context.precedents import find_precedents, judge_answers
-from negotiation.context.scope import binds_everything, find_issues
 from negotiation.context.verification import list_judgements, list_options, verify_rule
 from negotiation.parsing.context_draft import (
     CONTEXT_PROMPT,
@@ -16,18 +15,24 @@ from negotiation.parsing.context_draft import (
     DraftRule,
     write_sources,
 )
+from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.llm import check_citations
+from negotiation.parsing.offline.parser import parse_question
 from parley.context import (
     UNCHECKED_DECISIONS,
     ContextCitation,
     ContextRule,
     ContextSource,
+    ContextValue,
     DecisionSource,
     Precedent,
     ProjectBudget,
     ProjectContext,
+    ProjectDecision,
+    ProjectExclusion,
+    ProjectFact,
 )
-from parley.errors import LlmError, LlmTooLarge
+from parley.errors import LlmError, LlmTooLarge, RequestError
 from parley.identity import derive_id
 from parley.llm.answers import ask_and_read
 from parley.llm.job import Job
@@ -175,9 +180,11 @@ def build_context(
                 found.append(verify_rule(draft, source, proposal))
             except ValueError:
                 is_unread = True
-        if source.value and (not found or binds_everything(source.value)):
+        if source.value and (not found or _binds_everything(source.value)):
             judgements = tuple(each for rule in found for each in rule.judgements)
-            rules.append(ContextRule(**dict(source), issues=find_issues(source.value, proposal), judgements=judgements))
+            rules.append(
+                ContextRule(**dict(source), issues=_find_issues(source.value, proposal), judgements=judgements)
+            )
             continue
         rules += (rule for rule in found if rule.issues)
         if is_unread:
@@ -253,3 +260,33 @@ def _write_input(proposal: Proposal, sources: Sequence[ContextSource], labels: S
     today = f"{proposal.asked_at.astimezone(ZoneInfo(proposal.timezone)):%A %Y-%m-%d}"
     content = {"today": today, "question": proposal.question, "issues": issues, "context": write_sources(sources)}
     return json.dumps(content, ensure_ascii=False)
+
+
+def _binds_everything(value: ContextValue) -> bool:
+    """Return whether an entry applies whatever the question is about."""
+    return isinstance(value, ProjectExclusion | ProjectFact) or (isinstance(value, ProjectBudget) and not value.topic)
+
+
+def _find_issues(value: ContextValue, proposal: Proposal) -> tuple[str, ...]:
+    """Return the names of the issues that an entry's topic names, if any. What an LLM finds takes precedence."""
+    issues = proposal.shared_issues
+    if isinstance(value, ProjectExclusion | ProjectFact) or _binds_everything(value):
+        return tuple(issue.name for issue in issues)
+    topic, question = collect_name_stems(value.topic or value.type), collect_name_stems(proposal.question)
+    named = [issue for issue in issues if topic <= collect_name_stems(issue.name)]
+    if isinstance(value, ProjectBudget):
+        return tuple(issue.name for issue in named or (issues if topic <= question else ()))
+    listed = set(map(collect_name_stems, value.options))
+    found = named or [one for one in issues if any(collect_name_stems(x.label) in listed for x in one.candidates)]
+    if not found and not isinstance(value, ProjectDecision) and {value.type, *topic} <= question:
+        found = [issue for issue in issues if issue.subject_kind != "time"][:1]
+    return tuple(issue.name for issue in found if issue.judges_candidates)
+
+
+def name_issue(proposal: Proposal) -> Proposal:
+    """Name a proposal's only issue as a room would, so that the same topics match it."""
+    try:
+        name = parse_question(ParseRequest(question=proposal.question, asked_at=proposal.asked_at)).issues[0].name
+    except RequestError:
+        return proposal
+    return proposal.with_issues((proposal.issues[0].replace(name=name),))

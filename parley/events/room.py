@@ -11,9 +11,8 @@ from parley.options import Candidate
 from parley.plan_findings import PlanAdvice
 from parley.questions import Issue
 from parley.results import Result
-from parley.rooms.config import RoomConfig
+from parley.rooms.config import CloseReason, RoomConfig
 from parley.rooms.debate import Opening, Text
-from parley.rooms.lifecycle import CloseReason
 from parley.rooms.pool import Pool
 from parley.rooms.submissions import Submission
 from parley.rooms.summary import Summary

@@ -3,8 +3,8 @@
 from typing import Literal
 
 from parley.public import Public
+from parley.rooms.config import RoomStatus
 from parley.rooms.debate import Section
-from parley.rooms.lifecycle import RoomStatus
 
 SectionName = Literal[Section, "positions", "open_points", "notes"]
 

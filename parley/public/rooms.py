@@ -9,8 +9,7 @@ from parley.public.messages import PublicMessage
 from parley.public.results import PublicResult
 from parley.questions import Issue
 from parley.results import Rule
-from parley.rooms.config import Mode, ReadBy
-from parley.rooms.lifecycle import CloseReason
+from parley.rooms.config import CloseReason, Mode, ReadBy
 
 
 class PublicProposal(Public):

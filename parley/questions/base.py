@@ -5,7 +5,7 @@ A `SubjectIssue` has one subject, such as a task, and its candidates mean nothin
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from datetime import datetime
+from datetime import datetime, time, timedelta
 from statistics import fmean
 from typing import ClassVar, Self, override
 from zoneinfo import ZoneInfo
@@ -15,7 +15,7 @@ from pydantic import Field
 from parley.attributes import RoomRules
 from parley.errors import RequestError
 from parley.options import NO_OPINION, Candidate, Choice, Goal, SubjectKind
-from parley.questions.wording import describe_candidates, describe_interval
+from parley.profile.description import describe_recurrence
 from parley.records import Value
 from parley.schedule import Interval, Recurrence
 from parley.text.quotation import quote_text
@@ -305,3 +305,28 @@ class SubjectIssue(BaseIssue):
         if self.subject.start and self.subject.end:
             return [describe_interval(self.subject.start, self.subject.end, zone)]
         return []
+
+
+def describe_candidates(candidates: Sequence[Candidate], zone: ZoneInfo, empty: str = "what is proposed") -> str:
+    """List candidates with their facts and their times in `zone`, or return `empty` if there are none."""
+    return "; ".join(_describe_candidate(each, zone) for each in candidates) or empty
+
+
+def describe_interval(start: datetime, end: datetime, zone: ZoneInfo) -> str:
+    """Write [start, end) in `zone`. Whole days are written as dates, with the last one included."""
+    start, end = start.astimezone(zone), end.astimezone(zone)
+    if start.time() == end.time() == time():
+        first, last = start.date(), end.date() - timedelta(days=1)
+        return str(first) if first == last else f"{first} to {last}"
+    if start.date() == end.date():
+        return f"{start:%Y-%m-%d %H:%M} to {end:%H:%M}"
+    return f"{start:%Y-%m-%d %H:%M} to {end:%Y-%m-%d %H:%M}"
+
+
+def _describe_candidate(candidate: Candidate, zone: ZoneInfo) -> str:
+    details = list(candidate.facts)
+    if candidate.start and candidate.end:
+        details.append(describe_interval(candidate.start, candidate.end, zone))
+    if candidate.series:
+        details.append(describe_recurrence(candidate.series))
+    return f"{candidate.label} ({', '.join(details)})" if details else candidate.label

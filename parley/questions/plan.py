@@ -9,7 +9,7 @@ from pydantic import Field
 
 from parley.identity import RoomId
 from parley.options import Candidate, Choice
-from parley.questions.wording import describe_candidates
+from parley.questions.base import describe_candidates
 from parley.questions.yes_no import Motion
 from parley.records import Value
 from parley.schedule import SERIES_HORIZON, Period

@@ -7,8 +7,7 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from parley.options import NO_OPINION, Choice
-from parley.questions.base import ListIssue
-from parley.questions.wording import describe_candidates
+from parley.questions.base import ListIssue, describe_candidates
 
 
 class SubsetIssue(ListIssue):

@@ -8,8 +8,7 @@ from zoneinfo import ZoneInfo
 from pydantic import AwareDatetime
 
 from parley.options import Candidate
-from parley.questions.base import MAX_CANDIDATES, ListIssue
-from parley.questions.wording import describe_interval
+from parley.questions.base import MAX_CANDIDATES, ListIssue, describe_interval
 from parley.schedule import span_days
 
 _ISO_DATE = re.compile(r"\d{4}-\d{2}-\d{2}")

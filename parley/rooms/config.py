@@ -1,13 +1,15 @@
-"""A room's procedure, and the configuration that is frozen and hashed before any vote."""
+"""A room's states and procedure, and the configuration that is frozen and hashed before any vote."""
 
 import hashlib
 import json
 from collections.abc import Iterable, Mapping
+from datetime import datetime, timedelta
 from random import Random
 from typing import Literal
 
 from pydantic import AwareDatetime, Field
 
+from parley.errors import RequestError
 from parley.identity import PersonId
 from parley.proposals import Proposal
 from parley.questions import Issue
@@ -43,6 +45,15 @@ Mode = Literal["deliberate", "poll"]
 
 CONCURRENT_TWINS = 32
 WEEK_S = 7 * 24 * 3600
+
+RoomStatus = Literal["draft", "open", "closed", "cancelled"]
+"""A `draft` awaits its opener's confirmation. An `open` room counts; a `closed` one changes only if it is reopened."""
+
+CloseReason = Literal["twins", "answered", "organiser", "deadline"]
+"""The twins have finished, the expected people have answered, the organiser asked for it, or the time is up."""
+
+DEFAULT_WAIT = timedelta(days=3)
+_MAX_WAIT = timedelta(days=366)
 
 
 class RoomTerms(Value):
@@ -214,3 +225,9 @@ class RoomConfig(RoomTerms):
 def _sha256(value: object) -> str:
     canonical = json.dumps(value, sort_keys=True, separators=(",", ":"), ensure_ascii=False)
     return hashlib.sha256(canonical.encode()).hexdigest()
+
+
+def check_deadline(closes_at: datetime | None, now: datetime) -> None:
+    """Raise RequestError (422) if somebody chose a deadline that is past or more than a year away."""
+    if closes_at is not None and not now < closes_at <= now + _MAX_WAIT:
+        raise RequestError("The deadline is past, or too far away.", 422, "Choose a time within the next year.")

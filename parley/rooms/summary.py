@@ -7,7 +7,7 @@ from parley.options import Choice, Option
 from parley.outcomes import Attendance, Awaited, MissedTime, Outcome, Turnout
 from parley.proposals import Proposal
 from parley.records import Value
-from parley.rooms.lifecycle import CloseReason, RoomStatus
+from parley.rooms.config import CloseReason, RoomStatus
 
 
 class Departure(Value):

@@ -14,7 +14,7 @@ from parley.public.messages import OwnPart, PublicMessage
 from parley.public.plans import PlanReview
 from parley.public.record import DecisionRecord
 from parley.public.results import OptionTotal, PublicResult, VoteGrid
-from parley.rooms.lifecycle import RoomStatus
+from parley.rooms.config import RoomStatus
 from serving.auth.access import Access
 from serving.integrations.agent_operation import AgentOperation
 from serving.replica import Replica

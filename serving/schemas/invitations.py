@@ -9,7 +9,7 @@ from pydantic import ConfigDict, Field
 from negotiation.people.ballot_form import BallotSection
 from parley.identity import PersonId, ProjectId, RoomId, Title
 from parley.outcomes import Turnout
-from parley.rooms.lifecycle import RoomStatus
+from parley.rooms.config import RoomStatus
 from parley.settings.groups import EMAIL_PATTERN
 from serving.schemas.base import Schema
 from serving.schemas.rooms import VoteIn

@@ -22,8 +22,7 @@ from parley.questions import Issue
 from parley.questions.assignment import MAX_TASKS
 from parley.questions.request import IssueRequest
 from parley.results import Rule
-from parley.rooms.config import MAX_PARTICIPANTS, RoomTerms
-from parley.rooms.lifecycle import CloseReason, RoomStatus
+from parley.rooms.config import MAX_PARTICIPANTS, CloseReason, RoomStatus, RoomTerms
 from parley.schedule import Period
 from serving.schemas.base import FreeText, Schema, Uid
 

@@ -5,7 +5,7 @@ from collections.abc import Awaitable, Callable, Sequence
 
 from actors.brief import COMPARE_VIEWS, ComparisonRequest, MemberBrief, TwinAnswer, compare_offline
 from actors.twin import Twin
-from negotiation.names import distinguish_names
+from negotiation.config import distinguish_names
 from parley.context import ProjectDecision
 from parley.decisions import LoggedDecision
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, RetrievalError

@@ -9,7 +9,7 @@ from memory.journal.listings import list_invitees
 from memory.journal.planners import Planner, PlannerStore
 from memory.journal.registry import Project
 from memory.subscriptions.webhooks import WebhookStore
-from negotiation.names import distinguish_names
+from negotiation.config import distinguish_names
 from parley.errors import RequestError
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, in_project, is_self, owns_project

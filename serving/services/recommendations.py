@@ -8,8 +8,8 @@ from actors.rating.recommendation import ISSUE_NAME, build_candidates, build_pro
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from memory.journal.registry import Person
-from negotiation.context.scope import name_issue
-from negotiation.goals import describe_assumption
+from negotiation.config import describe_assumption
+from negotiation.context.reader import name_issue
 from parley.context import ContextCitation, ContextRule, describe_checks
 from parley.context_checks import fill_shortlists
 from parley.errors import LlmError, LlmUnavailable, RequestError, RetrievalError

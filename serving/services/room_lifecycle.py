@@ -1,7 +1,7 @@
 """Operations to close a room, and to reopen it."""
 
 from parley.errors import RequestError
-from parley.rooms.lifecycle import check_deadline
+from parley.rooms.config import check_deadline
 from parley.rooms.submissions import CloseRequested, Reopened
 from serving.auth.access import Access
 from serving.auth.rules import in_room, manages_room

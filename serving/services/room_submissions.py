@@ -1,7 +1,7 @@
 """Operations to submit votes, answers and corrections to a room. Each starts a new round."""
 
+from negotiation.config import apply_goal
 from negotiation.corrections import read_correction
-from negotiation.goals import apply_goal
 from negotiation.journal import build_submission_drafts
 from negotiation.messages import build_message_drafts, write_comment
 from negotiation.parsing.offline.completion import complete_proposal
@@ -19,7 +19,7 @@ from parley.journal import Draft
 from parley.messages import Message
 from parley.options import Goal
 from parley.outcomes import Question
-from parley.rooms.lifecycle import check_deadline
+from parley.rooms.config import check_deadline
 from parley.rooms.submissions import (
     AttendanceChanged,
     CandidateAnswer,

@@ -3,9 +3,8 @@
 from collections.abc import Sequence
 
 from memory.accounts.seats import SeatRequest
-from negotiation.config import sanitize_name
+from negotiation.config import distinguish_names, sanitize_name
 from negotiation.journal import build_submission_drafts
-from negotiation.names import distinguish_names
 from negotiation.people.participation import apply_submissions, check_can_join, has_expected_size
 from negotiation.state import RoomHistory
 from parley.errors import ClosingConflict, RequestError

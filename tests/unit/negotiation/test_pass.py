@@ -11,8 +11,8 @@ import pytest
 from negotiation.journal import RoomJournal
 from negotiation.mediator_llm import build_mediator
 from negotiation.record import format_markdown
-from negotiation.room import Room
-from negotiation.turns import hold_group_chat, take_turns
+from negotiation.room import Room, hold_group_chat
+from negotiation.turns import take_turns
 from parley.errors import LlmRefusal, RequestError
 from parley.messages import Message, Withdrawal
 from parley.ports import ChatMessage

@@ -4,7 +4,8 @@ from random import Random
 
 import pytest
 
-from negotiation.turns import hold_group_chat, take_turns
+from negotiation.room import hold_group_chat
+from negotiation.turns import take_turns
 from scenarios.simulation.room import simulate_room
 from scenarios.studies import Trial
 from scenarios.worlds.families import FAMILIES, all_refused, generate_world
