@@ -37,7 +37,7 @@ class Review:
         return bool(self.struck or self.failure)
 
     def build_checked_text(self) -> Text | None:
-        """Return the draft without its struck lines, or None if nobody may see it. A struck decision fails a proposal."""
+        """Return the draft without struck lines, or None if nobody may see it. A struck decision fails a proposal."""
         checked = dict(enumerate(self.draft.list_checked(), 1))
         is_decision_struck = any(checked[number].section == "decision" for number in self.struck)
         if self.draft.is_proposal and (is_decision_struck or not self.is_votable):

@@ -51,7 +51,7 @@ class Panel:
     # Words
 
     async def write_positions(self) -> None:
-        """Journal each twin's position and note. Raises LlmUnavailable, once all have answered, if one met an outage."""
+        """Journal each twin's position and note. Raises LlmUnavailable, once all have answered, after an outage."""
         asked, running = fill_shortlists(self._config.proposal), self._debate.passes[-1]
         may_add = not (running.start.is_closing and self._config.wait_for_people)
 

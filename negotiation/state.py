@@ -324,18 +324,18 @@ class RoomHistory:
         """
         merged = self.merge_unparsed_candidates(record, draft)
         parsed = {(issue.name, each.id): each for issue in record.parsed for each in issue.candidates}
-        issues = []
-        for issue in merged.issues:
-            issues.append(issue.with_candidates(parsed.get((issue.name, each.id), each) for each in issue.candidates))
+        issues = [
+            issue.with_candidates(parsed.get((issue.name, each.id), each) for each in issue.candidates)
+            for issue in merged.issues
+        ]
         return merged.with_issues(issues)
 
     def merge_unparsed_candidates(self, record: RoundRecord, draft: Option | None = None) -> Proposal:
         """Like `merge_candidates`, but with the added candidates exactly as they were proposed."""
         end = record.result_episode.version if record.result_episode else self.version
         added = [*record.days.values(), *self.debate.list_proposed(record.input_version, end)]
-        for submission in self.get_submissions(record).values():
-            if isinstance(submission, Vote | CandidateAnswer):
-                added.append(submission.proposed)
+        submissions = self.get_submissions(record).values()
+        added += [each.proposed for each in submissions if isinstance(each, Vote | CandidateAnswer)]
         mediated = draft or self.debate.find_mediated(record.input_version, end)
         return fill_issues(fill_shortlists(self.get_config(record).proposal), added, mediated)
 

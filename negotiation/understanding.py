@@ -38,7 +38,7 @@ class Understanding(Value):
     )
     unused: tuple[str, ...] = Field(
         default=(),
-        description="Parts of the question that the room does not apply; the verdict is provisional until the planner "
+        description="Parts of the question that the room does not apply; the result is provisional until the planner "
         "confirms or corrects the understanding.",
     )
     context: tuple[ContextCheck, ...] = Field(default=(), description="The project context that bears on the question.")

@@ -110,7 +110,7 @@ class Operations:
 
     @operation("DELETE", "/people/{uid}")
     def erase_person(self, uid: str) -> models.ErasureReceipt:
-        """Erase a person permanently. Rooms keep their verdicts, with the person under a pseudonym."""
+        """Erase a person permanently. Rooms keep their results, with the person under a pseudonym."""
 
     @operation("GET", "/projects/{id}")
     def get_project(self, id: str) -> models.ProjectDetails:

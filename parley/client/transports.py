@@ -25,7 +25,7 @@ class Timeouts:
 
     Attributes:
         request_s: The httpx timeout for each request.
-        wait_s: How long to poll for an upload or a verdict, or to try to reconnect a stream.
+        wait_s: How long to poll for an upload or a result, or to try to reconnect a stream.
         pause_s: The initial polling interval.
         monotonic: The clock, which tests replace.
         sleep: The blocking sleep function, which tests replace.

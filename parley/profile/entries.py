@@ -223,8 +223,3 @@ class Profile(Value):
     def soft_limits(self) -> tuple[ProfileEntry, ...]:
         """The current limits that lower the rating of an option that exceeds them, but never rule it out."""
         return tuple(entry for entry in self.current if entry.value.is_soft_limit)
-
-    @property
-    def is_empty(self) -> bool:
-        """Whether there are no entries, calendar data or decisions."""
-        return not (self.entries or self.busy or self.calendars or self.decisions)

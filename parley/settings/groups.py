@@ -266,5 +266,4 @@ class RoomSettings(SettingsGroup):
 
     answer_s: float = Field(30.0, gt=0, description="Seconds for a twin's answer, apart from waiting for the LLM")
     concurrent_twins: int = Field(32, ge=1, description="Twins that one room asks at once if they use an LLM")
-    speeches: int = Field(2, ge=0, le=10, description="Debate turns per twin and version of a proposal; 0: no debate")
     voting_rules: str = Field("", description="More voting rules, as comma-separated import paths: module:function")

@@ -16,11 +16,11 @@ from actors.runtime import Actor, get_actor
 from actors.tracing import span
 from actors.twin import Twin
 from memory.accounts.seats import SeatStore
+from negotiation.audit import AuditedParticipant
 from negotiation.journal import RoomJournal, find_opening, is_transient
 from negotiation.mediator_llm import build_mediator
 from negotiation.room import FailingRoom, Room
 from negotiation.room_actor import RoomHost
-from negotiation.audit import AuditedParticipant
 from parley.errors import Fenced, SyncError
 from parley.identity import parse_owner, room_address
 from parley.liveness import AsyncLazy

@@ -104,7 +104,7 @@ class Referee:
             assert not item.is_time or item.hazard >= self._system.clock.now(), f"{item} wins although it is past"
 
     def _check_cards(self, verdict: Result) -> None:
-        """Nobody has two questions. A card goes with a guess or a late option, and has only what is unrated and could win."""
+        """Nobody has two questions. A card goes with a guess or a late option, with only unrated contenders."""
         asked = self._history.list_open_questions()
         assert len({each.person for each in asked}) == len(asked), "somebody has two questions"
         for card in filter(lambda each: each.kind == "rating", asked):

@@ -28,7 +28,7 @@ PEOPLE = ("ana", "ben", "cara")
 
 
 def make_room_config(room: str) -> RoomConfig:
-    return make_config(PEOPLE, {"question": "Which films should we see?"}, room=room, speeches=2)
+    return make_config(PEOPLE, {"question": "Which films should we see?"}, room=room)
 
 
 def people() -> list[ScriptedTwin]:

@@ -161,7 +161,7 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
     expect(tab.record.get_by_role("listitem")).to_have_text(lines)
     expect(tab.page.get_by_role("table")).to_have_count(0)
     tab.check_layout("barbecue", height=1000)
-    tab.unfold("Your twin’s ballot")
+    tab.unfold("Your twin\u2019s ballot")
     expect(tab.page.get_by_text("ruled out", exact=True).first).to_be_visible()
     tab.check_layout("unfolded")
     day = chosen[0]["start"][:10].replace("-", "")

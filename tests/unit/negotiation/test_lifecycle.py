@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 
+from negotiation.closing import MAX_FAILURES
 from negotiation.deadline import find_deadline
 from negotiation.journal import RoomJournal, RoomSuspended
-from negotiation.closing import MAX_FAILURES
 from negotiation.room import FailingRoom
 from negotiation.state import RoomHistory
 from parley.clock import FixedClock
@@ -30,7 +30,7 @@ from parley.rooms.submissions import (
     RoomCancelled,
     Submission,
 )
-from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, issue, make_config
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
 
 HOUR = timedelta(hours=1)
 

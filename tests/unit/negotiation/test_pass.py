@@ -278,7 +278,7 @@ async def test_a_cancelled_room_stops_its_team() -> None:
     room, before = Outing(PROPOSAL), asyncio.all_tasks()
     room.ben.hangs_in = frozenset({"reply"})
     running = asyncio.create_task(room.run())
-    while "reply" not in room.ben.asked and not running.done():  # noqa: ASYNC110
+    while "reply" not in room.ben.asked and not running.done():
         await asyncio.sleep(0)
     running.cancel()
     with pytest.raises(asyncio.CancelledError):

@@ -7,9 +7,8 @@ from typing import Any
 
 import pytest
 
-from negotiation.options.subsets import select_by_equal_shares
 from negotiation.options.opinions import Opinions
-from negotiation.options.subsets import select_members
+from negotiation.options.subsets import select_by_equal_shares, select_members
 from parley.ballots import Ballot, IssueRatings, Rating
 from parley.options import Candidate
 from parley.questions.subset import SubsetIssue
