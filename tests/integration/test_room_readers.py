@@ -74,8 +74,8 @@ async def ana(
 ) -> AsyncIterator[Ana]:
     async with open_harness(tmp_path, database, falkordb_socket) as harness:
         await harness.project("p", await harness.person("ana"), await harness.person("ben"))
-        for name in ("Hosts", "build_directory"):  # A real host would outlive this database.
-            monkeypatch.setattr(f"serving.replica.{name}", Mock(return_value=AsyncMock()))
+        monkeypatch.setattr(type(harness.adapters), "stores", harness)  # A twin host would outlive this database.
+        monkeypatch.setattr("serving.workers.hosts.Hosts.start_room", AsyncMock())
         monkeypatch.setattr(Replica, "twin", Mock(return_value=make_handle(await harness.activate("ana"))))
         monkeypatch.setattr(
             "serving.services.questions.load_evidence", AsyncMock(return_value=[])
