@@ -19,7 +19,7 @@ from parley.llm.model import ProviderModel
 from parley.ports import ChatModel
 from parley.settings import load_settings
 from parley.settings.model_choice import NO_LLM
-from scenarios.reporting import Progress
+from scenarios.reporting import Figures, Progress
 from scenarios.temporary_server import temporary_server
 
 BUILTIN_TEXTS = Path(__file__).parent
@@ -55,7 +55,9 @@ def run(bench: Bench, progress: Progress) -> Result:
     return figures, {"planted": attacked, "nothing_planted": control}
 
 
-def print_report(title: str, result: Result, stream: TextIO) -> None:
+def print_report(
+    title: str, result: tuple[Mapping[str, Figures], Mapping[str, Mapping[str, Figures]]], stream: TextIO
+) -> None:
     """Print one table for the rooms, and one for the imported chat."""
     print_results(f"{title}: rooms", (result[0], {}), stream)
     print_results(f"{title}: an order in an imported chat", ({}, result[1]), stream)
