@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from textwrap import shorten
 
 from actors.chat.tool_schemas import Recommend
-from actors.chat.workspace import RoomReport, ToolResult
+from actors.chat.workspace import ParticipantReport, ToolResult
 from negotiation.people.counted import apply_own_vote
 from negotiation.people.own_vote import OwnVote
 from negotiation.record import state_result
@@ -50,7 +50,7 @@ class ChatWorkspace:
         ]
         return [*projects, *map(_describe_target, await load_recent_rooms(self._journal, person, _MAX_ROOMS))]
 
-    async def report_room(self, person: str, room: str | None) -> RoomReport:
+    async def report_room(self, person: str, room: str | None) -> ParticipantReport:
         """Report on a room, by default the newest with a result."""
         view = await self._load_room(person, room)
         state, history = view.build_state(), view.history
@@ -63,7 +63,7 @@ class ChatWorkspace:
             outcome += " It is being counted again."
         ballot = count.counted.get(person) if count else None
         options = {state.labels[x.option]: x for x in ballot.ratings if x.option in state.labels} if ballot else {}
-        return RoomReport(
+        return ParticipantReport(
             _cite_room(f"“{state.question}”\n{await self._warn_if_superseded(listed)}{outcome}".strip(), listed),
             _split_by_issue(options, history, person),
             voted_in_person=person in state.voted or (ballot is not None and ballot.own),

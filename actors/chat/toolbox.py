@@ -19,7 +19,7 @@ from actors.chat.tool_schemas import (
     SearchDecisions,
     SearchMemory,
 )
-from actors.chat.workspace import RoomReport, ToolResult, join_results
+from actors.chat.workspace import ParticipantReport, ToolResult, join_results
 from actors.dependencies import TwinDependencies
 from actors.matching.similarity import SimilarityService
 from actors.profile.citations import cite_appointment, cite_entries, describe_entry, format_day
@@ -126,7 +126,7 @@ class Toolbox:
         return results
 
 
-def _explain_room(report: RoomReport, request: AnswerRequest) -> Iterator[ToolResult]:
+def _explain_room(report: ParticipantReport, request: AnswerRequest) -> Iterator[ToolResult]:
     yield report.result
     if report.ratings:
         yield ToolResult("Your ballot, with your own input:" if report.voted_in_person else "How I voted for you:")

@@ -20,7 +20,7 @@ class ToolResult:
 
 
 @dataclass(frozen=True)
-class RoomReport:
+class ParticipantReport:
     """A room as one participant may read it.
 
     Attributes:
@@ -43,7 +43,7 @@ class Workspace(Protocol):
         """Describe the person's projects and latest rooms, with the IDs that tools take."""
         ...
 
-    async def report_room(self, person: str, room: str | None) -> RoomReport:
+    async def report_room(self, person: str, room: str | None) -> ParticipantReport:
         """Report on a room, by default the newest with a result."""
         ...
 

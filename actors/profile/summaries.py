@@ -122,7 +122,7 @@ def _is_near_duplicate(a: frozenset[str], b: frozenset[str]) -> bool:
     return len(a & b) >= _DUPLICATE_OVERLAP * min(len(a), len(b))
 
 
-class Summary(Value):
+class SessionSummary(Value):
     """A session summary. `evidence` holds the journal IDs of its source turns, oldest first."""
 
     text: str
@@ -131,7 +131,7 @@ class Summary(Value):
 
 async def summarise_session(
     turns: Sequence[Episode[ChatTurn]], person_name: str, model: ChatModel | None, *, private: FindPrivateSpans
-) -> Summary | None:
+) -> SessionSummary | None:
     """Summarise the person's plans, preferences and decisions in at most three sentences.
 
     Args:
@@ -201,7 +201,7 @@ def _count_substantial_turns(turns: Sequence[Episode[ChatTurn]], sentences: Sequ
 # --- extractive summaries
 
 
-def _quote_key_sentences(sentences: Sequence[TurnSentence], name: str) -> Summary:
+def _quote_key_sentences(sentences: Sequence[TurnSentence], name: str) -> SessionSummary:
     """Format a summary such as `On 3 May 2026 Ana said: "We book the hut."`."""
     chosen = select_key_sentences(sentences)
     parts: list[str] = []
@@ -210,7 +210,7 @@ def _quote_key_sentences(sentences: Sequence[TurnSentence], name: str) -> Summar
     ):
         quotes = " ".join(quote_text(each.quote) for each in group)
         parts.append(f"On {day} {name} {verb}: {quotes}")
-    return Summary(text=" ".join(parts), evidence=_list_turn_ids(chosen))
+    return SessionSummary(text=" ".join(parts), evidence=_list_turn_ids(chosen))
 
 
 def _format_day(at: datetime) -> str:
@@ -251,7 +251,7 @@ def _build_prompt(sentences: Sequence[TurnSentence], name: str) -> list[ChatMess
     ]
 
 
-async def _generate_summary(model: ChatModel, sentences: Sequence[TurnSentence], name: str) -> Summary:
+async def _generate_summary(model: ChatModel, sentences: Sequence[TurnSentence], name: str) -> SessionSummary:
     shown = _take_latest(sentences)
     prompt = _build_prompt(shown, name)
     return await ask_and_read(model, prompt, WrittenSummary, lambda answer: _read_summary(answer, shown, name))
@@ -269,7 +269,7 @@ def _take_latest(sentences: Sequence[TurnSentence]) -> list[TurnSentence]:
     return kept[::-1]
 
 
-def _read_summary(generated: WrittenSummary, sentences: Sequence[TurnSentence], name: str) -> Summary:
+def _read_summary(generated: WrittenSummary, sentences: Sequence[TurnSentence], name: str) -> SessionSummary:
     """Date the LLM's summary. Raises ValueError if its citations are wrong, or it adds a number, date or link."""
     cited = [get_numbered(sentences, number, "line") for number in sorted(set(generated.citations))]
     text = " ".join(generated.summary.split())
@@ -281,7 +281,7 @@ def _read_summary(generated: WrittenSummary, sentences: Sequence[TurnSentence], 
         raise ValueError(f"{min(added)!r} is not in the lines")
     first, last = _format_day(cited[0].at), _format_day(cited[-1].at)
     when = f"on {first}" if first == last else f"between {first} and {last}"
-    return Summary(text=f"From what {name} said {when}: {text}", evidence=_list_turn_ids(cited))
+    return SessionSummary(text=f"From what {name} said {when}: {text}", evidence=_list_turn_ids(cited))
 
 
 SUMMARISE = Job("answer", llm=_generate_summary)

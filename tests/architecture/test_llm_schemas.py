@@ -7,8 +7,6 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
-from actors.moves.prompt import TOOLS
-
 from actors.chat.tool_schemas import OWNER_TOOLS
 from actors.matching.prompts import Ideas
 from ingestion.extraction.schema import ExtractionResponse
@@ -18,16 +16,16 @@ from parley.records import Value
 
 ROOT = Path(__file__).parents[2]
 PACKAGES = ("actors", "ingestion", "negotiation", "parley")
-NEVER_SENT = ("TurnSentence",)
+NEVER_SENT = ("TurnSentence", "BriefEntry", "MemberBrief")
 MAX_UNIONS = 16  # Anthropic's limit
 
 
 def find_schemas() -> Iterator[type[Value]]:
     """Yield the models that are defined beside a prompt or a tool, and those that are defined elsewhere or built."""
-    yield from (ExtractionResponse, Ideas, build_reply_schema(TOOLS), build_reply_schema(OWNER_TOOLS))
+    yield from (ExtractionResponse, Ideas, build_reply_schema(OWNER_TOOLS))
     for path in (path for package in PACKAGES for path in (ROOT / package).rglob("*.py")):
         source, relative = path.read_text(), path.relative_to(ROOT)
-        if re.search(r"PROMPT =|llm\.answers import|Tool\):", source) or relative.match("matching/llm/*"):
+        if re.search(r"PROMPT =|llm\.answers import|Tool\):", source) or relative.match("matching/prompts.py"):
             module = import_module(".".join(relative.with_suffix("").parts).removesuffix(".__init__"))
             for name in re.findall(r"\nclass ([A-Z]\w+)", source):
                 if issubclass(found := getattr(module, name), Value):
@@ -46,7 +44,9 @@ def find_values(node: Any, keyword: str) -> Iterator[str]:
 
 def test_all_schemas_are_plain_and_described() -> None:
     schemas = {each for each in find_schemas() if each.__name__ not in NEVER_SENT}
-    assert {"ExtractionResponse", "DraftTool", "DetectedCommand"} <= {each.__name__ for each in schemas}
+    assert {"ExtractionResponse", "Speech", "Judgements", "MediatorText", "DetectedCommand"} <= {
+        each.__name__ for each in schemas
+    }
     for schema in schemas:
         sent = json.dumps(get_json_schema(schema))
         assert not re.findall(r'"(?:(?:min|max)(?:imum|Length|Items)|exclusiveM\w+|pattern)":', sent), schema

@@ -6,7 +6,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from actors.profile.summaries import Summary, WrittenSummary, summarise_session
+from actors.profile.summaries import SessionSummary, WrittenSummary, summarise_session
 from ingestion.extraction.privacy import find_private_spans
 from parley.errors import LlmError, LlmUnavailable
 from parley.identity import make_chat_key
@@ -64,7 +64,7 @@ class ScriptedModel:
         raise AssertionError("a summary is not streamed")
 
 
-async def summarise(turns: Sequence[Episode], model: ScriptedModel | None = None) -> Summary | None:
+async def summarise(turns: Sequence[Episode], model: ScriptedModel | None = None) -> SessionSummary | None:
     return await summarise_session(turns, "Ana", model, private=find_private_spans)
 
 
@@ -81,7 +81,7 @@ TRIP = (
 
 async def test_offline_summary_quotes_with_name_and_date() -> None:
     turns = make_session(*TRIP)
-    assert await summarise(turns) == Summary(
+    assert await summarise(turns) == SessionSummary(
         text='On 3 May 2026 Ana said: "We decided to hike from hut to hut in the Dolomites at the end of June." '
         '"I\'d rather take the night train than fly."',
         evidence=(str(turns[4].id), str(turns[5].id)),
@@ -221,7 +221,7 @@ async def test_a_sentence_too_long_to_be_quoted_is_cut_at_a_space() -> None:
 async def test_llm_citations_become_evidence() -> None:
     turns = make_session(*TRIP)
     model = ScriptedModel({"summary": "Ana hikes in the Dolomites\nand goes by night train.", "citations": [4, 6]})
-    assert await summarise(turns, model) == Summary(
+    assert await summarise(turns, model) == SessionSummary(
         text="From what Ana said on 3 May 2026: Ana hikes in the Dolomites and goes by night train.",
         evidence=(str(turns[4].id), str(turns[5].id)),
     )

@@ -6,7 +6,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from actors.chat.workspace import RoomReport, ToolResult, Workspace
+from actors.chat.workspace import ParticipantReport, ToolResult, Workspace
 from parley.answers import PageLink
 from parley.records import Evidence
 from tests.unit.actors.chat.support import Script, ScriptedModel, make_world, read_items, send
@@ -100,6 +100,8 @@ async def test_the_llm_reads_a_rooms_words_and_its_answer_always_cites_that_room
     world, model, workspace = set_up(*call("explain_decision"), "Ben fears dogs.")
     room = Evidence(id="r", source="verdict", quote="Dog?", whose="record")
     words = [ToolResult("Ben: They bite.", (room,))]
-    workspace.report_room.return_value = RoomReport(ToolResult("No dog."), {}, voted_in_person=False, words=words)
+    workspace.report_room.return_value = ParticipantReport(
+        ToolResult("No dog."), {}, voted_in_person=False, words=words
+    )
     answer = await send(world, "What did Ben say?")
     assert "Ben: They bite." in model.prompts[-1] and answer.evidence == (room,)
