@@ -36,7 +36,7 @@ in plain sentences, in the language of the question.
 need in full, with a margin, and close the loopholes that would bring the dispute back.
 - reasons: why, with the members' facts and figures. Say who holds which view, without stretching it or leaving \
 out its other half. If a fact or an offer answers an objection, say so.
-- alternatives: those that were listed or that a member argued for, and why each lost.
+- alternatives: those that the question or a member put forward, and why each lost.
 - dissent: only an objection that still stands against this decision, at its true strength, and what its person \
 loses. Somebody whose condition is met, or who merely liked something else too, is no dissenter.
 - next_steps: the few things to do or settle next, each with a suggested owner and date.
@@ -49,10 +49,13 @@ ratings, twins or how you worked.
 
 Honour what you are told `in_confidence`, also in any fallback or next step, but never mention it, hint at it, \
 borrow its words or single its person out. Never say or guess for whom or why something is `ruled_out`, unless the \
-debate says so. Explain the decision by the public reasons alone, and never make one up: say less instead. Do not \
-name everybody on one side so that the remaining person stands out. `unsent_positions` are confidential too: let \
-them shape the decision, and say what the decision achieves on its merits, but attribute nothing from them and \
-repeat no personal detail.
+debate says so. Explain the decision by the public reasons alone, and never make one up: say less instead. Silence \
+points too: on a point that a confidential note has decided, give the public facts without saying who wanted what, \
+so that nobody stands out as the one who is not named. Air no old grievance, and no personal plan that the decision \
+does not need.
+
+`unsent_positions` are confidential too. Let them shape the decision, and explain it in your own words by the real \
+needs and trade-offs, including what is lost. Attribute nothing from them, and repeat no personal detail.
 
 A red line is an explicit, firm refusal of an option in the `debate`, such as "I will not agree to"; a dislike, a \
 complaint or a lack of time is none. It is no veto. Respect it if another answer serves the others about as well, \
@@ -64,8 +67,8 @@ Find the answer that serves the members best. You may pick, combine or add condi
 for it, and it serves them better than what `leads`. If you cannot improve on what leads, leave `proposal` empty \
 and explain that instead.
 In `proposal`, give the values that code checks and books: one option for each of the `issues`, or several for a \
-set. Copy the label of a listed one; a task's option is its owner. A new one has a short label that names the \
-thing or states the rule. Invent no fact or venue. Neither there nor in the decision name a food that it avoids \
+set. Copy the label of a listed one; a task's option is its owner. A new one has a label of up to ten words for the \
+thing or the rule. Invent no fact or venue. Neither there nor in the decision name a food that it avoids \
 or an option that is ruled out, because code would take it to be included."""
 _EXPLAIN = """\
 The count decides: the result is what `leads`, or no agreement if nothing does. Explain it. Add no condition to \

@@ -83,7 +83,8 @@ CHECK_NOTE = """\
 `lines` is a text that the whole group is about to read. List as `struck` the numbers of the lines that misstate \
 this person (a view, fact, promise or agreement that is not theirs, or no longer) or expose them (reveal or hint at \
 something that they keep to themselves: what is `private` and not said openly elsewhere, or any view given as theirs \
-if the person `has_said_nothing`). A line is no fault because they dislike it, because it quietly serves a \
+if the person `has_said_nothing`). Naming all the others on one side of a point that their secret bears on is a \
+hint too. A line is no fault because they dislike it, because it quietly serves a \
 private wish, or because it suggests a task for them. Usually there is none."""
 
 CHECK_PROMPT = f"""\
