@@ -88,6 +88,8 @@ def admit_submission(history: RoomHistory, submission: Submission, now: datetime
     Raises:
         RequestError: The room does not accept it in its present state (409).
     """
+    if isinstance(submission, GuestsAdmitted):
+        _check_guests(history)
     if isinstance(submission, Withdrawal | GuestsAdmitted):
         return [submission]
     if isinstance(submission, ProfileChanged | ContextChanged) and history.status != "open":
@@ -117,6 +119,17 @@ def _admit_position(history: RoomHistory, position: Message | NoteCorrected, now
     if history.status == "closed":
         return [Reopened(person=position.person), position]
     return [position]
+
+
+def _check_guests(history: RoomHistory) -> None:
+    """An adopted wording is never hidden, and may rest on what only members know."""
+    winners = [each.verdict.winner for each in history.closings if each.verdict]
+    if any(each and each.wording for each in winners):
+        raise RequestError(
+            "This room's decision was written for the project's members, so guests cannot join it.",
+            409,
+            "Invite them to the project, send them the record, or open a new room that admits guests.",
+        )
 
 
 def _check_pass(history: RoomHistory, request: PassRequested) -> None:

@@ -229,6 +229,13 @@ async def test_admitting_guests_starts_a_pass_without_the_projects_notes() -> No
     assert "has shade" not in await room.everything()
 
 
+async def test_guests_cannot_come_to_read_a_decision_that_was_written_for_members() -> None:
+    room = Outing(PROPOSAL)
+    await room.run()
+    with pytest.raises(RequestError, match="guests cannot join"):
+        await room.run(GuestsAdmitted())
+
+
 async def test_a_pass_waits_for_unread_text() -> None:
     room = Outing(PROPOSAL)
     room.cara.importing = True

@@ -8,7 +8,7 @@ from negotiation.visibility import Reader
 from parley.context import Precedent, ProjectContext, RuleJudgement
 from parley.events.room import ContextRead
 from parley.messages import Message, Withdrawal
-from parley.rooms.submissions import GuestsAdmitted, NoteCorrected, ProfileChanged, Reopened, RoomCancelled
+from parley.rooms.submissions import GuestsAdmitted, NoteCorrected, ProfileChanged, RoomCancelled
 from serving.services.room_submissions import build_ballot_paper
 from serving.views.room_view import RoomView
 from tests.fakes.room_people import issue, make_candidates, make_room_stream, view_openly
@@ -95,12 +95,12 @@ async def test_an_unsent_position_and_a_note_are_only_for_their_person() -> None
 
 
 async def test_guests_read_only_prose_that_was_written_for_them_and_other_members_none() -> None:
-    room, words = Outing(PROPOSAL), "swim drive shade"
+    room, words = Outing(PROPOSAL, wait_for_people=True), "swim drive shade"
     await room.run()
     assert await find_words(room, words) == words
     assert not await find_words(room, words, GUEST) and not await find_words(room, words, Reader("eve"))
     room.ana.says, room.ben.replies, room.answers = "I paddle.", "", [PROPOSAL | {"reasons": []}]
-    await room.run(Reopened(), GuestsAdmitted())
+    await room.run(GuestsAdmitted())
     assert await find_words(room, f"{words} paddle", GUEST) == "paddle"
 
 
