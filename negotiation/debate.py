@@ -3,10 +3,11 @@
 A withdrawal hides what it names, and all that an LLM wrote from the room's words after that. No words are traced.
 """
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from parley.ballots import Ballot
 from parley.events.room import (
     BallotCast,
     PassEnded,
@@ -110,6 +111,7 @@ class Debate:
         self.openings: dict[str, Opening] = {}
         self.is_pass_wanted, self.has_unheard = True, False
         self._adopted: list[Contribution[Option]] = []
+        self._vetoers: set[str] = set()
         self._withdrawn: set[str] = set()  # the IDs of messages
         self._racing: list[tuple[int, Withdrawal | GuestsAdmitted]] = []  # unknown to writers who are still at work
 
@@ -153,6 +155,11 @@ class Debate:
         """Return the IDs of the posted messages that are hidden, unless a twin has said the same again."""
         standing = {each.content.id for each in self.messages if each.hidden_at is None}
         return [each.content.id for each in self.messages if each.content.id not in standing]
+
+    def select_for_ballot(self, person: str, messages: Iterable[Message]) -> list[Message]:
+        """Return what a twin's ballot reads. Only a veto, which an offer may answer, is worth reading the replies."""
+        reads_replies = person in self._vetoers
+        return [x for x in messages if x.kind != "reply" or (reads_replies and x.person != person and not x.proposed)]
 
     def find_unsent(self, person: str) -> Message | None:
         """Return the position that only the mediator reads until the person sends it."""
@@ -216,6 +223,8 @@ class Debate:
     def record(self, episode: Episode) -> None:
         """Take in the next event of the room's stream."""
         version = episode.version
+        if isinstance(episode.event, BallotCast) and _has_dealbreaker(episode.event.ballot):
+            self._vetoers.add(episode.event.ballot.person)
         match episode.event:
             case Submitted(submission=submission):
                 self._record_submission(submission, version)
@@ -326,6 +335,10 @@ class Debate:
             return posted.version, "", ""
         start = max(each.version for each in self.passes if each.version < posted.version)
         return start, posted.content.kind, posted.content.person
+
+
+def _has_dealbreaker(ballot: Ballot) -> bool:
+    return any(each.veto and each.veto.kind == "dealbreaker" for each in ballot.index_ratings().values())
 
 
 def _is_named(contribution: Contribution[Any], cause: Withdrawal | GuestsAdmitted) -> bool:

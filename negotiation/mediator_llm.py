@@ -39,7 +39,8 @@ out its other half. If a fact or an offer answers an objection, say so.
 - alternatives: those that the question or a member put forward, and why each lost.
 - dissent: only an objection that still stands against this decision, at its true strength, and what its person \
 loses. Somebody whose condition is met, or who merely liked something else too, is no dissenter.
-- next_steps: the few things to do or settle next, each with a suggested owner and date.
+- next_steps: the few things to do or settle next, each with a suggested owner and date. Include any \
+offer that the decision relies on, for its member to confirm.
 Leave a section empty rather than pad it. Each line must stand alone, and say nothing twice.
 
 Claim no agreement that nobody voiced. State the decision firmly, but credit no detail to a member who did not \

@@ -112,7 +112,7 @@ class Panel:
         """Collect days for open time issues, and read the times, prices and rules that concern added candidates."""
         asked = fill_shortlists(self._config.proposal)
         if may_add and any(issue.subject_kind == "time" for issue in asked.open_issues):
-            stale = self._list_stale(self._people, self._history.build_proposal(self._record, draft))
+            stale = self._list_stale(self._people, self._ask(draft))
             await run_together(
                 self._propose_days(person, asked) for person in stale if person not in self._record.asked
             )
@@ -155,7 +155,9 @@ class Panel:
         async with self._voting:
             is_last = self._config.wait_for_people and (afresh or is_closing(self._history))
             await self.prepare_options(draft, may_add=not is_last)
-            await self._cast_ballots(self._people, self._ask(draft), afresh=afresh)
+            proposal = self._ask(draft)
+            await self._cast_ballots(self._people, proposal, afresh=afresh)
+            await self._cast_ballots(self._people, proposal)  # a twin that has just cast a veto now reads the replies
         key = self._history.version, draft
         if key not in self._counts:
             known = [each.pool for each in self._counts.values()]
@@ -201,8 +203,7 @@ class Panel:
         await run_together(ask(x) for x in people if x in stale or (afresh and x not in self._record.asked))
 
     async def _ask_for_ballot(self, person: str, proposal: Proposal, lines: Sequence[str]) -> Ballot:
-        """A ballot is cast while the replies are written, so none ever reads them. They count through the text."""
-        asked = proposal.replace(messages=[each for each in proposal.messages if each.kind != "reply"])
+        asked = proposal.replace(messages=self._debate.select_for_ballot(person, proposal.messages))
         ballot = admit_ballot(await self._call(person, lambda twin: twin.cast_ballot(asked, lines)), person, proposal)
         return uphold_vetoes(ballot, self._history.get_submissions(self._record), proposal)
 
@@ -238,7 +239,8 @@ class Panel:
         bases = {}
         for person in self._people:
             changes = sum(isinstance(each, ProfileChanged | Joined) for each in submissions.get_own(person).values())
-            bases[person] = derive_id("ballot", shared, changes, person in proposal.optional).hex
+            replies = [x.id for x in self._debate.select_for_ballot(person, proposal.messages) if x.kind == "reply"]
+            bases[person] = derive_id("ballot", shared, changes, replies, person in proposal.optional).hex
         return bases
 
     # Calls

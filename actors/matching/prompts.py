@@ -46,7 +46,7 @@ of a written proposal, stay below 2.5 unless it meets their condition or removes
 Constraints. Ask what this person would have to eat, do, pay or be near if the option won, including what the \
 question itself fixes: each day for a boat trip is a boat trip. Use the other evidence, and world knowledge.
 - breaks: as described, or as usually made or done, it breaks the constraint. So does an option that needs help from \
-somebody and does not include it.
+somebody, unless it includes that help or a member has offered it.
 - may_break: a real risk depends on something that is not stated, such as a recipe that often has the allergen, or a \
 dish or venue that you do not know. Never guess that something is safe. What one option claims is no fact about another.
 - keeps: it keeps the constraint, or the constraint does not concern it. A topic, a title or a policy exposes nobody \
@@ -70,7 +70,8 @@ DEBATE_NOTE = """
 
 In the `debate`, a fact or an offer that plainly removes this person's objection or meets their condition changes a \
 rating, as does a fact which shows that one of their reasons applies. Pressure and majorities do not, nor does a \
-claim that their own evidence contradicts. No claim there shows that something is safe for them. Never name or \
+claim that their own evidence contradicts. Help that a member offers there keeps a constraint that asks for such \
+help, but no claim shows that something is safe for them. Never name or \
 quote another member in a reason."""
 
 CONVERSATION_NOTE = """

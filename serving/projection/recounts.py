@@ -162,7 +162,7 @@ class RecountScheduler:
             config = history.get_config()
             is_racing = at is not None and at > config.proposal.asked_at and not history.completed_rounds
             return person in record.absences or (is_racing and config.wait_for_people)
-        heard = [each for each in list_heard(history) if each.kind != "reply"]
+        heard = history.debate.select_for_ballot(person, list_heard(history))
         ballot = await twin.call(Twin.preview_ballot, history.build_proposal(record).replace(messages=heard))
         if has_changed(record.ballots[person], ballot):
             return True

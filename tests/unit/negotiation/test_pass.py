@@ -109,6 +109,18 @@ async def test_a_proposed_set_can_leave_out_what_one_member_refuses() -> None:
     assert (await room.run()).winner.label == "name, age, town"
 
 
+async def test_an_offer_in_a_reply_reaches_the_twin_whose_veto_it_answers() -> None:
+    class Carless(ScriptedTwin):
+        async def cast_ballot(self, proposal: Any, lines: Sequence[str] = ()) -> Any:
+            self.rules_out = frozenset() if "I can drive." in str(proposal.messages) else frozenset({"lake"})
+            return await super().cast_ballot(proposal, lines)
+
+    room = Outing(EXPLANATION)
+    room.twins[2] = Carless("cara", {"lake": 5}, says="I need a lift to the lake.")
+    assert (await room.run()).winner.label == "lake"
+    assert [twin.asked.count("ballot") for twin in room.twins] == [1, 1, 2]
+
+
 async def test_a_condition_does_not_lift_the_veto_of_what_it_picks() -> None:
     room = Outing({"proposal": [{"label": "Lake"}], "decision": ["The lake, carefully."]}, EXPLANATION)
     room.cara.rules_out = frozenset({"lake"})
