@@ -17,20 +17,24 @@ from parley.candidates import names_candidate
 from parley.estimates import Estimate, add_up, cite
 from parley.matching import MatchOption, MatchRequest, assess_typed
 from parley.night import AWAKE, NIGHT_EVIDENCE, list_outside, list_sittings
-from parley.options import Candidate
-from parley.profile.agenda import has_stated_hours
+from parley.options import Candidate, Option
+from parley.profile.agenda import assess_time, has_stated_hours
 from parley.profile.answers import apply_answers
 from parley.profile.assessment import Assessment, is_in_force
 from parley.profile.base import NOT_FREE
 from parley.profile.conditions import Conditional, TextConstraint
 from parley.profile.entries import Profile
 from parley.profile.facts import Knowledge
+from parley.profile.money import PriceLimit
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
 from parley.questions.plan import PlanIssue
 from parley.schedule import Interval, Recurrence, expand, load_zone, span_hours
-from parley.topics import find_topics_by_issue
+from parley.text.prices import parse_prices
+from parley.text.sentences import split_sentences
+from parley.text.times import parse_times
+from parley.topics import find_topics, find_topics_by_issue
 
 _CONVENIENT = (time(8), time(21, 30))
 _SAMPLE_PERIOD = timedelta(weeks=4)  # of a recurrence
@@ -233,6 +237,43 @@ def _list_unstated(
 ) -> list[Interval]:
     times = list_outside(hours, list_sittings(candidate, proposal), load_zone(profile.timezone))
     return [] if times and has_stated_hours(profile, times[0]) else times
+
+
+# Values that only the wording of the mediator's proposal has
+
+
+def doubt_wording(profile: Profile, proposal: Proposal, mediated: Option, judged: Assessment) -> list[ConstraintCheck]:
+    """Return a doubt for each limit that a price or date in the wording may break, unless the matcher `judged` so.
+
+    Code cannot tell what they refer to. So it reads them only for a meal or an outing whose parts have none.
+    """
+    if not find_topics(proposal):
+        return []
+    parts, checks = [issue.find_subject(each) for issue, each in proposal.list_parts(mediated)], list[ConstraintCheck]()
+    if not any(each.attributes.prices or each.price is not None or each.ceiling is not None for each in parts):
+        checks += _check_written_prices(profile, proposal, mediated)
+    if not any(each.is_dated for each in parts):
+        checks += _check_written_dates(profile, proposal, mediated)
+    failed = {each.evidence_id for each in checks if each.status != "met"}
+    failed -= {each.evidence_id for each in judged.checks if each.status != "met"}
+    return [ConstraintCheck(evidence_id=id, status="unknown") for id in sorted(failed)]
+
+
+def _check_written_prices(profile: Profile, proposal: Proposal, mediated: Option) -> Iterator[ConstraintCheck]:
+    limits = {each.id for each in profile.constraints if isinstance(each.value, PriceLimit)}
+    request = build_bare_request(profile, proposal)
+    for (issue, part), price in product(proposal.list_parts(mediated), parse_prices(mediated.wording)):
+        option = MatchOption(issue=issue.name, candidate=issue.find_subject(part).with_attributes(prices=[price]))
+        yield from (each for each in check_limits(request, option).checks if each.evidence_id in limits)
+
+
+def _check_written_dates(profile: Profile, proposal: Proposal, mediated: Option) -> Iterator[ConstraintCheck]:
+    text, now, zone = mediated.wording, proposal.asked_at, load_zone(proposal.timezone)
+    for start, end in split_sentences(text, 0, len(text)):
+        for span in parse_times(text[start:end], now.astimezone(zone).date(), zone).intervals:
+            if span.start > now:  # "by 14 June" starts today, and is a deadline
+                dated = Candidate(id=mediated.id, label=mediated.id, start=span.start, end=span.end)
+                yield from assess_time(profile, dated, now, proposal.timezone, has_time=True).checks
 
 
 # A day with an hour

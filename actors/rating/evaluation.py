@@ -13,7 +13,7 @@ from typing import NamedTuple
 from actors.matching.tables import check_limits
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from actors.rating.checks import build_bare_request, check_issue, excuse_absence, list_match_options
+from actors.rating.checks import build_bare_request, check_issue, doubt_wording, excuse_absence, list_match_options
 from actors.rating.passages import LoadNamespace, hide_unused_words, retrieve_passages
 from actors.rating.plans import assess_total
 from actors.rating.scores import IssueScores, RatingBuilder, Scorer
@@ -229,7 +229,10 @@ def _build_wording(proposal: Proposal, mediated: Option) -> MatchOption:
 def _rate_wording(evaluation: Evaluation, mediated: Option, assessment: Assessment) -> PrivateRating:
     """Unless an LLM has read it, a proposal is worth the mean of its choices."""
     profile, proposal, builder = evaluation.profile, evaluation.proposal, RatingBuilder(evaluation.profile)
-    checks, estimate = assessment.checks, assessment.estimate
+    checks, estimate = (
+        [*assessment.checks, *doubt_wording(profile, proposal, mediated, assessment)],
+        assessment.estimate,
+    )
     if any(issue.has_avoidable_items for issue in proposal.issues):  # Its items tell whether anything is left for them.
         checks = [each for each in checks if not builder.is_avoidable(each)]
     if profile.person in proposal.optional:

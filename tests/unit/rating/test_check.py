@@ -162,3 +162,22 @@ async def test_the_llm_checks_a_time_that_only_the_wording_names(optional: tuple
 
 async def test_offline_a_proposal_is_worth_its_choices() -> None:
     assert (await cast(None, propose("We take the first."), like("rice"))).mediated.score == 4.5
+
+
+@pytest.mark.parametrize(
+    ("asked", "status"),
+    [
+        (propose("We have rice, for €60 each."), "unknown"),
+        (propose("We have rice, for €6 each."), "met"),
+        (propose("We have rice on 6 December at 19:00. Ben cooks."), "unknown"),
+        (propose("We have rice on 6 December.").replace(optional=["ana"]), "met"),
+        (propose("We have rice on 5 December at 19:00."), "met"),
+        (propose("We have rice. Ben orders it by 6 December."), "met"),
+        (propose("We spend €60 on apples.", invent("Apples", prices=[{"amount": 6}])), "met"),
+        (propose("On 6 December, the fee rises to €60.", asked=make_proposal(make_issue("policy", "A"))), "met"),
+    ],
+)
+async def test_code_doubts_a_price_or_date_that_only_the_wording_of_a_meal_has(asked: Proposal, status: str) -> None:
+    sundays = Availability(recurrences=(Recurrence(rrule="FREQ=WEEKLY;BYDAY=SU"),))
+    ballot = await cast(ScriptedModel(obey), asked, sundays, PriceLimit(amount=10, category="food"))
+    assert ballot.mediated.status == status
