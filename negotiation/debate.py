@@ -71,6 +71,7 @@ class Pass:
     Attributes:
         version: The stream version of its start.
         checks: By person, the lines that their twin struck from the latest draft.
+        has_rival: An earlier proposal was leading when that draft was written.
     """
 
     start: PassStarted
@@ -79,6 +80,7 @@ class Pass:
     has_replied: set[str] = field(default_factory=set)
     drafts: list[Text] = field(default_factory=list)
     checks: dict[str, tuple[int, ...]] = field(default_factory=dict)
+    has_rival: bool = False
     end: PassEnded | None = None
 
     @property
@@ -161,6 +163,10 @@ class Debate:
         reads_replies = person in self._vetoers
         return [x for x in messages if x.kind != "reply" or (reads_replies and x.person != person and not x.proposed)]
 
+    def has_hidden_since(self, version: int) -> bool:
+        """Return whether any words were hidden after this stream version."""
+        return any((each.hidden_at or 0) > version for each in self.contributions)
+
     def find_unsent(self, person: str) -> Message | None:
         """Return the position that only the mediator reads until the person sends it."""
         written = _find_latest(self.unsent, person)
@@ -200,10 +206,14 @@ class Debate:
         return ended[-1].text if ended[-1].text.explains(winner) else None
 
     def list_crossed(self, winner: Option) -> list[RedLine]:
-        """Return the red lines of standing messages that a result crosses."""
+        """Return the red lines of standing messages that a result crosses.
+
+        They only quote what is posted, so those of a draft count even if it has failed.
+        """
         found = [line for opening in self.openings.values() for line in opening.red_lines]
-        if self.texts:
-            found += self.texts[-1].content.red_lines
+        checked = self.texts[-1].content.red_lines if self.texts else ()
+        drafted = next((each.drafts[-1].red_lines for each in reversed(self.passes) if each.end and each.drafts), ())
+        found += [*checked, *(line for line in drafted if all(line.message != each.message for each in checked))]
         standing = {each.id for each in self.list_messages()}
         return [line for line in found if line.message in standing and line.is_crossed_by(winner)]
 
@@ -247,9 +257,9 @@ class Debate:
             case BallotCast(ballot=ballot) if ballot.quotes or self.quotes:
                 ids = [each.id for each in ballot.quotes]
                 self._add(self.quotes, Contribution(ballot.quotes, version, ballot.person, ids))
-            case TextDrafted(text=text):
+            case TextDrafted(text=text, has_rival=has_rival):
                 self.passes[-1].drafts.append(text)
-                self.passes[-1].checks = {}
+                self.passes[-1].checks, self.passes[-1].has_rival = {}, has_rival
                 self._add([], Contribution(text, version, is_derived=True))
             case PassEnded(text=text) as end:
                 self.passes[-1].end = end
@@ -287,9 +297,15 @@ class Debate:
                 pass
 
     def _record_opening(self, opening: Opening, version: int) -> None:
-        person = opening.person
+        """What a twin has failed to write stands as it was."""
+        person, earlier = opening.person, self.openings.get(opening.person)
         self.passes[-1].has_opened.add(person)
+        if earlier and opening.is_absent:
+            self.openings[person] = earlier.replace(importing=False, llm_failure=None)
+            return
         self.openings[person] = opening
+        if earlier and opening.llm_failure:
+            self.openings[person] = opening.replace(position=earlier.position, red_lines=earlier.red_lines)
         self._add(self.notes, Contribution(opening.note, version, person, [each.id for each in opening.note]))
         if opening.position:
             is_posted = opening.mode == "speak_for_me" and not self.has_taken_over(person)

@@ -100,8 +100,7 @@ def review_draft(history: RoomHistory, draft: Text, count: Count) -> Review:
         )
     if not (draft.is_proposal and count.mediated_failure):
         return review
-    leads_already = history.last_count.verdict and history.last_count.verdict.winner
-    is_votable = count.is_mediated_possible and not (leads_already and leads_already.wording)
+    is_votable = count.is_mediated_possible and not history.debate.passes[-1].has_rival
     return Review(draft, review.struck, count.mediated_failure, is_votable)
 
 

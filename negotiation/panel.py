@@ -60,7 +60,7 @@ class Panel:
                 opening = await self._call(person, lambda twin: twin.write_position(asked))
             except VoteError as cause:
                 log.info("a twin wrote no position: %s", cause)
-                opening = Opening(person=person)
+                opening = Opening(person=person, is_absent=person in self._participants)
             position = self._sign(opening.position, person, "position")
             if position and not may_add:
                 position = position.replace(proposed={})
@@ -97,7 +97,7 @@ class Panel:
         if reply and not proposal.open_issues:
             reply = reply.replace(proposed={})
         await self._journal.write(TwinReplied(person=person, message=reply))
-        return reply
+        return None if reply and any(each.id == reply.id for each in proposal.messages) else reply
 
     def _sign(self, message: Message | None, person: str, kind: MessageKind) -> Message | None:
         """No twin can speak as its person, or for another."""

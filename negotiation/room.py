@@ -77,8 +77,8 @@ class Room:
     # A pass
 
     async def _hold_pass(self, twins: Panel, start: PassStarted) -> None:
-        """Hold a pass, or finish the one that was interrupted."""
-        if self._history.debate.running is None:
+        """Hold a pass, or finish the one that was interrupted unless another is wanted by now."""
+        if self._history.debate.running is None or self._history.debate.is_pass_wanted:
             await self._journal.write(start)
         try:
             if not self._pass.start.is_rewrite:
@@ -114,8 +114,10 @@ class Room:
             twins.raise_llm_failure("unavailable")
         if count.result.outcome == "no_quorum":
             return
+        await self._stop_if_withdrawn()
         request = brief_mediator(self._history, count, debate, review, may_propose=self._may_propose(count))
-        await self._journal.write(TextDrafted(text=await self._mediator(request)))
+        has_rival = bool(count.leader and count.leader.wording)
+        await self._journal.write(TextDrafted(text=await self._mediator(request), has_rival=has_rival))
 
     async def _break_deadlock(self, twins: Panel, debate: Sequence[Message]) -> None:
         """Without a writer, twins add what their people like, and the count decides."""
@@ -127,10 +129,17 @@ class Room:
         """Have every twin and code check the latest draft. None if there is none, or if a twin is absent."""
         if not self._pass.drafts:
             return None
+        await self._stop_if_withdrawn()
         draft = self._pass.drafts[-1]
         if not await twins.check(draft):
             return None
         return review_draft(self._history, draft, await twins.count(draft.option if draft.is_proposal else None))
+
+    async def _stop_if_withdrawn(self) -> None:
+        """The debate or the draft in hand may hold words that were hidden meanwhile. The next round is without them."""
+        await self._journal.catch_up()
+        if self._history.debate.has_hidden_since(self._history.current.input_version):
+            raise RoundSuperseded
 
     async def _end_pass(self, text: Text | None, failure: LlmFailure | None = None) -> None:
         is_postponed = not self._pass.start.is_rewrite and (failure == "unavailable" or self._waits_for_text())
@@ -171,7 +180,8 @@ class Room:
         if self._config.has_debate and is_due:
             await self._hold_pass(twins, PassStarted(is_closing=is_closing(history)))
         count = await twins.count()
-        if debate.is_postponed and not count.result.waiting_for:
+        is_reading = any(each.importing for each in history.current.ballots.values())
+        if debate.is_postponed and not (is_reading or count.result.waiting_for):
             await self._hold_pass(twins, PassStarted(is_closing=is_closing(history)))
             count = await twins.count()
         if find_close_reason(history, count.result, self._participants):
@@ -185,7 +195,7 @@ class Room:
     async def _prepare_closing(self, twins: Panel) -> Count:
         """Hear the last messages, check every hard limit once more, and have the text word the result."""
         debate = self._history.debate
-        if self._config.has_debate and debate.has_unheard:
+        if self._config.has_debate and (debate.has_unheard or (debate.is_postponed and not is_closing(self._history))):
             await self._hold_pass(twins, PassStarted(is_closing=True))
         count = await twins.count(afresh=True)
         has_tried = any(each.start.is_rewrite or each.has_failed for each in self._list_passes_of_round())

@@ -341,7 +341,7 @@ class RoomHistory:
 
     def find_lost_candidates(self, record: RoundRecord) -> dict[str, str]:
         """Return the labels, by ID, of a round's candidates that a withdrawal has taken off the ballot since."""
-        if not any((each.hidden_at or 0) > record.input_version for each in self.debate.contributions):
+        if not self.debate.has_hidden_since(record.input_version):
             return {}
         now = self.merge_unparsed_candidates(RoundRecord(record.number, self.version, days=record.days))
         kept = {each.id for issue in now.issues for each in issue.candidates}

@@ -99,10 +99,11 @@ class TwinAbsent(Event):
 
 
 class TextDrafted(Event):
-    """The mediator's text before its check. Never published."""
+    """The mediator's text before its check. Never published. With `has_rival`, an earlier proposal was leading."""
 
     kind: Literal["draft"] = "draft"
     text: Text
+    has_rival: bool = False
 
 
 class PassEnded(Event):

@@ -44,6 +44,7 @@ class Opening(Value):
         red_lines: Those of the position, if code wrote it. Otherwise the mediator finds them.
         importing: Some of the person's text has yet to be read.
         llm_failure: Why there is no position.
+        is_absent: The twin was asked, and did not answer.
     """
 
     person: PersonId
@@ -53,6 +54,7 @@ class Opening(Value):
     red_lines: tuple[RedLine, ...] = ()
     importing: bool = False
     llm_failure: LlmFailure | None = None
+    is_absent: bool = False
 
 
 class Line(Value):
