@@ -14,7 +14,7 @@ from parley.events.project import SentencesWithheld
 from parley.events.twin import Corrected, Forgotten, UnreadDismissed
 from parley.identity import project_address, twin_address
 from parley.journal import Draft, Episode
-from parley.profile.base import BaseValue
+from parley.profile.base import Audience, BaseValue
 from parley.profile.decisions import Decision
 from parley.profile.entries import Change, Profile, ProfileEntry, Statement
 from parley.profile.tastes import Opinion, Preference
@@ -84,7 +84,9 @@ def find_repetitions(profile: Profile, entry: ProfileEntry) -> list[str]:
     return [entry.id, *(other.id for other in profile.entries if other.id != entry.id and is_repetition(entry, other))]
 
 
-def build_correction(fold: ProfileFold, ids: Sequence[str], change: Change, key: str, at: datetime) -> list[Draft]:
+def build_correction(
+    fold: ProfileFold, ids: Sequence[str], change: Change, key: str, at: datetime, audience: Audience = "group"
+) -> list[Draft]:
     """Build the events that correct profile entries, for the person's stream and each project that shares them.
 
     Args:
@@ -92,8 +94,10 @@ def build_correction(fold: ProfileFold, ids: Sequence[str], change: Change, key:
         ids: The journal IDs of the entries to correct, or of one decision. Only the first can get a wider audience,
             because the person has not seen the wordings of its repetitions.
         key: The idempotency key of the events.
+        audience: The widest audience that the entries keep.
     """
     statements = {entry_id: fold.statements[entry_id] for entry_id in ids if entry_id in fold.statements}
+    statements = {entry_id: each.restrict(audience) for entry_id, each in statements.items()}
     correction = Corrected(ids=tuple(ids), change=change)
     if change != "not_me":
         statements = {entry_id: _change_statement(each, change, at) for entry_id, each in statements.items()}

@@ -62,12 +62,14 @@ def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
         raise RequestError("That entry has ended or been replaced.", 409, advice)
     entry_ids = [ids[_identify(statement)] for statement in statements]
     if ended := sorted(_find_replaced(fold, statements, target) - set(entry_ids)):
-        drafts += build_correction(fold, ended, "not_any_more", form.transaction, statements[0].stated_at)
+        # Rooms heard the old entry, so it is the one whose narrower audience takes the words back.
+        audience = statements[0].audience if target and form.sets_audience else "group"
+        drafts += build_correction(fold, ended, "not_any_more", form.transaction, statements[0].stated_at, audience)
     return FormPlan(drafts, entry_ids)
 
 
 def _mark_restriction(edited: Statement, target: ProfileEntry) -> Statement:
-    """A narrower audience also holds for repetitions, and so for the entry that rooms have already heard."""
+    """A narrower audience also holds for later repetitions."""
     is_restricted = edited.audience != "group" and (target.audience == "group" or target.confidential)
     return edited.replace(private=True, confidential=True) if is_restricted else edited
 

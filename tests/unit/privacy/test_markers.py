@@ -9,6 +9,7 @@ import pytest
 from pydantic_core import to_json
 
 from actors.matching.job import build_matcher
+from actors.profile.forms import Form
 from actors.twin_memory import TwinMemory
 from ingestion.extraction.job import build_extractor
 from negotiation.mediator_llm import build_mediator
@@ -19,6 +20,7 @@ from parley.identity import new_pseudonym, room_address
 from parley.journal import Episode
 from parley.messages import Message, Withdrawal
 from parley.ports import ChatMessage
+from parley.profile.base import Audience
 from parley.results import Result
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import CloseRequested, GuestsAdmitted, Left, PassRequested, Reopened
@@ -151,6 +153,17 @@ async def test_saying_less_hides_a_proposal_that_was_not_adopted_at_once(how: st
     assert "zqxsaid" in str((await table.read(room, "ben")).options)
     await table.take_back(how)
     assert await table.find_shown() == set()
+
+
+@pytest.mark.parametrize("audience", ["group", "mediator", "self"])
+async def test_an_edit_that_narrows_the_audience_withdraws_the_old_words(audience: Audience) -> None:
+    table = await Table.seat()
+    await table.debate()
+    ana, entry = table.twins["ana"], await table.find_entry("ana", "zqxsaid")
+    old = ana.memory.fold.statements[entry]
+    new = old.replace(value=old.value.replace(subject="maki"), origin="form", audience=audience, quote="Loves maki")
+    await ana.editor.save_form(Form(statements=(new,), transaction="edit", replaces=entry, sets_audience=True))
+    assert await table.find_shown() == ({"zqxsaid"} if audience == "group" else set())
 
 
 async def test_an_entry_is_withdrawn_each_time_that_it_is_narrowed() -> None:
