@@ -13,6 +13,7 @@ from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.time import Availability
+from parley.profile.wording import word_statement
 from parley.records import Evidence
 from parley.schedule import load_zone
 from parley.text.credentials import has_credentials
@@ -138,9 +139,11 @@ def _present_entry(entry: ProfileEntry, request: MatchRequest) -> PromptEvidence
     fields: dict[str, object] = {"constraint" if value.is_hard else "entry": description}
     if isinstance(value, Preference | Opinion):
         fields["strength"] = f"{abs(value.score if isinstance(value, Preference) else value.agreement):.2g}"
-    if entry.quote != description:
-        fields["words"] = entry.quote[:MAX_QUOTE_CHARS]
-    if entry.reason and entry.reason not in entry.quote[:MAX_QUOTE_CHARS]:
+    has_own_wording = entry.origin == "form" and entry.wording not in ("", word_statement(entry, timezone))
+    words = entry.wording if has_own_wording else entry.quote[:MAX_QUOTE_CHARS]
+    if has_own_wording or entry.quote != description:
+        fields["words"] = words
+    if entry.reason and entry.reason not in words:
         fields["because"] = entry.reason[:MAX_QUOTE_CHARS]
     if request.check and entry.audience != "group":
         fields["private"] = True

@@ -6,6 +6,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.matching.job import build_matcher
+from actors.profile.forms import Form
 from scenarios.simulation.room import configure_simulation
 from tests.fakes.judgements import judge_all
 from tests.unit.actors.world import PROJECT, TwinWorld
@@ -68,3 +69,11 @@ async def test_withheld_messages_stay_out(world: TwinWorld, messages: list[str])
 async def test_a_guests_twin_does_not_see_the_projects_notes(world: TwinWorld, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(world, "get_memberships", AsyncMock(return_value=frozenset()))
     assert NOTE not in await read_prompt(world)
+
+
+async def test_it_sees_the_wording_that_the_person_typed_into_a_form(world: TwinWorld) -> None:
+    ana = await world.twin("ana")
+    [entry] = (await ana.memory.profile()).current
+    typed = ana.memory.fold.statements[entry.id].replace(origin="form", wording=REMARK).restate()
+    await ana.editor.save_form(Form(statements=(typed,), transaction="form"))
+    assert REMARK in await read_prompt(world)
