@@ -892,6 +892,8 @@ class InvitationOut(Model):
     notice: str = ""
     """Who will see the vote. Show it with the ballot."""
     ballot: list[BallotSection] = Field(default_factory=list)
+    proposal: BallotProposal | None = None
+    """The mediator's. Null while a seat needs approval."""
 
 
 class IssueRequest(Model):

@@ -6,7 +6,7 @@ from typing import Annotated, Literal
 import segno
 from pydantic import ConfigDict, Field
 
-from negotiation.people.ballot_form import BallotSection
+from negotiation.people.ballot_form import BallotProposal, BallotSection
 from parley.identity import PersonId, ProjectId, RoomId, Title
 from parley.outcomes import Turnout
 from parley.rooms.config import RoomStatus
@@ -87,6 +87,7 @@ class InvitationOut(Schema):
     secret: bool = False
     notice: str = Field(default="", description="Who will see the vote. Show it with the ballot.")
     ballot: list[BallotSection] = Field(default=[])
+    proposal: BallotProposal | None = Field(None, description="The mediator's. Null while a seat needs approval.")
 
 
 class SignInIn(LinkTokenIn):

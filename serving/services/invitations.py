@@ -20,7 +20,7 @@ from serving.schemas.base import Uid
 from serving.schemas.invitations import InvitationOut, JoinIn, JoinOut, LinkIn, LinkOut, LinkTokenIn, draw_qr_code
 from serving.services.members import remove_from_project
 from serving.services.operation import operation
-from serving.services.participants import fill_ballot
+from serving.services.participants import fill_ballot, fill_proposal
 from serving.services.room_submissions import submit
 from serving.services.rooms import load_history
 from serving.services.seats import take_seat, vacate_seat
@@ -118,6 +118,8 @@ async def preview_invitation(replica: Replica, access: Access, body: LinkTokenIn
         invitation.turnout = result.turnout if result else None
         invitation.secret, invitation.notice = history.is_secret, write_ballot_notice(history.get_config())
         invitation.ballot = await fill_ballot(history, person, replica)
+        if history.status == "open" and (invitation.has_joined or not invitation.needs_approval):
+            invitation.proposal = fill_proposal(history, person)
     return invitation
 
 

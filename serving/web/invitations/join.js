@@ -46,8 +46,8 @@ function renderInvitation({ me, id: token, signal }, invitation) {
 function renderJoinForm(me, token, invitation) {
   const ballot = createBallot();
   /** @param {Api.InvitationOut} current */
-  const showBallot = ({ ballot: sections, version, secret, notice, timezone }) =>
-    ballot.show({ sections, version, secret, notice }, timezone);
+  const showBallot = ({ ballot: sections, proposal, version, secret, notice, timezone }) =>
+    ballot.show({ sections, proposal, version, secret, notice }, timezone);
   /** @param {string} name */
   const register = async (name) =>
     me.signedOut

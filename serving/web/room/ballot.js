@@ -97,7 +97,7 @@ export function createBallot() {
   /** @returns {Api.VoteIn} */
   const read = () => {
     /** @type {Api.VoteIn} */
-    const vote = { answers: {}, ideas: {}, version };
+    const vote = { answers: {}, ideas: {}, version, proposal_id: proposal?.id };
     vote.proposal = RATINGS.find(({ value }) => value === findProposalAnswer())?.value;
     for (const { issue, rows } of shown) {
       const answers = rows.map((row) => [row.option.id, findAnswer(issue, row)]).filter(([, answer]) => answer);

@@ -119,7 +119,8 @@ def test_the_debate_is_live_and_the_proposal_is_voted_on_in_full(tmp_path: Path,
             entry = {"value": {"type": "preference", "subject": liked, "score": 1}, "audience": "group"}
             client.http.post(f"/twin/{person}/profile/entries", json={"entries": [entry]}).raise_for_status()
         issues = [{"name": "policy", "options": make_options("Check at sign-up", "No check")}]
-        room = client.open_room("app", "How do we stop fake profiles?", people, issues=issues, wait_for_people=True)
+        terms = {"issues": issues, "wait_for_people": True, "admits_guests": True}
+        room = client.open_room("app", "How do we stop fake profiles?", people, **terms)
         tab.open_as("ben", f"{server.url}/#/rooms/{room['room_id']}")
         expect(tab.page.get_by_role("article", name="Ana's twin")).to_contain_text([VIEWS["Ana"], REPLY])
         expect(tab.record).not_to_contain_text(DECISION[0])
@@ -131,8 +132,13 @@ def test_the_debate_is_live_and_the_proposal_is_voted_on_in_full(tmp_path: Path,
         tab.press("Ask the twins to debate again")
         tab.expect_text("The twins will debate again.")
         assert client.api.wait_for_room(room["room_id"]).passes_left == 1
+        token = client.api.create_link("app", room=room["room_id"]).url.rpartition("/")[2]
+        offered = client.api.preview_invitation(token=token).proposal
+        assert offered.wording.splitlines() == DECISION
         tab.mark("proposal", "Yes")
-        tab.press("Send my answer")
+        with tab.page.expect_request("**/votes/ben") as vote:
+            tab.press("Send my answer")
+        assert vote.value.post_data_json["proposal_id"] == offered.id
         expect(tab.page.get_by_role("row", name="first message")).to_contain_text("1 yes")
         tab.press("Close the vote")
         tab.press("Close it now")
