@@ -265,6 +265,7 @@ class Visibility:
         tasks = {task.name for task in asked.tasks}  # their candidates are people
         ineligible = [x for x in result.ineligible if x.issue not in tasks and (x.issue or not tasks)]
         offers = [each for each in result.best_attended if each.option not in hidden]
+        own = [each for each in result.questions if each.person == self.reader.person and not hidden]
         return PublicResult(
             round=record.number,
             outcome=result.outcome,
@@ -275,7 +276,7 @@ class Visibility:
             best_guess=result.is_best_guess,
             pending=self._publish_pending(result),
             llm_failure=result.llm_failure,
-            questions=tuple(x for x in result.questions if x.person == self.reader.person and not hidden),
+            questions=tuple(each.place_in(asked.room, asked.question) for each in own),
             members=PublicMember.pick_each(each for each in result.members if self._shows_label(each.label)),
             ruled_out=self._list_ruled_out(record, result),
             ineligible=PublicIneligible.pick_each(

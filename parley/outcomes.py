@@ -108,6 +108,10 @@ class Question(Value):
         """Whether the answer settles what is possible, rather than what is liked."""
         return self.kind == "unknown" and bool(self.parts)
 
+    def place_in(self, room: str, title: str) -> "Question":
+        """Return a room's question as its person gets it, under the ID that an answer has to name."""
+        return self.replace(id=f"{room}:{self.id}", room=room, title=title)
+
 
 class Member(Value):
     """The result for one item of a `subset` issue.

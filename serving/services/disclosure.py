@@ -14,7 +14,7 @@ from parley.ballots import Rating
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange
 from parley.events.imports import AppointmentImported
 from parley.events.twin import Disclosed, PreferenceStated, TimeBooked
-from parley.identity import new_transaction, room_address, sanitize_title, twin_address
+from parley.identity import new_transaction, room_address, sanitize_title
 from parley.journal import Draft, Episode
 from parley.options import Option
 from parley.profile.entries import Profile
@@ -73,7 +73,7 @@ async def list_own_ratings(view: RoomView, uid: str, replica: Replica) -> list[O
         return []
     ratings = record.ballots[uid].index_ratings()
     ids = {id for rating in ratings.values() for id in _collect_evidence(rating)}
-    evidence = await load_evidence(replica.adapters.journal, twin_address(uid), sorted(ids))
+    evidence = await load_evidence(replica.adapters, uid, sorted(ids))
     descriptions = _describe_entries(await replica.twin(uid).call(TwinMemory.profile))
     evidence = await replica.twin(uid).call(TwinMemory.remove_forgotten, evidence)
     hidden, lost = history.debate.list_hidden_ids(), history.find_lost_candidates(record)

@@ -16,7 +16,6 @@ from memory.journal.listings import Listings
 from memory.notifications.inbox import InboxStore
 from parley.errors import RequestError, VoteError
 from parley.events.room import PositionWritten
-from parley.identity import twin_address
 from parley.journal import select_events
 from parley.outcomes import PendingReason, Question, QuestionKind
 from parley.records import Evidence
@@ -118,13 +117,13 @@ async def _ask_in_room(
 
 
 def _place(question: Question, room: ListedRoom) -> Question:
-    return question.replace(id=f"{room.asked.room}:{question.id}", room=room.asked.room, title=room.asked.question)
+    return question.place_in(room.asked.room, room.asked.question)
 
 
 async def _complete(question: Question, room: ListedRoom, replica: Replica) -> Question:
     """Add the person's own words to a question of the count. The room never holds them."""
     ids = {id for part in question.parts for id in part.evidence}.difference(get_args(PendingReason))
-    evidence = await load_evidence(replica.adapters.journal, twin_address(question.person), sorted(ids))
+    evidence = await load_evidence(replica.adapters, question.person, sorted(ids))
     quotes = " and ".join(dict.fromkeys(f"“{shorten(each.quote, 200, placeholder='…')}”" for each in evidence))
     text = question.text
     if question.kind == "rating":

@@ -13,7 +13,7 @@ from negotiation.context.reader import name_issue
 from parley.context import ContextCitation, ContextRule, describe_checks
 from parley.context_checks import fill_shortlists
 from parley.errors import LlmError, LlmUnavailable, RequestError, RetrievalError
-from parley.identity import new_transaction, parse_owner, twin_address
+from parley.identity import new_transaction, parse_owner
 from parley.log import bind_scope
 from parley.options import NO_OPINION
 from parley.profile.answers import record_answer
@@ -219,7 +219,7 @@ async def _present_advice(advice: Advice, uid: str, replica: Replica) -> Recomme
     doubts = describe_checks(each for each in advice.context if each.status == "unknown")
     is_violated = advice.is_ruled_out or any(check.status == "violated" for check in advice.checks)
     ids = dict.fromkeys(rating.evidence + rating.unknown_constraints)
-    evidence = await load_evidence(replica.adapters.journal, twin_address(uid), ids)
+    evidence = await load_evidence(replica.adapters, uid, ids)
     evidence = await replica.twin(uid).call(TwinMemory.remove_forgotten, evidence)
     breaks_context = any(each.status == "violated" for each in advice.context)
     cited = {each.source: each for each in (*advice.notes, *advice.context)}

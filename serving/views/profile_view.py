@@ -7,13 +7,12 @@ from functools import partial
 from itertools import pairwise
 from zoneinfo import ZoneInfo
 
-from actors.profile.citations import cite_decision, cite_value
+from actors.profile.citations import cite_decision, cite_value, format_period
 from actors.profile.memories import as_stored, build_memories, cite_memory
-from memory.journal.events import PostgresJournal
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImported, ItemImported
 from parley.events.twin import ChoiceMade, PreferenceStated, TimeBooked, ValueStated, ValuesWritten
-from parley.identity import parse_owner
+from parley.identity import twin_address
 from parley.journal import Episode
 from parley.profile import entries as typed
 from parley.profile.calendars import KnownBusy
@@ -21,6 +20,7 @@ from parley.profile.claims import identify_claim, restore_reasons
 from parley.profile.decisions import Decision
 from parley.profile.entries import Profile
 from parley.records import Evidence
+from serving.composition import Adapters
 from serving.schemas.profiles import EntryChoice, ProfileEntryOut
 
 _UNCONFIRMED_PENALTY = 0.14  # Of an entry that was extracted once and never confirmed.
@@ -129,9 +129,10 @@ def present_entry(
     )
 
 
-async def load_evidence(journal: PostgresJournal, stream: str, ids: Iterable[str]) -> list[Evidence]:
-    """Load the evidence for event or passage IDs, in order, skipping those not in `stream`."""
-    found, uid = list[Evidence](), parse_owner(stream)
+async def load_evidence(adapters: Adapters, uid: str, ids: Iterable[str]) -> list[Evidence]:
+    """Load the evidence for event or passage IDs, in order, skipping those that are not this person's."""
+    found, journal, stream = list[Evidence](), adapters.journal, twin_address(uid)
+    zone = ZoneInfo((await adapters.registry.get_person(uid)).timezone)
     for id in ids:
         episode = await journal.find_by_id(id.split(":", 1)[0])
         if episode is not None and episode.stream == stream:
@@ -139,11 +140,11 @@ async def load_evidence(journal: PostgresJournal, stream: str, ids: Iterable[str
             if isinstance(episode.event, ValuesWritten):
                 passages = [cite_value(each) for each in episode.event.statements]
             passage = next((each for each in passages if each.id == id and each.source != "preference"), None)
-            found.append(passage or _cite_event(episode))
+            found.append(passage or _cite_event(episode, zone))
     return found
 
 
-def _cite_event(episode: Episode) -> Evidence:
+def _cite_event(episode: Episode, zone: ZoneInfo) -> Evidence:
     evidence_id, event = str(episode.id), episode.event
     cite_calendar = partial(Evidence, id=evidence_id, source="calendar", whose="record")
     cite_text = partial(Evidence, id=evidence_id, whose="unknown", valid_from=episode.occurred_at)
@@ -155,12 +156,12 @@ def _cite_event(episode: Episode) -> Evidence:
         case ValueStated():
             return Evidence(id=evidence_id, source="profile", whose="own", quote=event.text)
         case AppointmentImported(busy=busy):
-            quote = f"{busy.title}: {busy.start:%Y-%m-%d %H:%M} to {busy.end:%Y-%m-%d %H:%M} {busy.start:%Z}"
+            quote = f"{busy.title}: {format_period(busy.start, busy.end, zone)}"
             return cite_calendar(quote=quote, source_file=busy.source_file, valid_from=busy.start, span=busy.span)
         case TimeBooked(booking=booking):
             return cite_calendar(quote=booking.title)
         case CalendarCovered():
-            quote = f"calendar from {event.start.isoformat()} to {event.end.isoformat()}"
+            quote = f"Your calendar covers {format_period(event.start, event.end, zone)}"
             return cite_calendar(quote=quote, source_file=event.name)
         case MessageSent() | MessageAnswered():
             return cite_text(source="chat", quote=event.content)

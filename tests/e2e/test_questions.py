@@ -31,6 +31,17 @@ def test_an_unsent_position_is_sent_or_withdrawn(client: ApiClient) -> None:
     assert [each.author for each in client.api.wait_for_room(room).conversation] == [ana]
 
 
+def test_a_results_question_is_readable_and_can_be_answered(client: ApiClient) -> None:
+    ana, _ = people = client.create_group("gym", {"ana": {}, "ben": {}})
+    event = "UID:1\nSTATUS:TENTATIVE\nSUMMARY:Gym\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z"
+    client.upload(ana, {"a.ics": f"BEGIN:VCALENDAR\nVERSION:2.0\nBEGIN:VEVENT\n{event}\nEND:VEVENT\nEND:VCALENDAR\n"})
+    room = client.decide("gym", "Shall we meet on 10 June 2026 10:00-11:00?", people)["room_id"]
+    [listed] = client.api.list_room_questions(room, ana)
+    assert "Gym: Wednesday 10 June 2026 10:00-11:00" in listed.text
+    [shown] = client.api.get_room(room, person=ana).verdict.questions
+    assert client.api.answer_question(ana, question=shown.id, answer=shown.answers[0]).id
+
+
 def test_an_import_asks_who_you_are_what_it_replaces_and_what_it_could_not_read(client: ApiClient) -> None:
     person = client.create_person("asked-by-files")
     lines = ["01/05/2026, 10:00 - Kit: I love jazz.", "01/05/2026, 10:01 - Lou: I love opera."]
