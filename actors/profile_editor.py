@@ -7,7 +7,7 @@ from actors.dependencies import TwinDependencies
 from actors.profile.corrections import find_entry, plan_correction, plan_dismissal, plan_release
 from actors.profile.disclosure import DisclosureOut, DisclosurePolicy
 from actors.profile.forms import Form, plan_form
-from actors.rating.ballot import remove_mediated
+from actors.rating.ballot import select_listed
 from actors.twin_memory import TwinMemory
 from actors.values.corrections import plan_value_edit
 from actors.values.llm import WRITE_VALUES
@@ -126,7 +126,7 @@ class ProfileEditor:
             is_guest=project not in await self._dependencies.people.get_memberships(self._uid),
             default_mode=self._dependencies.default_mode,
             proposal=proposal,
-            conversation=await self._memory.retrieval.shared.search_messages(remove_mediated(proposal))
+            conversation=await self._memory.retrieval.shared.search_messages(select_listed(proposal))
             if proposal
             else (),
             posts=await self._memory.retrieval.shared.list_own_posts(project, proposal.question if proposal else topic),

@@ -55,7 +55,7 @@ async def cast_ballot(
     repeats the earlier one, and the cache answers it.
     """
     evaluator, profile = replace(evaluator, policy=policy), _exclude_room_votes(policy.profile, proposal.room)
-    listed = await evaluator.evaluate(profile, remove_mediated(proposal))
+    listed = await evaluator.evaluate(profile, select_listed(proposal))
     checked = await evaluator.check_text(listed, proposal, lines) if lines or proposal.mediated else Checked(listed)
     explanations, unmet = dict[str, dict[str, str]](), set[str]()
     for name, scores in listed.scores.items():
@@ -67,7 +67,7 @@ async def cast_ballot(
     return Cast(ballot, explanations, tuple(sorted(each.id for each in profile.constraints if each.id in unmet)))
 
 
-def remove_mediated(proposal: Proposal) -> Proposal:
+def select_listed(proposal: Proposal) -> Proposal:
     """Return the proposal as it was before the mediator added to it."""
     if proposal.mediated is None:
         return proposal
