@@ -112,7 +112,10 @@ def build_record(history: RoomHistory, reader: Reader) -> DecisionRecord:
     for name, title in (_OPEN_TITLES if history.status == "open" else _TITLES).items():
         if kept := tuple(filter(None, dict.fromkeys(lines[name]))):
             sections.append(RecordSection(name=name, title=title, lines=kept))
-    return record.replace(count=writer.state_count(), sections=sections, written_by="mediator" if text else "code")
+    count = [writer.state_count()]
+    if text and writer.winner:  # the mediator reads no votes, so its dissent lacks these
+        count += writer.report_votes(writer.winner, in_favour=False)
+    return record.replace(count=" ".join(count), sections=sections, written_by="mediator" if text else "code")
 
 
 def state_result(history: RoomHistory, result: Result, *, is_open: bool) -> str:
@@ -267,12 +270,12 @@ class _Writer:
         crossed = {each.message: each.words for each in self._history.debate.list_crossed(winner)}
         refusals = [each.replace(text=crossed[each.id]) for each in self._messages if crossed.get(each.id)]
         others = [each for each in self._messages if each not in proposing and each.text != crossed.get(each.id)]
-        support = self._report_votes(winner, in_favour=True)
+        support = self.report_votes(winner, in_favour=True)
         return {
             "decision": list(self._state_decision(winner)),
             "reasons": [self._explain_winner(winner), *support, *self._quote(proposing), *self._cite_context("met")],
             "alternatives": alternatives,
-            "dissent": [*self._quote(refusals), *self._report_votes(winner, in_favour=False)],
+            "dissent": [*self._quote(refusals), *self.report_votes(winner, in_favour=False)],
             "positions": self._quote(others),
         }
 
@@ -357,7 +360,7 @@ class _Writer:
             return f"No twin answered for {self._config.format_names(x.person for x in result.certificate.absences)}."
         return ""
 
-    def _report_votes(self, winner: Option, *, in_favour: bool) -> list[str]:
+    def report_votes(self, winner: Option, *, in_favour: bool) -> list[str]:
         """Name who voted by hand for the result, or against it."""
         rows, subjects = list(self._list_rows(winner)), defaultdict[tuple[str, str], list[str]](list)
         for answer, sentence in _VOTES.items():

@@ -204,6 +204,13 @@ async def test_code_writes_the_record_while_votes_have_moved_the_result() -> Non
     assert "Most want to swim." not in await room.record()
 
 
+async def test_the_count_beside_the_mediators_text_names_a_no_that_was_cast_by_hand() -> None:
+    room = Outing(EXPLANATION, wait_for_people=True)
+    await room.run()
+    await room.run(room.paper.parse_vote("cara", None, {"lake": 0}))
+    assert "Most want to swim." in await room.record() and "Cara voted against lake." in await room.record()
+
+
 async def test_requests_share_a_pass_and_after_three_only_the_organiser_or_closing_starts_one() -> None:
     room = Outing(EXPLANATION, wait_for_people=True)
     await room.run()
