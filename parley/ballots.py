@@ -114,15 +114,7 @@ class BaseRating(Value):
         return self.veto is not None or (self.is_opinion and is_sure)
 
     @classmethod
-    def merge(
-        cls,
-        option: str,
-        parts: Sequence[Self],
-        score: float,
-        *,
-        joint_constraints: tuple[str, ...] = (),
-        has_clash: bool = False,
-    ) -> Self:
+    def merge(cls, option: str, parts: Sequence[Self], score: float, *, has_clash: bool = False) -> Self:
         """Combine the ratings on the parts of an option, which is worth `score` unless a part is vetoed.
 
         An undisputed veto takes precedence.
@@ -131,16 +123,13 @@ class BaseRating(Value):
             option: The option's ID.
             parts: The ratings on the candidates that make up the option.
             score: From 0 to 5.
-            joint_constraints: What the parts may violate together. Without a veto, these are unknown too.
             has_clash: The parts do not fit together, so the option scores 0.
         """
         ranked = sorted(parts, key=lambda each: (not each.veto, each.is_disputed, -abs(each.score - NO_OPINION)))
         veto = ranked[0].veto if ranked else None
         score = 0.0 if veto or has_clash else round(score, 3)
         unknown = {id for each in parts for id in each.unknown_constraints}
-        if veto is None:
-            unknown.update(joint_constraints)
-        elif not ranked[0].is_disputed:
+        if veto and not ranked[0].is_disputed:
             unknown.discard(veto.evidence_id)
         basis, confidence = _merge_bases(parts), _merge_confidences(parts, score)
         if veto:
@@ -158,7 +147,6 @@ class BaseRating(Value):
             veto=veto,
             predicted=any(each.predicted for each in parts) and not any(each.is_opinion for each in parts),
             unknown_constraints=tuple(sorted(unknown)),
-            joint_constraints=joint_constraints,
             has_clash=has_clash,
         )
 

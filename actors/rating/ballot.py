@@ -71,8 +71,7 @@ def select_listed(proposal: Proposal) -> Proposal:
     """Return the proposal as it was before the mediator added to it."""
     if proposal.mediated is None:
         return proposal
-    issues = [issue.with_candidates(x for x in issue.candidates if not x.is_mediated) for issue in proposal.issues]
-    return proposal.replace(issues=issues, mediated=None)
+    return proposal.replace(issues=[issue.without_mediated() for issue in proposal.issues], mediated=None)
 
 
 def _exclude_room_votes(profile: Profile, room: str) -> Profile:
