@@ -83,6 +83,7 @@ class LogEntry(Value):
 
     Attributes:
         decision: It ends when its room closes again, or its entry is replaced.
+        headline: That of its room's record when it closed. Empty if it was entered as project context.
         related: The IDs of the decisions of which nobody has said whether it replaces them.
         first_version: For a plan, the room of its first version.
         options: The labels of the options and tasks that its question listed.
@@ -93,6 +94,7 @@ class LogEntry(Value):
     """
 
     decision: LoggedDecision
+    headline: str = ""
     replaces: tuple[Supersession, ...] = ()
     related: tuple[str, ...] = ()
     first_version: RoomId | None = None

@@ -92,6 +92,7 @@ def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
         decision = decision.replace(question=proposal.issues[0].name, result="the plan is accepted")
     return LogEntry(
         decision=decision,
+        headline=closing.event.summary.decision if closing.event.summary else "",
         replaces=tuple(replaces),
         related=tuple(each.decision for each, effect in effects.items() if effect == "undetermined"),
         options=tuple(proposal.list_labels()),

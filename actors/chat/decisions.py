@@ -31,6 +31,7 @@ class FoundDecision:
     """A decision that held at the time asked about.
 
     Attributes:
+        headline: That of its room's record, if it has a room.
         project: Its project's title, if the asker's decisions are from several.
         wordings: Its own text and items, and the texts of those in its succession. For matching, never for showing.
         is_amended: Some of its items have been overturned since that time.
@@ -38,6 +39,7 @@ class FoundDecision:
     """
 
     decision: LoggedDecision
+    headline: str
     project: str
     wordings: Sequence[str]
     is_plan: bool
@@ -47,7 +49,8 @@ class FoundDecision:
     def cite(self, query: str, zone: ZoneInfo, *, in_full: bool = False) -> ToolResult:
         """Describe and cite it. Unless `in_full`, only the few items that best match `query` are listed."""
         decision = self.decision
-        summary = f"{quote_text(_shorten(decision.question))} Decided: {quote_text(_shorten(decision.result))}"
+        heading, result = ("Result", self.headline) if self.headline else ("Decided", decision.result)
+        summary = f"{quote_text(_shorten(decision.question))} {heading}: {quote_text(_shorten(result))}"
         lines = [f"{summary} ({self._describe_validity(zone)})"]
         items = _select_items(decision.items, query, _ALL_ITEMS if in_full else _FEW_ITEMS)
         lines += [f"- {quote_text(_shorten(item))}" for item in items]
@@ -114,7 +117,7 @@ def _add_history(decision: LoggedDecision, log: ProjectLog, project: str, at: da
     is_amended = any(each.item is not None and each.start > at for each in succession.replacements[decision.id])
     is_doubted = any(decision.id in each.related for each in succession.list_related(decision.id))
     is_plan = entries[decision.id].first_version is not None
-    return FoundDecision(decision, project, wordings, is_plan, is_amended, is_doubted)
+    return FoundDecision(decision, entries[decision.id].headline, project, wordings, is_plan, is_amended, is_doubted)
 
 
 def _select_items(items: Collection[str], query: str, limit: int) -> list[str]:

@@ -53,7 +53,7 @@ def test_reasons_are_delivered_but_not_kept_and_a_superseded_room_says_so(client
         return client.ask(person, "What did we decide about dinner, and why?", session_id="why", message_id="m1")
 
     assert "I love pizza" in ask_why(sam)["answer"]
-    assert 'Decided: "pizza"' in ask_why(absent)["answer"] and "I love pizza" not in str(ask_why(absent))
+    assert '"Decided: pizza."' in ask_why(absent)["answer"] and "I love pizza" not in str(ask_why(absent))
     assert "I love pizza" not in client.http.get(f"/twin/{sam}/sessions/why").text
     client.api.change_disclosure(rita, "chat-log", mode="only_vote")
     assert "I love pizza" not in str(ask_why(sam))

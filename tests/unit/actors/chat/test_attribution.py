@@ -31,7 +31,7 @@ QUESTIONS = (
     "Hello!",
 )
 NAMES = {"nora": "Nora", "otto": "Otto", "pia": "Pia"}
-ATTRIBUTED = re.compile(r"(?<!\bI )\b(?:wrote|shared|says): \"[^\"]*\"|\"[^\"]*\" Decided: \"[^\"]*\"")
+ATTRIBUTED = re.compile(r"(?<!\bI )\b(?:wrote|shared|says): \"[^\"]*\"|\"[^\"]*\" Result: \"[^\"]*\"")
 
 
 async def shared_file(world: TwinWorld) -> None:

@@ -14,6 +14,8 @@ from parley.events.twin import VerdictRemembered
 from parley.journal import Draft
 from parley.messages import Message
 from parley.posts import build_message_drafts
+from serving.decision_entries import list_room_entries
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 from tests.unit.actors.chat.support import ScriptedModel, make_world, read_items, send
 from tests.unit.actors.world import NOW, PROJECT, TwinWorld
 
@@ -52,6 +54,15 @@ async def test_neither_a_memory_nor_an_old_message_gives_a_superseded_decision(q
     answer = await send(world, question)
     assert "A hedge" in answer.text and "chain link" not in answer.text.lower()
     assert (answer.evidence[0].id, answer.links[0].fragment) == ("new", "#/rooms/new")
+
+
+async def test_a_result_is_given_in_the_words_of_its_record() -> None:
+    room, world = RoomHarness(make_config(["ana", "ben"], {"issues": [issue("film", "up", "heat")]})), make_world(None)
+    await room.room(ScriptedTwin("ana", {"up": 5, "heat": 3}), ScriptedTwin("ben", {"up": 3, "heat": 5})).run()
+    [entry] = list_room_entries(await room.events(), None)
+    world.set_log([entry.replace(decision=entry.decision.replace(valid_at=EARLY))])
+    answer = await send(world, "What did we decide?")
+    assert f'"Chosen at random after a tie: {entry.decision.result}."' in answer.text and "Decided" not in answer.text
 
 
 async def test_a_past_day_gets_what_held_then_and_says_that_it_has_ended() -> None:
