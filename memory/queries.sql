@@ -185,17 +185,20 @@ WHERE e.kind = 'ballot' AND e.payload @@ '$.*.importing == true' AND is_undecide
       AND later.payload -> later.kind ->> 'person' = p.uid
       AND (later.kind = 'ballot' OR later.payload #>> '{submission,kind}' IN ('memory', 'leave', 'remove')));
 
--- Each room's first event, and its latest result unless something has happened since that its summary lacks.
+-- Each room's first event, and its latest result and summary unless something has happened that the summary lacks.
 -- name: room_summaries
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e WHERE e.kind = 'opened' AND e.stream = ANY(%(streams)s)
 UNION ALL
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM unnest(%(streams)s::text[]) AS room,
-     LATERAL (SELECT * FROM event WHERE kind = 'verdict' AND stream = room ORDER BY version DESC LIMIT 1) e
+     LATERAL (SELECT * FROM event WHERE kind = 'verdict' AND stream = room ORDER BY version DESC LIMIT 1) result,
+     LATERAL (SELECT * FROM event WHERE kind IN ('verdict', 'summary') AND stream = room AND version >= result.version
+              ORDER BY version DESC LIMIT 1) newest,
+     LATERAL (SELECT result.* UNION ALL SELECT newest.* WHERE newest.kind = 'summary') e
 WHERE NOT EXISTS (
     SELECT FROM event later
-    WHERE later.stream = room AND later.version > (e.payload #>> '{summary,version}')::bigint
+    WHERE later.stream = room AND later.version > (newest.payload #>> '{summary,version}')::bigint
       AND (later.kind = 'supersession' OR later.kind = 'submission' AND later.payload #>> '{submission,kind}' <> 'comment'));
 
 -- name: rooms_of_person
@@ -438,7 +441,8 @@ LEFT JOIN lease l ON l.address = s.address
 WHERE starts_with(s.address, %(prefix)s) AND s.head > 0
   AND (l.address IS NULL
        OR l.released AND s.head > l.position
-          AND EXISTS (SELECT FROM event e WHERE e.stream = s.address AND e.version > l.position AND e.kind = 'submission')
+          AND EXISTS (SELECT FROM event e
+                      WHERE e.stream = s.address AND e.version > l.position AND e.kind IN ('submission', 'supersession'))
        OR l.released AND l.alarm_at <= clock_timestamp()
        OR NOT l.released AND l.beat_at <= clock_timestamp() - make_interval(secs => %(within_s)s * 2 ^ (
           SELECT least(count(*), 5) FROM event e WHERE e.stream = s.address AND e.kind = 'failure')))

@@ -20,10 +20,11 @@ from negotiation.lifecycle import find_close_reason
 from negotiation.mediator import Mediator, Review, brief_mediator, review_draft
 from negotiation.panel import Panel
 from negotiation.round_context import ProjectRecords, RoundContext
+from negotiation.summary import summarise_room
 from negotiation.tally import Count
 from negotiation.turns import Chat, Turn, list_heard, list_speakers
 from parley.errors import LlmError, LlmFailure, RequestError
-from parley.events.room import PassEnded, PassStarted, TextDrafted
+from parley.events.room import PassEnded, PassStarted, RoomSummarised, TextDrafted
 from parley.llm.deadline import limit_llm_time
 from parley.messages import Message
 from parley.ports import Participant
@@ -228,7 +229,10 @@ class Room:
                 raise RequestError("This room was opened with a different configuration.", 409, "Use another room ID.")
             await unseat_erased(journal)
             await watch_deadline(journal, self._is_llm_available)
-            while not history.is_settled:
+            while not history.is_settled or history.has_stale_summary:
+                if history.is_settled:
+                    await journal.write(RoomSummarised(summary=summarise_room(history)))
+                    continue  # the write may have read new submissions
                 if history.has_new_submissions:
                     await journal.begin_round()
                 with suppress(RoundSuperseded):

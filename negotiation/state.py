@@ -38,6 +38,7 @@ from parley.events.room import (
     ResultReached,
     RoomEvent,
     RoomOpened,
+    RoomSummarised,
     RoundFailed,
     RoundStarted,
     Submitted,
@@ -133,6 +134,8 @@ class RoomHistory:
         last: The latest event.
         status: Where the room is in its lifecycle.
         open_since: When it last became open. None while it is a draft.
+        changed_version: The stream version of the latest input that can change the summary.
+        summary_version: The stream version up to which the stored summary includes such input.
     """
 
     def __init__(self, episodes: Iterable[Episode] = ()) -> None:
@@ -142,6 +145,7 @@ class RoomHistory:
         self.last: Episode | None = None
         self.status: RoomStatus = "draft"
         self.open_since: datetime | None = None
+        self.changed_version = self.summary_version = 0
         self.consents = ConsentLog()
         self.debate = Debate()
         self._included: dict[int, Submissions] = {}  # both caches are by the number of submissions
@@ -221,6 +225,11 @@ class RoomHistory:
     def is_settled(self) -> bool:
         """Whether the room has nothing to count: it is a draft, or its latest result covers all submissions."""
         return self.status == "draft" or (self.current.verdict is not None and not self.has_new_submissions)
+
+    @property
+    def has_stale_summary(self) -> bool:
+        """Whether the room has a result, and input that its summary lacks. The query `room_summaries` asks the same."""
+        return self.current.verdict is not None and self.changed_version > self.summary_version
 
     @property
     def phase(self) -> RoomPhase:
@@ -422,6 +431,7 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
     if not isinstance(event, RoomEvent):  # it has been erased
         return
     _advance_status(history, episode)
+    _track_summary(history, episode)
     match event:
         case RoomOpened(config=config):
             history.opening = config
@@ -454,7 +464,7 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
             record.confirmations += (event,)
         case PassStarted() | PositionWritten() | TwinReplied() | TextDrafted() | PassEnded() | PlanAdvised():
             pass  # the debate has them
-        case ActionRecorded():
+        case ActionRecorded() | RoomSummarised():
             pass
         case Submitted():
             history.submissions.append(episode.narrow(Submitted))
@@ -474,6 +484,16 @@ def _advance_status(history: RoomHistory, episode: Episode) -> None:
             history.status = "closed"
         case _, Submitted(submission=RoomCancelled()):
             history.status = "cancelled"
+
+
+def _track_summary(history: RoomHistory, episode: Episode) -> None:
+    match episode.event:
+        case ResultReached(summary=summary) | RoomSummarised(summary=summary) if summary:
+            history.summary_version = summary.version
+        case Submitted(submission=submission) if submission.kind != "comment":
+            history.changed_version = episode.version
+        case SupersessionConfirmed():
+            history.changed_version = episode.version
 
 
 def _names_any(question: Question, labels: dict[str, str]) -> bool:

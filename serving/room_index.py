@@ -1,4 +1,4 @@
-"""Read many rooms at once, each from its first event and the summary that came with its latest result."""
+"""Read many rooms at once, each from its first event and its latest result and summary."""
 
 import logging
 from collections.abc import AsyncIterator, Iterable, Sequence
@@ -18,7 +18,7 @@ from negotiation.outcomes.conflicts import (
 from negotiation.state import RoomHistory
 from negotiation.summary import summarise_room
 from parley.errors import RequestError
-from parley.events.room import ResultReached, RoomOpened
+from parley.events.room import ResultReached, RoomOpened, RoomSummarised
 from parley.identity import room_address
 from parley.journal import Episode, select
 from parley.outcomes import Question
@@ -91,16 +91,17 @@ class ListedRoom:
 async def load_listed_rooms(journal: PostgresJournal, streams: Sequence[str]) -> list[ListedRoom]:
     """Return the rooms at these addresses, in order, without any that is deleted or cannot be read.
 
-    A room with input that no result includes yet is summarised from its events.
+    A room with input that no summary includes yet is summarised from its events.
     """
     found = await journal.read_summaries(streams)
     openings = {each.stream: each for each in select(found, RoomOpened)}
     results = {each.stream: each for each in select(found, ResultReached)}
+    summaries = {each.stream: each.event.summary for each in (*results.values(), *select(found, RoomSummarised))}
     rooms = []
     for stream in streams:
-        latest = results.get(stream)
-        if stream in openings and latest and latest.event.summary:
-            rooms.append(ListedRoom(openings[stream], latest, latest.event.summary))
+        latest, summary = results.get(stream), summaries.get(stream)
+        if stream in openings and latest and summary:
+            rooms.append(ListedRoom(openings[stream], latest, summary))
         elif episodes := await read_listed_room(journal, stream):
             rooms.append(ListedRoom.from_events(episodes))
     return rooms

@@ -310,7 +310,7 @@ class PostgresJournal:
         return select(parse_valid_episodes(rows), RoomOpened)
 
     async def read_summaries(self, streams: Sequence[str]) -> list[Episode]:
-        """Return the first event of each of these rooms, and its latest result if that is up to date."""
+        """Return the first event of each of these rooms, and its latest result and summary if they are up to date."""
         return list(parse_valid_episodes(await self._postgres.fetch_all("room_summaries", streams=list(streams))))
 
     async def list_ballots_awaiting_import(self) -> list[Episode[BallotCast]]:

@@ -156,6 +156,13 @@ class ResultReached(Event):
     checked_version: int | None = None
 
 
+class RoomSummarised(Event):
+    """The summary after input that led to no new result, such as a withdrawal from a closed room. Never published."""
+
+    kind: Literal["summary"] = "summary"
+    summary: Summary
+
+
 class PlanAdvised(Event):
     """An LLM's changes and additions to a plan. Without `advice`, the review has quotes and templates."""
 
@@ -221,6 +228,7 @@ RoomEvent = (
     | BallotCounted
     | RoundFailed
     | ResultReached
+    | RoomSummarised
     | PlanAdvised
     | ActionRecorded
     | SupersessionConfirmed

@@ -1,0 +1,59 @@
+"""A closed room keeps its stored summary up to date, so that lists need not replay it."""
+
+from unittest.mock import patch
+from uuid import uuid4
+
+import pytest
+
+from memory.journal.events import PostgresJournal
+from memory.journal.leases import PostgresLeases
+from memory.postgres import Postgres
+from negotiation.state import RoomHistory
+from parley.events.room import RoomEvent, RoomSummarised, Submitted, SupersessionConfirmed
+from parley.messages import Withdrawal
+from parley.rooms.submissions import Left
+from serving.erasure.redaction import Pseudonym
+from serving.room_index import ListedRoom, load_listed_rooms
+from serving.views.room_view import RoomView
+from tests.contracts.journal_events import draft_of
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        Submitted(submission=Withdrawal(person="zora", by_twin=True)),
+        Submitted(submission=Left(person="zora")),
+        SupersessionConfirmed(decision="earlier", replaces=True),
+    ],
+    ids=["withdrawal", "seat", "supersession"],
+)
+async def test_a_change_after_closing_is_summarised_once(
+    journal: PostgresJournal, postgres: Postgres, change: RoomEvent
+) -> None:
+    id, people = uuid4().hex[:8], ["ana", "ben", "zora"]
+    room, stream = RoomHarness(make_config(people, {"issues": [issue("film", "up", "heat")]}, room=id)), f"room/{id}"
+    leases = PostgresLeases(postgres)
+    room.journal, room.leases = journal, leases
+    twins = [ScriptedTwin(each, {"up": 5, "heat": 1}, says="MARKER") for each in people]
+    await room.room(*twins).run()
+
+    for key in ("first", "second"):
+        await journal.append([draft_of(stream, key, change)], "t")
+        before = await room.events()
+        replayed = ListedRoom.from_events(before)
+        assert replayed.summary.status == "closed"
+        assert await load_listed_rooms(journal, [stream]) == [replayed]
+        assert stream in await leases.list_abandoned("room/", 60)
+
+        await room.room(*twins).run()
+        await room.room(*twins).run()
+        after, stored = await room.events(), RoomSummarised(summary=replayed.summary)
+        assert [each.event for each in after[len(before) :]] == [stored]
+        assert stream not in await leases.list_abandoned("room/", 60)
+        with patch.object(journal, "read", side_effect=AssertionError("the room was replayed")):
+            assert await load_listed_rooms(journal, [stream]) == [replayed]
+
+        assert RoomView(after).list_observable() == RoomView(before).list_observable()
+        assert "zora" in str(stored) and "MARKER" not in str(stored)
+        assert "zora" not in str(Pseudonym(RoomHistory(after), "zora", "former").apply(stored)).lower()
