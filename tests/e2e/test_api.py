@@ -21,8 +21,10 @@ def test_every_route_is_described(document: dict[str, Any]) -> None:
 
 def test_responses_match_the_openapi_document(client: ApiClient, document: dict[str, Any]) -> None:
     for each in list_operations(document):
+        is_stream = "text/event-stream" in each.responses.get("200", {}).get("content", {})
+        path = each.format_path(id="missing") if is_stream else each.format_path()  # A project's stream never ends.
         if each.path != "/dead-letters/redrive":  # It would redrive other tests' jobs.
-            each.check(client.http.request(each.method, each.format_path(), **each.body))
+            each.check(client.http.request(each.method, path, **each.body))
 
 
 def test_streams_match_the_openapi_document(client: ApiClient, document: dict[str, Any]) -> None:

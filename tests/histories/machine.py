@@ -16,6 +16,7 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, precondition,
 
 from negotiation.config import apply_goal
 from negotiation.corrections import read_correction
+from negotiation.lifecycle import has_begun
 from negotiation.parsing.offline.parser import OfflineQuestionParser
 from negotiation.questions import parse_ratings
 from parley.errors import RequestError
@@ -189,7 +190,9 @@ class RoomMachine(RuleBasedStateMachine):
     @rule(which=_INDEX)
     def skip_card(self, which: int) -> None:
         card = _pick(self._list_questions("rating"), which)
-        assert self._submit(CardSkipped(person=card.person, question=card.id))
+        if not self._submit(CardSkipped(person=card.person, question=card.id)):
+            assert has_begun(self.system.history, self.system.clock.now()), "a card cannot be skipped"
+            return
         self._settle(may_open=True)
         assert card.person not in {each.person for each in self._list_questions("rating")}, "a skipped card is back"
 

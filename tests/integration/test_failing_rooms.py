@@ -9,6 +9,7 @@ import pytest
 from memory.accounts.seats import SeatStore
 from negotiation.journal import build_opening
 from negotiation.room_actor import RoomHost
+from negotiation.state import RoomHistory
 from serving.views.room_view import RoomView
 from serving.workers.hosts import HostedRoomFactory, Hosts
 from tests.fakes.room_people import issue, make_config
@@ -39,5 +40,7 @@ async def test_failing_setup_is_retried_then_aborted(harness: TwinHarness, monke
     assert address not in await adapters.leases.list_abandoned("room/", 0)
     episodes = await adapters.journal.read(address)
     state = RoomView(episodes).build_state()
-    assert state.verdict is not None and state.verdict.outcome == "failed" and cause in state.verdict.explanation
+    assert state.verdict is not None and state.verdict.outcome == "failed"
+    failure = RoomHistory(episodes).current.failures[-1]
+    assert cause in f"({failure.code}, {failure.error})"
     assert (state.question, state.config_hash) == ("Which one?", opening.event.config.hash)

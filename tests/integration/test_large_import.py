@@ -239,8 +239,7 @@ async def test_an_exported_twin_continues_its_queue(owner: Uploader) -> None:
     adapters, model, moved = owner.harness.adapters, ScriptedExtraction(), f"{owner.uid}-moved"
     await owner.upload(HISTORY, model)
     await owner.step(model)
-    twins: dict[str, Any] = {owner.uid: owner.twin}
-    await write_export(adapters, lambda uid: make_handle(twins[uid]), owner.uid, archive := BytesIO())
+    await write_export(adapters, make_handle(owner.twin), owner.uid, archive := BytesIO())
     for _ in range(2):
         await ExportImporter(archive, moved, adapters).run()
     [upload] = await adapters.postgres.run(lambda each: JournalRewrite(each).fetch_ids("uploads_of", person=moved))

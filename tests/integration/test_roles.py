@@ -218,7 +218,10 @@ async def test_losing_access_ends_streams_and_waits(replica: Replica, monkeypatc
     assert [await anext(each, None) for each in streams] == [None] * 3
 
 
-async def test_a_message_stays_its_authors_after_their_stream_has_ended(replica: Replica) -> None:
+async def test_a_message_stays_its_authors_after_their_stream_has_ended(
+    replica: Replica, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(Replica, "twin", lambda *_: AsyncMock())  # a real handle would start Ray
     owner, body = act_as(replica, "owner"), MessageIn(text="Who has the key to the shed?")
     await admit_planner(replica, owner, CLUB, "bot")
     await replica.adapters.registry.put_person(Person(uid="writer", name="Writer", timezone="UTC"), "test")

@@ -360,7 +360,7 @@ async def test_a_blocked_llm_holds_up_neither_the_projector_nor_a_profile(
         return [task async for (task,) in await connection.execute(query, [ana.uid])]
 
     monkeypatch.setattr(Adapters, "model", ana.model)
-    dependencies = build_projector_dependencies(harness.adapters, Mock(twin=harness.twins.get))
+    dependencies = build_projector_dependencies(harness.adapters, Mock(twin=lambda uid: harness.twins[uid].memory))
     projector = Projector(replace(dependencies, graph=harness.graph))
     writers = [await create_writer(harness, BlockedModel()) for _ in range(6)]
     async with asyncio.TaskGroup() as jobs:
