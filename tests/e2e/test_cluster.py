@@ -32,15 +32,16 @@ UNSHARE = "unshare --user --map-root-user --mount"
 IN_READ_ONLY_FOLDER = 'mount --bind -o ro "$0" "$0" && cd "$0" && ! test -w . && exec "$@"'
 MAY_MOUNT = subprocess.getstatusoutput(f"{UNSHARE} mount -t tmpfs probe /tmp")[0] == 0
 
-HOLD_SECOND_TURN = sql.SQL("""
-CREATE FUNCTION hold_turn() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+HOLD_SECOND_BALLOT = sql.SQL("""
+CREATE FUNCTION hold_ballot() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
     IF EXISTS (SELECT FROM lease WHERE address = NEW.stream AND owner = {owner})
-       AND EXISTS (SELECT FROM event WHERE stream = NEW.stream AND kind = 'turn')
+       AND EXISTS (SELECT FROM event WHERE stream = NEW.stream AND kind = 'ballot')
     THEN PERFORM pg_sleep(600);
     END IF;
     RETURN NEW;
 END $$;
-CREATE TRIGGER hold_turn BEFORE INSERT ON event FOR EACH ROW WHEN (NEW.kind = 'turn') EXECUTE FUNCTION hold_turn()
+CREATE TRIGGER hold_ballot BEFORE INSERT ON event FOR EACH ROW WHEN (NEW.kind = 'ballot')
+EXECUTE FUNCTION hold_ballot()
 """)
 HELD = "SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep' AND datname = current_database()"
 
@@ -122,10 +123,10 @@ def assert_recalls_alone(cluster: TwoNodeServer, node: RunningServer, other: Run
 
 
 def hold_a_debate_on_the_worker(cluster: TwoNodeServer, people: list[str]) -> str:
-    """Return a room on the worker node that is stuck in saving its second turn. A room's ID decides its host."""
+    """Return a room on the worker node that is stuck in saving its second ballot. A room's ID decides its host."""
     client, database = cluster.client, cluster.database
     [host] = wait_for(lambda: cluster.worker.descendants("ray::RoomHost"), "the worker hosts rooms")
-    database.execute(HOLD_SECOND_TURN.format(owner=f"pid-{host}"))
+    database.execute(HOLD_SECOND_BALLOT.format(owner=f"pid-{host}"))
 
     def open_room() -> str | None:
         issues = [{"name": "dish", "options": make_options("Pizza", "Sushi")}]
@@ -158,7 +159,7 @@ def test_both_nodes_use_the_stores_and_a_debate_outlives_its_node(cluster: TwoNo
     client.wait_until_healthy()
     kinds = read_kinds()
     assert [kinds.count(kind) for kind in ("ballot", "absence", "verdict")] == [3, 0, 1]
-    assert kinds.count("turn") > 1 and get_winner(client.room(room)) == "Sushi"
+    assert kinds.count("position") == 3 and get_winner(client.room(room)) == "Sushi"
     for person in people:
         assert_recalls(client, person)
     client.upload(people[0], {"later.md": "I love tea."})

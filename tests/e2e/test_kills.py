@@ -127,7 +127,7 @@ def test_killed_room_resumes_and_counts_every_ballot_once(ray_client: ApiClient,
         events, undecided = [], None
         for event in ray_client.events(room):
             events.append(event)
-            if event.kind == "position" and undecided is None:
+            if event.kind == "pass" and undecided is None:
                 kill(*pids)
                 undecided = ray_client.room(room)["verdict"] is None
         return (room, events) if undecided else None
@@ -135,9 +135,8 @@ def test_killed_room_resumes_and_counts_every_ballot_once(ray_client: ApiClient,
     room, events = wait_for(kill_before_verdict, "a room's process is killed before its verdict")
     state = ray_client.wait_for_verdict(room)
     assert [event.id for event in events] == [str(place) for place in range(1, len(events) + 1)]
-    ballots = [ballot["person"] for ballot in state["ballots"]]
-    assert len(ballots) == len(set(ballots))
-    assert sorted(ballots) == sorted(people)
+    assert sorted(each["author"] for each in state["conversation"]) == sorted(people)
+    assert state["verdict"]["certificate"]["present"] == len(people)
     assert state["verdict"] == undisturbed["verdict"]
 
 
