@@ -13,15 +13,16 @@ from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
 from negotiation.journal import RoomJournal
+from negotiation.mediator import Briefing
 from negotiation.room import Room
-from parley.ballots import CountedBallot
+from parley.ballots import Ballot
 from parley.clock import FixedClock
-from parley.events.room import ProposalAmended
+from parley.events.room import TextDrafted
 from parley.journal import Draft, Episode
-from parley.options import Option
 from parley.proposals import Proposal
 from parley.records import Fence
 from parley.rooms.config import RoomConfig
+from parley.rooms.debate import Line, Text
 from tests.fakes.room_people import OPENED_AT, ScriptedTwin, describe_step, make_candidates, make_config
 
 PEOPLE = ("ana", "ben", "cara")
@@ -32,20 +33,26 @@ def make_room_config(room: str) -> RoomConfig:
 
 
 def people() -> list[ScriptedTwin]:
-    """They propose, disagree, rule out, and one adds a film in the debate."""
+    """They propose, disagree and rule out."""
     films = make_candidates("a", "b", "c", "d")
     return [
         ScriptedTwin("ana", {"a": 5, "b": 3, "c": 0}, proposes={"films": films[:2]}),
-        ScriptedTwin("ben", {"a": 1, "b": 5, "d": 4}, proposes={"films": films[1:]}, adds={"films": "e"}),
+        ScriptedTwin("ben", {"a": 1, "b": 5, "d": 4}, proposes={"films": films[1:]}),
         ScriptedTwin("cara", {"a": 4, "c": 5}, proposes={"films": films}, rules_out=frozenset({"d"})),
     ]
+
+
+async def explain(briefing: Briefing) -> Text:
+    return Text(option=briefing.leader, lines=(Line(section="decision", text="We see them."),))
 
 
 def build_room(
     room: str, participants: Sequence[ScriptedTwin], journal: PostgresJournal, postgres: Postgres, owner: str
 ) -> Room:
     room_journal = RoomJournal(room, journal, PostgresLeases(postgres), FixedClock(OPENED_AT), owner)
-    return Room(make_room_config(room), {person.person: person for person in participants}, room_journal)
+    return Room(
+        make_room_config(room), {person.person: person for person in participants}, room_journal, mediator=explain
+    )
 
 
 def die() -> None:
@@ -65,7 +72,7 @@ class KillingJournal(PostgresJournal):
         for draft in drafts:
             if self.fatal_step in (describe_step(draft.event), self._prefix + describe_step(draft.event)):
                 die()
-            if isinstance(draft.event, ProposalAmended):
+            if isinstance(draft.event, TextDrafted):
                 self._prefix = "second "
         return written
 
@@ -74,7 +81,7 @@ class KillingJournal(PostgresJournal):
 class KillingTwin(ScriptedTwin):
     """Dies, and the room with it, when asked for a ballot."""
 
-    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> CountedBallot:
+    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
         await asyncio.sleep(0.2)  # the others' ballots are being written
         die()
         raise AssertionError("unreachable")

@@ -19,16 +19,14 @@ pytestmark = pytest.mark.slow
 
 KILL_POINTS = [
     "opened",
-    "candidates of ben",
+    "pass",
     "position of ana",
-    "pool",
     "asking:cara",
     "ballot of ben",
-    "unsealed",
-    "move",
-    "version",
+    "draft",
     "second ballot of cara",
-    "tally",
+    "text",
+    "pool",
     "verdict",
 ]
 
@@ -67,21 +65,21 @@ async def test_killed_room_resumes_to_same_verdict(
     assert after[: len(before)] == before
     assert sorted(after) == sorted(describe_step(each.event) for each in await journal.read("room/undisturbed"))
     for person in participants:
-        assert person.asked.count("sealed") == 2 - before.count(f"ballot of {person.person}")
+        assert sum(map(person.asked.count, ("ballot", "check"))) == 2 - before.count(f"ballot of {person.person}")
 
 
 async def test_pool_survives_restart(fresh_database: str, postgres: Postgres, journal: PostgresJournal) -> None:
     assert await run_until_killed(fresh_database, "r-pool", "pool") == -signal.SIGKILL
     [shown] = select(await journal.read("room/r-pool"), PoolBuilt)
     await run_here("r-pool", journal, postgres)
-    first, _after_the_debate = select(await journal.read("room/r-pool"), PoolBuilt)
+    [first] = select(await journal.read("room/r-pool"), PoolBuilt)
     assert first == shown
 
 
 async def test_decided_room_is_released_and_remembered_once(
     fresh_database: str, postgres: Postgres, journal: PostgresJournal
 ) -> None:
-    assert await run_until_killed(fresh_database, "r-end", "tally") == -signal.SIGKILL
+    assert await run_until_killed(fresh_database, "r-end", "pool") == -signal.SIGKILL
     verdict, _ = await run_here("r-end", journal, postgres)
     assert await run_here("r-end", journal, postgres) == (verdict, people())
     assert "room/r-end" not in await PostgresLeases(postgres).list_abandoned("room/", within_s=0)
