@@ -100,6 +100,12 @@ def disable_compression(server: RunningServer) -> None:
         connection.execute("ALTER TABLE event ALTER COLUMN payload SET STORAGE EXTERNAL")
 
 
+def flush_tables(server: RunningServer) -> None:
+    """Until a checkpoint, a word may be only in the write-ahead log, where the header of a page can split it."""
+    with psycopg.connect(_conninfo(server)) as connection:
+        connection.execute("CHECKPOINT")
+
+
 def damage_events(server: RunningServer, stream: str, kind: str, field: str) -> None:
     """Overwrite a field, such as "config.seed", with an empty object in a stream's events of one kind."""
     with psycopg.connect(_conninfo(server)) as connection:

@@ -25,7 +25,7 @@ from tests.e2e.server import (
     summarise_entry,
     wait_for,
 )
-from tests.e2e.stores import damage_events, disable_compression
+from tests.e2e.stores import damage_events, disable_compression, flush_tables
 from tests.e2e.test_guests import DAY_AFTER, RETREAT, Choir
 from tests.fakes.http_server import Answer, HttpServer
 from tests.raw_files import search_files
@@ -65,6 +65,7 @@ def owner(isolated: RunningServer) -> Iterator[ApiClient]:
 def assert_erases(owner: ApiClient, isolated: RunningServer, path: str, *words: str) -> dict[str, Any]:
     """DELETE `path`, check that the words leave every file and that it is idempotent. Return the receipt."""
     owner.wait_for_projections()
+    flush_tables(isolated)
     assert set(search_files(isolated.state, *words)) == set(words)
     receipt = owner.http.delete(path).json()
     assert "removed" in receipt, receipt

@@ -8,7 +8,7 @@ import pytest
 
 from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.server import SINGLE_PROCESS, RunningServer, running_server
-from tests.e2e.stores import disable_compression
+from tests.e2e.stores import disable_compression, flush_tables
 from tests.e2e.test_guests import Choir, offer
 from tests.fakes.echo import PROSE, echo_answer, extract, find_markers
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
@@ -159,6 +159,7 @@ def test_erasure_leaves_no_copy_in_any_file_and_a_room_that_reopens(diners: Dine
     ben.api.cast_vote(room, diners.uid("ben"), option="Pizza")
     diners.decide(room)
     ben.wait_for_projections()
+    flush_tables(diners.server)
     assert search_files(diners.server.state, *markers).keys() == set(markers)
 
     assert "adopted" in str(ana.http.delete(path).raise_for_status().json()["remains"])
