@@ -40,14 +40,14 @@ def test_entries_are_superseded_and_safe_to_repeat(client: ApiClient) -> None:
 
 
 def test_description_is_kept_until_replaced_and_binds_nothing(client: ApiClient) -> None:
-    people = create_group(client, "described", *["I love Disneyland."] * 2)
-    client.api.put_project("described", title="Trip", members=people, description="A trip.")
-    client.api.put_project("described", title="Trip", members=people, description="Disneyland for £100?")
-    client.api.put_project("described", title="Holiday", members=people)
-    assert client.api.get_project("described").description == "Disneyland for £100?"
-    assert not client.decide("described", TRIP, people)["verdict"]["provisional"]
-    client.api.put_project("described", title="Holiday", members=people, description="")
-    assert client.api.list_context("described", superseded=True) == []
+    people = create_group(client, "outlined", *["I love Disneyland."] * 2)
+    client.api.put_project("outlined", title="Trip", members=people, description="A trip.")
+    client.api.put_project("outlined", title="Trip", members=people, description="Disneyland for £100?")
+    client.api.put_project("outlined", title="Holiday", members=people)
+    assert client.api.get_project("outlined").description == "Disneyland for £100?"
+    assert not client.decide("outlined", TRIP, people)["verdict"]["provisional"]
+    client.api.put_project("outlined", title="Holiday", members=people, description="")
+    assert client.api.list_context("outlined", superseded=True) == []
 
 
 def test_budget_reaches_an_open_room_a_plan_and_advice_until_erased(client: ApiClient) -> None:
