@@ -58,7 +58,7 @@ def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, t
     tab.type("What shall we decide?", "Thai curry or walnut salad?")
     tab.press("Continue")
     tab.press("Ask the group")
-    tab.expect_text("leads")
+    tab.expect_text("Thai curry leads")
     tab.follow("My twin")
     use("Explain a decision", "Explain", gives="ruled out")
     tab.check_layout("chat-tools", 2400)
