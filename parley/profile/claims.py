@@ -11,7 +11,7 @@ def identify_claim(statement: Statement) -> tuple[object, ...]:
             content = "for" if degree > 0 else "against" if degree < 0 else "neutral"
         case _:
             content = value.model_dump_json().casefold()
-    return value.key, statement.is_ending, statement.only_for, content
+    return statement.key, statement.is_ending, statement.only_for, content
 
 
 def list_outdated(profile: Profile) -> list[ProfileEntry]:

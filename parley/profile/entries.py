@@ -1,6 +1,6 @@
 """A profile: typed values with their evidence, validity and status, beside the person's calendar and decisions."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from datetime import datetime
 from typing import Annotated, Any, Literal, Self, get_args
 
@@ -10,7 +10,9 @@ from parley.profile.account import ValueStatement
 from parley.profile.base import Audience, Constraint
 from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.decisions import Decision
+from parley.profile.food import Allergy
 from parley.profile.ratings import Manner
+from parley.profile.scope import Scope
 from parley.profile.unread import Unread, UnreadSentence
 from parley.profile.values import ProfileValue
 from parley.records import Span, Value
@@ -51,7 +53,8 @@ class Statement(Value):
         dated_by: Where `stated_at` comes from.
         valid_from: When it starts to hold; `stated_at` unless the person said otherwise.
         valid_until: When it stops holding, exclusive.
-        supersedes: Keys of earlier values that it ends, in addition to its own key.
+        scope: Where it holds.
+        supersedes: The keys of earlier statements that it ends or, if it is narrower or temporary, stands in for.
         source_file: The name of the file that the quote is in.
         span: The position of the quote in that file.
         audience: Who may hear its `wording`. By default nobody, or the mediator if it is a hard limit.
@@ -72,6 +75,7 @@ class Statement(Value):
     dated_by: DatedBy = "message"
     valid_from: AwareDatetime
     valid_until: AwareDatetime | None = None
+    scope: Scope = Scope()
     supersedes: tuple[str, ...] = ()
     source_file: str | None = None
     span: Span | None = None
@@ -82,6 +86,21 @@ class Statement(Value):
     unused: bool = False
     reason: str | None = None
     only_for: tuple[str, ...] | None = None
+
+    @property
+    def key(self) -> str:
+        """What it is about, and where. It is the value's key if it holds everywhere."""
+        return "|".join([self.value.key, *sorted(self.scope.conditions)])
+
+    @property
+    def is_vital(self) -> bool:
+        """Whether it is an allergy or an access need, to which no other statement can make an exception."""
+        return isinstance(self.value, Allergy) or self.value.disclosure == "access"
+
+    @property
+    def is_temporary(self) -> bool:
+        """Whether it was stated with an end that was still to come."""
+        return self.valid_until is not None and not self.is_ending
 
     @property
     def is_dated(self) -> bool:
@@ -112,6 +131,17 @@ class Statement(Value):
     def begins_later(self) -> bool:
         """Whether it was announced in advance, as in "From September I teach on Tuesdays"."""
         return self.stated_at < self.valid_from
+
+    def limit_to(self, scope: Scope) -> Self:
+        """Return a copy with this scope. Allergies and access needs hold everywhere, and diets in every project."""
+        if self.is_vital:
+            return self
+        return self.replace(scope=scope.replace(project=None) if self.value.disclosure == "food" else scope)
+
+    def describe(self, timezone: str = "UTC", titles: Mapping[str, str] | None = None) -> str:
+        """Describe its value and scope in one line, given an IANA time zone and projects' `titles` by ID."""
+        value, scope = self.value.describe(timezone), self.scope.describe(titles)
+        return f"{value} ({scope})" if scope else value
 
     def yields_to(self, other: "Statement") -> bool:
         """Whether it cannot count as the newer of the two: only the other is dated, and this one is unconfirmed."""
@@ -173,6 +203,7 @@ class ProfileEntry(Statement):
     id: str
     value: ProfileValue
     superseded_at: datetime | None = None
+    doubt: Literal["age", "occasion"] | None = Field(default=None, exclude=True)
 
     @property
     def constraint(self) -> Constraint:

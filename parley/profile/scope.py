@@ -1,0 +1,39 @@
+"""What a statement is about: everything, one project, or one kind of occasion."""
+
+from collections.abc import Mapping
+
+from pydantic import Field
+
+from parley.attributes import Phrase
+from parley.records import Value
+from parley.text.words import collect_stems
+
+
+class Scope(Value):
+    """Where a statement holds. Without either field, it holds everywhere."""
+
+    project: str | None = Field(default=None, description="The ID of the only project in which it holds.")
+    occasion: Phrase | None = Field(default=None, description="The kind of occasion that it is for, such as `lunch`.")
+
+    @property
+    def conditions(self) -> frozenset[str]:
+        """What must be the case for it to apply. "A gift" and "gifts" have the same; "wedding gifts" has one more."""
+        found = set[str]()
+        if self.project:
+            found.add(f"in:{self.project}")
+        if self.occasion:
+            found.update(f"for:{stem}" for stem in collect_stems(self.occasion) or [self.occasion.casefold()])
+        return frozenset(found)
+
+    def covers(self, other: "Scope") -> bool:
+        """Whether it applies wherever the other does."""
+        return self.conditions <= other.conditions
+
+    def describe(self, titles: Mapping[str, str] | None = None) -> str:
+        """Return words such as "for lunch, in Choir", given projects' `titles` by ID. They are empty for everywhere."""
+        parts = list[str]()
+        if self.occasion:
+            parts.append(f"for {self.occasion}")
+        if self.project:
+            parts.append(f"in {(titles or {}).get(self.project, self.project)}")
+        return ", ".join(parts)
