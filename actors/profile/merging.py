@@ -21,7 +21,7 @@ class StatementMerger:
         changed = {id for id, change in fold.state.corrected.items() if change != "confirm"}
         changed.update(fold.forgotten)
         decided = changed.union(fold.state.corrected, (id for id, each in stated.items() if each.origin == "form"))
-        self._keys = {each.value.key for id, each in stated.items() if id in decided}
+        self._keys = {each.key for id, each in stated.items() if id in decided}
         self._settled = [each for id, each in stated.items() if id in changed]
 
     def merge(self, old: Mapping[str, Statement], found: Iterable[Statement]) -> tuple[list[Statement], list[str]]:
@@ -36,7 +36,7 @@ class StatementMerger:
         return added, [*retracted, *unread]
 
     def _is_blocked(self, statement: Statement) -> bool:
-        return statement.value.key in self._keys or any(_share_words(statement, each) for each in self._settled)
+        return statement.key in self._keys or any(_share_words(statement, each) for each in self._settled)
 
     def _adapt(self, statement: Statement, old: Iterable[Statement]) -> Statement:
         """A private quote stays private, and a statement cannot end what the person has decided."""
@@ -50,7 +50,7 @@ def _share_words(one: Statement, other: Statement) -> bool:
 
 def _is_same(one: Statement, other: Statement) -> bool:
     fields = {"value", "valid_from", "valid_until", "supersedes", "private", "confidential"}
-    fields |= {"audience", "wording", "reason", "only_for"}
+    fields |= {"audience", "wording", "reason", "scope"}
     return _share_words(one, other) and one.model_dump(include=fields) == other.model_dump(include=fields)
 
 

@@ -71,7 +71,7 @@ def build_preference_draft(
     """
     located = statement.replace(source_file=upload.name, span=span)
     event = PreferenceStated(statement=located, revision=revision, project=upload.project)
-    key = f"preference:{place}:{shorten_key(statement.value.key)}" + (":ended" if statement.is_ending else "")
+    key = f"preference:{place}:{shorten_key(statement.key)}" + (":ended" if statement.is_ending else "")
     if statement.wording:  # One sentence can say several things about one subject, and to different audiences.
         key += f":{hashlib.sha256(statement.wording.encode()).hexdigest()[:8]}"
     return build_draft(upload.person, key, statement.valid_from, event)
