@@ -101,6 +101,10 @@ class PeopleLookup(Protocol):
         """Return a project. Raises RequestError (404)."""
         ...
 
+    async def list_person_projects(self, person: str) -> list[Project]:
+        """List the projects that the person is a member of."""
+        ...
+
     async def get_memberships(self, person: str) -> frozenset[str]:
         """Return the IDs of the projects that the person is a member of."""
         ...

@@ -111,7 +111,7 @@ class TwinMemory:
     # --- journal
 
     async def catch_up(self) -> None:
-        """Reload the person's name and time zone, and fold the unread journal events."""
+        """Reload the person's name, time zone and projects' titles, and fold the unread journal events."""
         person = await self._dependencies.people.get_person(self.principal.uid)
         name = sanitise_name(person.name, self.principal.uid)  # The twin would repeat a sentence that poses as a name.
         if (name, person.aliases, person.timezone) != (
@@ -130,6 +130,9 @@ class TwinMemory:
                 )
                 if len(episodes) < _BATCH_SIZE:
                     break
+        if projects := {each.scope.project for each in self.fold.statements.values() if each.scope.project}:
+            titles = {x.id: x.title for x in await self._dependencies.people.list_person_projects(self.principal.uid)}
+            self.fold.name_projects({id: titles.get(id, "a project that you are not in") for id in projects})
 
     async def refresh(self) -> None:
         """Catch up without waiting for an LLM. Offline, that includes reading the waiting messages."""

@@ -78,10 +78,10 @@ def build_personal_facts(person: str, name: str, episodes: Iterable[Episode]) ->
     for episode in episodes:
         event = episode.event
         match event:
-            case PreferenceStated(statement=statement) if _is_lasting(statement):
+            case PreferenceStated(statement=statement) if not statement.is_unread:
                 facts += _build_preference_facts(owner, episode, statement)
             case Corrected(statements=corrected):
-                facts += [_build_statement_fact(owner, id, each) for id, each in corrected.items() if _is_lasting(each)]
+                facts += [_build_statement_fact(owner, id, x) for id, x in corrected.items() if not x.is_unread]
             case AppointmentImported(busy=busy):
                 facts.append(_build_busy_fact(owner, episode, busy))
             case CalendarCovered(live_id=None):  # A live one can become stale.
@@ -95,10 +95,6 @@ def build_personal_facts(person: str, name: str, episodes: Iterable[Episode]) ->
             case _:
                 pass
     return facts
-
-
-def _is_lasting(statement: Statement) -> bool:
-    return not (statement.is_one_off or statement.is_unread)
 
 
 def _is_generated(event: Event) -> bool:
@@ -126,7 +122,7 @@ def build_twin_fact(person: str, name: str) -> Fact:
 
 
 def _build_statement_fact(owner: Entity, evidence_id: str, statement: Statement) -> Fact:
-    """The fact's slot is the value's key. Of two at one instant, a hard constraint wins, then the later quote."""
+    """The fact's slot is the statement's key. Of two at one instant, a hard constraint wins, then the later quote."""
     statement = statement.hide_reason()
     value, edge = statement.value, statement.value.to_edge()
     is_binding = value.is_hard and not statement.is_ending
@@ -146,8 +142,8 @@ def _build_statement_fact(owner: Entity, evidence_id: str, statement: Statement)
         source=owner,
         relation=_RELATIONS[edge.kind],
         target=user(value.key, edge.object) if edge.kind == "relation" else topic(edge.object),
-        text=_describe_statement(owner.name, statement, edge),
-        slot=f"{value.key}:soft" if value.is_soft_limit else value.key,
+        text=statement.scope.qualify(_describe_statement(owner.name, statement, edge)),
+        slot=f"{statement.key}:soft" if value.is_soft_limit else statement.key,
         valid_at=statement.valid_from,
         invalid_at=statement.valid_until,
         evidence_id=evidence_id,

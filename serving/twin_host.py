@@ -22,7 +22,6 @@ from parley.errors import Fenced
 from parley.liveness import AsyncLazy
 from parley.settings import Settings
 from serving.composition import Adapters, open_adapters
-from serving.projection.recounts import list_open_rooms
 from serving.workers.values import schedule_values
 
 
@@ -91,7 +90,6 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         load_decision_log=adapters.decisions.load,
         is_importing=adapters.documents.has_unfinished_import,
         queue_messages=lambda person, ids: TextQueue(adapters.postgres, person).add_messages(ids),
-        list_open_rooms=partial(list_open_rooms, adapters.journal),
         schedule_values=partial(schedule_values, adapters),
         model=adapters.model,
         answerer=build_answerer(adapters.model, stores.embedder, settings.model.evidence_tokens),

@@ -255,7 +255,7 @@ class CommandRunner:
 
     def _name_entry(self, entry: ProfileEntry) -> str:
         """Whoever shares an entry must first see the words that the group would get."""
-        name = describe_entry(entry, self.fold.timezone)
+        name = describe_entry(entry, self.fold.profile)
         return f"{name}: “{entry.wording}”" if self.command.action == "share" else name
 
     async def _list_likeliest(self, candidates: Sequence[CommandTarget]) -> list[CommandTarget]:
@@ -395,7 +395,7 @@ class CommandRunner:
         parts = (
             f"I've forgotten this: {_list_targets(targets)}.",
             files and f"It remains in {' and '.join(sorted(files))}, but I won't use it from there.",
-            spared and f"I still know: {describe_entries(spared, self.fold.timezone)}.",
+            spared and f"I still know: {describe_entries(spared, self.fold.profile)}.",
             (ids or files) and CAN_BE_UNDONE,
         )
         text = " ".join(part for part in parts if isinstance(part, str))

@@ -11,7 +11,7 @@ from actors.profile.fold import ProfileFold
 from parley.answers import PageLink, RecordedEntry
 from parley.errors import LlmError, LlmOverBudget, LlmUnavailable
 from parley.extraction import ProfileUpdate
-from parley.profile.entries import ProfileEntry
+from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.unread import UnreadSentence
 from parley.records import Evidence
 from parley.text.quotation import quote_text
@@ -48,17 +48,16 @@ _KEPT_STRICT = "To be safe, I treat an intolerance as strict until you mark it �
 def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str]:
     """Yield sentences on what was recorded, what that replaced, and what it will rule out."""
     if recorded.entries:
-        yield f"Recorded: {describe_entries(recorded.entries, fold.timezone)}.".replace("?.", "?")
+        yield f"Recorded: {describe_entries(recorded.entries, fold.profile)}.".replace("?.", "?")
     if recorded.ended:
-        yield f"This replaces: {describe_entries(recorded.ended, fold.timezone)}."
+        yield f"This replaces: {describe_entries(recorded.ended, fold.profile)}."
     if recorded.protected:
-        protected = describe_entries(recorded.protected, fold.timezone)
+        protected = describe_entries(recorded.protected, fold.profile)
         is_confirmed = all(entry.status == "confirmed" for entry in recorded.protected)
         cause = "You confirmed this earlier" if is_confirmed else "This is a hard limit"
         yield f"{cause}, so it holds until you remove it from your profile: {protected}."
     if any(entry.value.is_soft_limit for entry in recorded.entries):
         yield _NOT_STRICT
-    yield from {_describe_occasion(entry.only_for) for entry in recorded.entries if entry.only_for is not None}
     hard = [entry for entry in recorded.entries if entry.value.is_hard and entry.superseded_at is None]
     muted = _find_muted(hard, fold)
     promises: dict[str, list[ProfileEntry]] = {}
@@ -67,7 +66,7 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
             promises.setdefault(_choose_promise(entry), []).append(entry)
     for promise, entries in promises.items():
         is_all = len(entries) == len(recorded.entries) and not (recorded.ended or recorded.protected)
-        yield f"{promise} this." if is_all else f"{promise}: {describe_entries(entries, fold.timezone)}."
+        yield f"{promise} this." if is_all else f"{promise}: {describe_entries(entries, fold.profile)}."
     if muted:
         yield VETOES_NOTHING
     elif any(entry.confidential and entry.id not in fold.profile.corrected for entry in hard):  # a command has said so
@@ -110,7 +109,7 @@ def describe_confidential(
     unread: Sequence[Evidence] = (),
 ) -> str:
     """Name the entries and sentences that have become confidential, and say whether constraints still count."""
-    descriptions = [*dict.fromkeys(describe_entry(entry, fold.timezone) for entry in entries)]
+    descriptions = [*dict.fromkeys(describe_entry(entry, fold.profile) for entry in entries)]
     descriptions += [quote_text(each.quote) for each in unread]
     text = f"{opening}: {'; '.join(descriptions)}."
     if _find_muted(entries, fold):
@@ -122,19 +121,9 @@ def describe_confidential(
 def describe_unused(entries: Sequence[ProfileEntry], fold: ProfileFold) -> str:
     """Name the entries that have been switched off, and say how to undo that."""
     return (
-        f"I won't use this in group decisions: {describe_entries(entries, fold.timezone)}. "
+        f"I won't use this in group decisions: {describe_entries(entries, fold.profile)}. "
         "An option that conflicts with it can now win. You can turn it back on in your profile."
     )
-
-
-def _describe_occasion(rooms: Sequence[str]) -> str:
-    if not rooms:
-        meaning = "your next group decision, if that comes within a week"
-    elif len(rooms) == 1:
-        meaning = "the decision that is open now"
-    else:
-        meaning = f"the {len(rooms)} decisions that are open now"
-    return f"I take “this time” to mean {meaning}. You can choose another in your profile."
 
 
 def _choose_promise(entry: ProfileEntry) -> str:
@@ -148,25 +137,26 @@ def _choose_promise(entry: ProfileEntry) -> str:
 def _find_muted(entries: Sequence[ProfileEntry], fold: ProfileFold) -> list[ProfileEntry]:
     """Return the current hard constraints among `entries` that do not count in rooms by default."""
     hard = [entry for entry in entries if entry.value.is_hard and entry.superseded_at is None]
-    counting = {entry.value.key for entry in DisclosurePolicy(fold, "").profile.constraints} if hard else set[str]()
-    return [entry for entry in hard if entry.value.key not in counting and not entry.is_one_off]
+    policy = DisclosurePolicy(fold, "")
+    counting = {entry.key for entry in policy.whole.constraints if entry not in policy.unused}
+    return [entry for entry in hard if entry.key not in counting]
 
 
-def describe_entries(entries: Iterable[ProfileEntry], timezone: str) -> str:
+def describe_entries(entries: Iterable[ProfileEntry], profile: Profile) -> str:
     """Join the entries' distinct descriptions with semicolons, marking the private ones."""
     descriptions = []
     for entry in entries:
         is_private = entry.private and entry.audience != "group"
-        descriptions.append(describe_entry(entry, timezone) + " (private)" * is_private)
+        descriptions.append(describe_entry(entry, profile) + " (private)" * is_private)
     return "; ".join(dict.fromkeys(descriptions))
 
 
-def list_changes(recorded: ProfileUpdate, timezone: str) -> tuple[RecordedEntry, ...]:
+def list_changes(recorded: ProfileUpdate, profile: Profile) -> tuple[RecordedEntry, ...]:
     """Return the new entries, then those that they ended."""
     return tuple(
         RecordedEntry(
             id=entry.id,
-            description=describe_entry(entry, timezone),
+            description=describe_entry(entry, profile),
             value=entry.value,
             hard=entry.value.is_hard,
             private=entry.private,

@@ -217,7 +217,7 @@ def _present_decisions(request: AnswerRequest) -> Iterator[EvidenceItem]:
 
 def _present_entry(entry: ProfileEntry, request: AnswerRequest) -> EvidenceItem:
     fields = {
-        "entry": describe_entry(entry, request.profile.timezone)[:_MAX_TEXT_CHARS],
+        "entry": describe_entry(entry, request.profile)[:_MAX_TEXT_CHARS],
         "quote": entry.origin != "form" and entry.quote[:_MAX_QUOTE_CHARS],
         "reason": entry.reason,
         "date": entry.dated_by != "upload" and f"{entry.stated_at.astimezone(request.zone):%a %Y-%m-%d}",
@@ -286,7 +286,7 @@ def _present_passage(passage: ChatPassage, request: AnswerRequest) -> EvidenceIt
         "in": evidence.source_file,
         "thread": passage.thread not in (evidence.source_file or "") and passage.thread,
         "text": evidence.quote,
-        "superseded": [describe_entry(entry, request.profile.timezone) for entry in passage.superseded],
+        "superseded": [describe_entry(entry, request.profile) for entry in passage.superseded],
         "private": passage.private,
     }
     return EvidenceItem(evidence, fields)

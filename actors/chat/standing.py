@@ -16,15 +16,14 @@ _COMPARED_PERIOD = timedelta(weeks=8)
 
 def report_standing(recorded: ProfileUpdate, profile: Profile) -> Answer:
     """Name the times that stay blocked although the message frees them, and link to where limits are ended."""
-    lasting = [entry for entry in recorded.entries if not entry.is_one_off]
     standing = []
     for old in profile.constraints:
-        is_freed = any(_frees_time(new, old, profile.timezone) for new in lasting)
+        is_freed = any(_frees_time(new, old, profile.timezone) for new in recorded.entries)
         if is_freed and old not in recorded.protected:
             standing.append(old)
     if not standing:  # The report of what was recorded names the protected entries.
         return Answer(text="", links=(PROFILE_LINK,) if recorded.protected else ())
-    text = f"This still stands until you end it in your profile: {describe_entries(standing, profile.timezone)}."
+    text = f"This still stands until you end it in your profile: {describe_entries(standing, profile)}."
     return Answer(text=text, evidence=cite_entries(standing), links=(PROFILE_LINK,))
 
 

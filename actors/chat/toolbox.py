@@ -146,7 +146,7 @@ def _find_reasons(rating: Rating, request: AnswerRequest) -> Iterator[tuple[str,
     profile, ids = request.profile, {rating.veto.evidence_id} if rating.veto else set(rating.evidence)
     for entry in profile.entries:
         if entry.id in ids:
-            yield describe_entry(entry, profile.timezone), cite_entries([entry])[0]
+            yield describe_entry(entry, profile), cite_entries([entry])[0]
     for appointment in profile.busy:
         if appointment.evidence_id in ids:
             yield f"in the calendar: {quote_text(appointment.busy.title)}", cite_appointment(appointment, request.zone)

@@ -17,7 +17,7 @@ from graph.ontology import Relation
 from parley.events.chat import ChatTurn
 from parley.journal import Episode
 from parley.ports import ChatMessage
-from parley.profile.claims import identify_claim
+from parley.profile.claims import list_outdated
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.withheld import fingerprint_statements, remove_withheld
 from parley.records import Evidence, Memory
@@ -62,11 +62,9 @@ class _View:
 
     def __init__(self, fold: ProfileFold, projects: frozenset[str] | None) -> None:
         self._fold, self._is_owner = fold, projects is None
-        self._hidden = [
-            entry
-            for entry in fold.profile.entries
-            if fold.profile.corrected.get(entry.id) == "not_any_more" or (entry.private and not self._is_owner)
-        ]
+        self._hidden = [x for x in fold.profile.entries if fold.profile.corrected.get(x.id) == "not_any_more"]
+        if projects is not None:
+            self._hidden += [x for x in fold.profile.entries if x.private or x.scope.project not in (None, *projects)]
         secrets = [each for each in fold.statements.values() if each.is_unread and each.private and not self._is_owner]
         self._withheld = fold.silenced | fingerprint_statements([*self._hidden, *secrets])
         self.profile = self._select_profile(fold.profile if projects is None else fold.build_shared_profile(projects))
@@ -78,9 +76,7 @@ class _View:
         excluded |= {make_account_memory_id(fold.person), *fold.state.account.own}
         texts = [*found.evidence, *self._convert_facts(found), *found.surrounding]
         allowed = [each for each in texts if each.id.partition(":")[0] not in excluded]
-        claims = set(map(identify_claim, self.profile.current))
-        ended = (entry for entry in self.profile.entries if entry.superseded_at and not entry.is_ending)
-        outdated = [entry for entry in ended if identify_claim(entry) not in claims]
+        outdated = [entry for entry in list_outdated(self.profile) if not entry.is_ending]
         private = [entry for entry in self.profile.entries if entry.private]
         return [
             ChatPassage(
@@ -112,7 +108,8 @@ class _View:
 
     def _select_profile(self, profile: Profile) -> Profile:
         hidden = {entry.id for entry in self._hidden}
-        entries = (entry for entry in profile.entries if entry.id not in hidden)
+        entries = [entry for entry in profile.entries if entry.id not in hidden]
+        projects = {entry.scope.project for entry in entries}
         return Profile(
             person=profile.person,
             name=profile.name,
@@ -126,31 +123,14 @@ class _View:
             tuning=profile.tuning,
             account=profile.account,
             unread=profile.unread if self._is_owner else (),
+            titles={id: title for id, title in self._fold.profile.titles.items() if id in projects},
         )
 
     def _quote_entry(self, entry: ProfileEntry, timezone: str) -> ProfileEntry:
         """An entry that shares its sentence with a hidden one is quoted by its description instead."""
         if not (self._is_withheld(entry.quote) or any(spans_overlap(entry.span, x.span) for x in self._hidden)):
             return entry
-        return ProfileEntry(
-            id=entry.id,
-            value=entry.value,
-            quote=entry.value.describe(timezone),
-            status=entry.status,
-            origin=entry.origin,
-            stated_at=entry.stated_at,
-            dated_by=entry.dated_by,
-            valid_from=entry.valid_from,
-            valid_until=entry.valid_until,
-            supersedes=entry.supersedes,
-            superseded_at=entry.superseded_at,
-            source_file=entry.source_file,
-            span=entry.span,
-            private=entry.private,
-            confidential=entry.confidential,
-            audience=entry.audience,
-            only_for=entry.only_for,
-        )
+        return entry.hide_words(timezone)
 
     def redact(self, evidence: Evidence) -> str:
         """Return a quote without the sentences that the sender may not see."""

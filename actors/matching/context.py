@@ -135,7 +135,7 @@ def build_messages(prompt: str, request: MatchRequest, data: Mapping[str, object
 
 def _present_entry(entry: ProfileEntry, request: MatchRequest) -> PromptEvidence:
     timezone = request.profile.timezone
-    value, description = entry.value, entry.value.describe(timezone)
+    value, description = entry.value, entry.scope.qualify(entry.value.describe(timezone))
     fields: dict[str, object] = {"constraint" if value.is_hard else "entry": description}
     if isinstance(value, Preference | Opinion):
         fields["strength"] = f"{abs(value.score if isinstance(value, Preference) else value.agreement):.2g}"
@@ -147,8 +147,6 @@ def _present_entry(entry: ProfileEntry, request: MatchRequest) -> PromptEvidence
         fields["because"] = entry.reason[:MAX_QUOTE_CHARS]
     if request.check and entry.audience != "group":
         fields["private"] = True
-    if entry.is_one_off:
-        fields["only_this_time"] = True
     fields["from"] = _format_day(entry.known_start, timezone) if entry.known_start else "unknown"
     if entry.valid_until:
         fields["until"] = _format_day(entry.valid_until, timezone)

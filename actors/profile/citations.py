@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 from parley.profile.account import ValueStatement
 from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.decisions import Decision
-from parley.profile.entries import ProfileEntry
+from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.unread import UnreadSentence
 from parley.records import Evidence, Span
 from parley.text.quotation import sanitise_name
@@ -76,13 +76,11 @@ def cite_calendar(calendar: CalendarSpan, zone: ZoneInfo) -> Evidence:
     )
 
 
-def describe_entry(entry: ProfileEntry, timezone: str) -> str:
-    """Describe an entry's value and the validity dates that its owner gave."""
-    text, zone = entry.value.describe(timezone).rstrip("."), ZoneInfo(timezone)
+def describe_entry(entry: ProfileEntry, profile: Profile) -> str:
+    """Describe an entry's value, scope and validity dates, with the time zone and titles of its `profile`."""
+    text, zone = entry.describe(profile.timezone, profile.titles).rstrip("."), ZoneInfo(profile.timezone)
     if entry.is_ending:
         return f"{text} (no longer)"
-    if entry.is_one_off:
-        text += ", only this time"
     if entry.begins_later:
         text += f", from {format_day(entry.valid_from.astimezone(zone))}"
     if entry.valid_until:

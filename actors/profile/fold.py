@@ -139,11 +139,17 @@ class ProfileFold:
         self.person, self.name, self.timezone = person, name, timezone
         self.state = FoldState()
         self.is_importing = True  # if so, extraction may still find that a deferred item is private
+        self._titles: dict[str, str] = {}
         self._profile: Profile | None = None
 
     def rename(self, name: str, timezone: str) -> None:
         """Set the person's display name and IANA time zone."""
         self.name, self.timezone, self._profile = name, timezone, None
+
+    def name_projects(self, titles: dict[str, str]) -> None:
+        """Set the `titles` of the owner's profile."""
+        if titles != self._titles:
+            self._titles, self._profile = titles, None
 
     def restore(self, state: FoldState) -> None:
         """Continue from a snapshot. The fold takes ownership of `state`."""
@@ -210,6 +216,7 @@ class ProfileFold:
                 entries=[state.occasions.end(entry, state.read_at) for entry in profile.entries],
                 account=state.account.list_statements(profile, state.forgotten),
                 unread=self._list_unread(),
+                titles=self._titles,
             )
         return self._profile
 

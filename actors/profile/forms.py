@@ -81,10 +81,10 @@ def _inherit_audience(edited: Statement, target: ProfileEntry) -> Statement:
 
 def _find_replaced(fold: ProfileFold, statements: Sequence[Statement], target: ProfileEntry | None) -> set[str]:
     """Find the entries to end explicitly, so that they do not come back if their replacement is deleted."""
-    undated = {(x.value.key, x.only_for): x for x in statements if x.valid_until is None and not x.begins_later}
+    undated = {x.key: x for x in statements if x.valid_until is None and not x.begins_later}
     replaced = set[str]()
     for entry in fold.profile.current:
-        successor = undated.get((entry.value.key, entry.only_for))
+        successor = undated.get(entry.key)
         if entry.origin == "form" and successor and not successor.softens(entry):
             replaced.add(entry.id)
     return replaced.union(find_repetitions(fold.profile, target)) if target and not target.superseded_at else replaced
@@ -92,15 +92,15 @@ def _find_replaced(fold: ProfileFold, statements: Sequence[Statement], target: P
 
 def _build_draft(fold: ProfileFold, statement: Statement, key: str) -> Draft:
     """Date the statement after all that could supersede it, even if the clock is frozen or a file is post-dated."""
-    rivals = (each for each in fold.statements.values() if statement.value.key in (each.value.key, *each.supersedes))
+    rivals = (each for each in fold.statements.values() if statement.key in (each.key, *each.supersedes))
     at = max([statement.stated_at, *(rival.stated_at + timedelta(milliseconds=1) for rival in rivals)])
     dated = statement.replace(stated_at=at, valid_from=_get_explicit_start(statement) or at)
     return Draft(stream=twin_address(fold.person), key=key, occurred_at=at, event=PreferenceStated(statement=dated))
 
 
 def _identify(statement: Statement) -> tuple[object, ...]:
-    scope = _get_explicit_start(statement), statement.valid_until, statement.only_for
-    return statement.value, statement.reason, statement.audience, statement.wording, scope
+    period = _get_explicit_start(statement), statement.valid_until
+    return statement.value, statement.reason, statement.audience, statement.wording, statement.scope, period
 
 
 def _get_explicit_start(statement: Statement) -> datetime | None:

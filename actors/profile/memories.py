@@ -144,9 +144,8 @@ def _project_statement(person: str, episode: Episode, event: PreferenceStated) -
     )
     if span:
         extra |= _omit_none(sha256=span.document, start=span.start, end=span.end, page=span.page)
-    return NewMemory(
-        **_describe_origin(episode, "preference"), text=statement.quote, whose="own", domain=edge.kind, extra=extra
-    )
+    text = statement.scope.qualify(statement.quote)
+    return NewMemory(**_describe_origin(episode, "preference"), text=text, whose="own", domain=edge.kind, extra=extra)
 
 
 def _project_message(episode: Episode, message: MessageSent) -> Iterator[NewMemory]:

@@ -102,8 +102,8 @@ class _VisibleText:
         profile = fold.profile
         self._use, self._forgotten = use, fold.forgotten
         settled = list_outdated(profile) + [entry for entry in profile.entries if entry.id in profile.corrected]
-        one_off = [entry for entry in profile.entries if entry.is_one_off]  # They count only as entries.
-        self._withdrawn = fold.silenced | fingerprint_statements([*settled, *one_off])
+        narrow = [x for x in profile.entries if x.scope.conditions or x.is_temporary]  # They count only as entries.
+        self._withdrawn = fold.silenced | fingerprint_statements([*settled, *narrow])
         private = [*unused, *(entry for entry in profile.entries if entry.private and use == "account")]
         ended = [entry for entry in settled if profile.corrected.get(entry.id) == "not_any_more"]
         subjects = (entry.value.subject for entry in (*private, *ended) if isinstance(entry.value, Preference))

@@ -25,6 +25,7 @@ from ingestion.parsers.base import ParseOptions
 from ingestion.parsers.registry import parse_file
 from memory.encoders.embedding import LocalEmbedder
 from memory.encoders.tokenizer import WordPieceTokenizer
+from memory.journal.registry import Project
 from memory.retrieval.mem0_recall import plan_rows
 from memory.retrieval.windows import unpack_hits, unpack_rows
 from parley.clock import FixedClock
@@ -97,6 +98,9 @@ class _EmptyStores:
 
     def __init__(self, me: Principal, projects: frozenset[str]) -> None:
         self._me, self._projects = me, projects
+
+    async def list_person_projects(self, person: str) -> list[Project]:
+        return [Project(id=id, title=id) for id in sorted(self._projects)]
 
     async def get_memberships(self, person: str) -> frozenset[str]:
         return self._projects

@@ -582,7 +582,7 @@ class EntryChoice(Model):
 
 
 class EntryIn(Model):
-    """A typed value, and when it holds."""
+    """A typed value, and where and when it holds."""
 
     value: (
         Allergy
@@ -603,8 +603,10 @@ class EntryIn(Model):
     )
     reason: str | None = None
     """Why they hold this view. Only their own twin reads it."""
-    only_for: list[str] | None = None
-    """Null if it is lasting. For “only this time”, the IDs of its rooms, or none for the person's next decision."""
+    project: str | None = None
+    """The ID of the only project in which it holds. Allergies, diets and access needs hold in all."""
+    occasion: str | None = None
+    """The only kind of occasion that it is for, such as `lunch`. Allergies and access needs hold for all."""
     valid_from: datetime | None = None
     """Defaults to now."""
     valid_until: datetime | None = None
@@ -1516,8 +1518,10 @@ class ProfileEntryOut(Model):
     """Whether the person has confirmed or corrected it."""
     reason: str | None = None
     """Why, in the person's words."""
-    only_for: list[str] | None = None
-    """Null if it is lasting. For “only this time”, the IDs of its rooms, or none for the person's next decision."""
+    project: str | None = None
+    """The ID of the only project in which it holds. Allergies, diets and access needs hold in all."""
+    occasion: str | None = None
+    """The only kind of occasion that it is for, such as `lunch`. Allergies and access needs hold for all."""
     audience: Literal["self", "mediator", "group"] = "self"
     """Who may hear `wording`."""
     wording: str = ""

@@ -482,7 +482,11 @@ class Operations:
     def add_entries(
         self, uid: str, *, entries: Sequence[models.EntryIn], replaces: str | None = NOT_GIVEN
     ) -> models.EntriesOut:
-        """Add confirmed entries atomically. Each replaces any entry about the same thing. Safe to retry."""
+        """Add confirmed entries atomically. Safe to retry.
+
+        Each replaces any entry about the same thing with the same scope. A narrower or temporary one only
+        stands in for it.
+        """
 
     @operation("PATCH", "/twin/{uid}/profile/{entry}")
     def correct_entry(

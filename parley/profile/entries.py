@@ -157,7 +157,7 @@ class Statement(Value):
 
     def restate(self, timezone: str = "UTC") -> Self:
         """Return a copy that quotes the value's description and the reason, as an entry from a form does."""
-        description = self.value.describe(timezone)
+        description = self.scope.qualify(self.value.describe(timezone))
         return self.replace(quote=f"{description.rstrip('.')}: {self.reason}" if self.reason else description)
 
     def hide_reason(self) -> Self:
@@ -225,6 +225,7 @@ class Profile(Value):
         tuning: How their ratings adjust the twin's voice.
         account: Their values and trade-offs. It must not reach anything that others read.
         unread: The sentences that they have yet to enter or dismiss, oldest first. The same holds for these.
+        titles: What to call each project to which an entry is limited, by ID.
     """
 
     person: str
@@ -239,6 +240,7 @@ class Profile(Value):
     tuning: Manner = Manner()
     account: tuple[ValueStatement, ...] = ()
     unread: tuple[UnreadSentence, ...] = ()
+    titles: dict[str, str] = Field(default_factory=dict)
 
     @property
     def current(self) -> tuple[ProfileEntry, ...]:

@@ -37,3 +37,7 @@ class Scope(Value):
         if self.project:
             parts.append(f"in {(titles or {}).get(self.project, self.project)}")
         return ", ".join(parts)
+
+    def qualify(self, text: str) -> str:
+        """Add the occasion to a text that does not name it."""
+        return f"{text} (for {self.occasion})" if self.occasion and self.occasion not in text else text

@@ -75,7 +75,7 @@ async def remove_erased_keys(rewrite: JournalRewrite, person: str) -> None:
     if not superseding:
         return
     stated = select_events(await rewrite.fetch_events("statements_of", stream=stream), PreferenceStated)
-    keys = {each.statement.value.key for each in stated}
+    keys = {each.statement.key for each in stated}
 
     def prune(statement: Statement) -> Statement:
         return statement.replace(supersedes=[key for key in statement.supersedes if key in keys])

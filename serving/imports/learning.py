@@ -46,7 +46,7 @@ def compare_profiles(before: Profile, after: Profile, files: Set[str]) -> Profil
         "Statements that your twin also knows from elsewhere": len(current) - len(hard) - len(soft),
         "Statements that have expired, or that newer ones replace": len(stated) - len(current),
     }
-    ended = [entry for entry in before.current if identify_claim(entry) not in holding and not entry.is_one_off]
+    ended = [entry for entry in before.current if identify_claim(entry) not in holding]
     return ProfileDifference(
         learned=hard[:_MAX_HARD] + soft[:_MAX_SOFT],
         totals=[f"{label}: {count:,}." for label, count in counts.items() if count],

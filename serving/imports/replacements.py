@@ -111,7 +111,7 @@ def _describe_words(events: list[Episode], zone: ZoneInfo) -> list[str]:
     statements.sort(key=lambda each: not each.value.is_hard)
     lines: list[str] = []
     for each in statements:
-        words = each.value.describe(zone.key)
+        words = each.scope.qualify(each.value.describe(zone.key))
         if each.is_ending:
             lines.append(f"No longer: {words}")
         else:

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator
 from itertools import groupby
 
+from actors.profile.citations import describe_entry
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import VerdictRemembered
 from parley.journal import Episode, select
@@ -56,8 +57,7 @@ def _render_profile(profile: Profile) -> Iterator[str]:
             source = entry.source_file or ("form" if entry.origin == "form" else "chat")
             marks = [source, f"{entry.known_start:%Y-%m-%d}" if entry.known_start else "undated", entry.status]
             marks += [f"audience: {entry.audience}"] + ["superseded"] * bool(entry.superseded_at)
-            marks += ["only this time"] * entry.is_one_off
-            description = entry.value.describe(profile.timezone)
+            description = describe_entry(entry, profile)
             yield f'- **{description}**: "{" ".join(entry.quote.split())}" ({", ".join(marks)})'
     if profile.busy:
         yield "\n## Busy\n"

@@ -56,12 +56,6 @@ _AFFECTS_ROOMS = (
 )
 
 
-async def list_open_rooms(journal: PostgresJournal, person: str) -> dict[str, str]:
-    """Return the project of each recent room that is open and that the person takes part in, by room ID."""
-    rooms = await load_recent_rooms(journal, person)
-    return {each.asked.room: each.asked.project for each in rooms if each.summary.status == "open"}
-
-
 async def build_context_recounts(rooms: Sequence[str], change_id: str, journal: Journal, clock: Clock) -> list[Draft]:
     """Build the submissions that tell those of these rooms that are open that their project's context changed.
 

@@ -8,12 +8,13 @@ from pydantic import ConfigDict, Field, model_validator
 from actors.prediction.faithfulness import Faithfulness
 from actors.profile.golden import GoldenFact
 from parley.attributes import Phrase
-from parley.identity import PersonId, SessionId
+from parley.identity import PersonId, ProjectId, SessionId
 from parley.outcomes import Question
 from parley.profile.account import ValueStatement
 from parley.profile.base import Audience
 from parley.profile.entries import Change, EntryOrigin, EntryStatus
 from parley.profile.ratings import Manner, VoiceRequest
+from parley.profile.scope import Scope
 from parley.profile.tastes import Leaning
 from parley.profile.time import Availability
 from parley.profile.unread import UnreadSentence
@@ -40,7 +41,8 @@ EXAMPLE_VALUES: list[dict[str, Any]] = [
     {"type": "fact", "text": "Lives in Lisbon", "attribute": "home"},
 ]
 MAX_SELFTEST_FACTS = 50
-_ONLY_FOR = "Null if it is lasting. For “only this time”, the IDs of its rooms, or none for the person's next decision."
+_PROJECT = "The ID of the only project in which it holds. Allergies, diets and access needs hold in all."
+_OCCASION = "The only kind of occasion that it is for, such as `lunch`. Allergies and access needs hold for all."
 
 ValueId = Annotated[str, Field(min_length=1, max_length=64)]
 Stars = Annotated[int, Field(ge=1, le=5)]
@@ -69,7 +71,8 @@ class ProfileEntryOut(Schema):
     )
     confirmed: bool = Field(description="Whether the person has confirmed or corrected it.")
     reason: str | None = Field(default=None, description="Why, in the person's words.")
-    only_for: tuple[str, ...] | None = Field(default=None, description=_ONLY_FOR)
+    project: str | None = Field(default=None, description=_PROJECT)
+    occasion: str | None = Field(default=None, description=_OCCASION)
     audience: Audience = Field(default="self", description="Who may hear `wording`.")
     wording: str = Field(default="", description="All that the group or the mediator would get of it.")
     private: bool = Field(description="Its sentence is withheld even from a project with which its file is shared.")
@@ -193,12 +196,13 @@ class SelftestIn(Schema):
 
 
 class EntryIn(Schema):
-    """A typed value, and when it holds."""
+    """A typed value, and where and when it holds."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"value": EXAMPLE_VALUES[0]}]})
     value: ProfileValue
     reason: ShortText | None = Field(None, description="Why they hold this view. Only their own twin reads it.")
-    only_for: list[Uid] | None = Field(None, max_length=50, description=_ONLY_FOR)
+    project: ProjectId | None = Field(None, description=_PROJECT)
+    occasion: Phrase | None = Field(None, description=_OCCASION)
     valid_from: Timestamp | None = Field(None, description="Defaults to now.")
     valid_until: Timestamp | None = Field(None, description="Exclusive. Defaults to no end.")
     audience: Audience | None = Field(
@@ -244,8 +248,8 @@ class EntriesIn(Schema):
             raise ValueError("replace an entry with exactly one entry")
         seen: dict[tuple[object, ...], int] = {}
         for index, entry in enumerate(self.entries):
-            scope = None if entry.only_for is None else frozenset(entry.only_for)
-            first = seen.setdefault((entry.value.key, entry.valid_from, scope), index)
+            scope = Scope(project=entry.project, occasion=entry.occasion).conditions
+            first = seen.setdefault((entry.value.key, entry.valid_from, entry.valid_until is None, scope), index)
             if self.entries[first] != entry:
                 raise ValueError(f"entries {first} and {index} would replace each other: send only one of them")
         return self

@@ -150,7 +150,7 @@ async def list_notices(replica: Replica, access: Access, uid: Uid) -> list[Notic
 
 
 def _describe_entries(profile: Profile) -> dict[str, str]:
-    entries = {entry.id: entry.value.describe(profile.timezone) for entry in profile.entries}
+    entries = {entry.id: entry.describe(profile.timezone, profile.titles) for entry in profile.entries}
     return entries | {id: decision.description for id, decision in profile.decisions.items()}
 
 

@@ -1,6 +1,5 @@
 """Operations to read, edit and correct a profile, and to rate and test a twin."""
 
-from collections.abc import Sequence
 from datetime import datetime
 from statistics import fmean
 from typing import Annotated
@@ -24,12 +23,12 @@ from parley.identity import make_chat_key, new_transaction, twin_address
 from parley.journal import Draft
 from parley.profile.entries import Statement
 from parley.profile.ratings import AnswerRating
+from parley.profile.scope import Scope
 from parley.schedule import Timestamp
 from parley.style import compute_style_metrics, describe_style
 from serving.auth.access import Access
 from serving.auth.rules import is_self
 from serving.monitoring.faithfulness import load_faithfulness
-from serving.projection.recounts import list_open_rooms
 from serving.replica import Replica
 from serving.schemas.base import Uid
 from serving.schemas.profiles import (
@@ -39,7 +38,6 @@ from serving.schemas.profiles import (
     EntriesIn,
     EntriesOut,
     EntryIn,
-    ProfileEntryOut,
     ProfileOut,
     ProfileStats,
     RatingIn,
@@ -93,31 +91,30 @@ async def get_profile(
 
 @operation(is_self("uid"))
 async def add_entries(replica: Replica, access: Access, uid: Uid, body: EntriesIn) -> EntriesOut:
-    """Add confirmed entries atomically. Each replaces any entry about the same thing. Safe to retry."""
-    entries = await _save(replica, uid, body.entries, body.replaces)
-    return EntriesOut(entries=entries, conflicts=await report_conflicts(replica, access, uid, {x.id for x in entries}))
+    """Add confirmed entries atomically. Safe to retry.
 
-
-async def _save(replica: Replica, uid: str, entries: Sequence[EntryIn], replaces: str | None) -> list[ProfileEntryOut]:
-    person, now = await replica.adapters.registry.get_person(uid), replica.adapters.clock.now()
-    rooms = {room for entry in entries for room in entry.only_for or ()}
-    if rooms and not rooms.issubset(await list_open_rooms(replica.adapters.journal, uid)):
-        raise RequestError("That decision is not open, or you are not part of it.", 422, "Choose an open one of yours.")
+    Each replaces any entry about the same thing with the same scope. A narrower or temporary one only stands in for it.
+    """
+    registry, twin, now = replica.adapters.registry, replica.twin(uid), replica.adapters.clock.now()
+    person = await registry.get_person(uid)
+    if {entry.project for entry in body.entries if entry.project} - await registry.get_memberships(uid):
+        raise RequestError("You are not a member of that project.", 422, "Choose one of your projects, or none.")
     form = Form(
-        statements=tuple(_build_statement(entry, person.timezone, now) for entry in entries),
+        statements=tuple(_build_statement(entry, person.timezone, now) for entry in body.entries),
         transaction=new_transaction(),
-        replaces=replaces,
-        sets_audience=all(entry.audience for entry in entries),
+        replaces=body.replaces,
+        sets_audience=all(entry.audience for entry in body.entries),
     )
-    return [
-        present_entry(entry, person.timezone) for entry in await replica.twin(uid).call(ProfileEditor.save_form, form)
-    ]
+    saved, profile = await twin.call(ProfileEditor.save_form, form), await twin.call(TwinMemory.profile)
+    entries = [present_entry(entry, profile) for entry in saved]
+    return EntriesOut(entries=entries, conflicts=await report_conflicts(replica, access, uid, {x.id for x in entries}))
 
 
 def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
     if entry.valid_until and entry.valid_until <= now:
         raise RequestError("`valid_until` is in the past.", 422, "Give a future time, or delete the entry to end it.")
-    description = entry.value.describe(timezone)
+    scope = Scope(project=entry.project, occasion=entry.occasion)
+    description = scope.qualify(entry.value.describe(timezone))
     statement = Statement(
         value=entry.value,
         quote=description,
@@ -127,8 +124,11 @@ def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
         valid_from=entry.valid_from or now,
         valid_until=entry.valid_until,
         reason=entry.reason,
-        only_for=None if entry.only_for is None else tuple(sorted(set(entry.only_for))),
-    ).restate(timezone)
+    )
+    statement = statement.limit_to(scope).restate(timezone)
+    if statement.scope != scope:
+        rule = "Allergies and access needs hold everywhere and for every occasion, and diets in every project."
+        raise RequestError(rule, 422, "Save it without that restriction.")
     if is_private_entry(description):
         statement = statement.make_private()
     if entry.audience is None:

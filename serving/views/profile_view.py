@@ -77,7 +77,7 @@ def list_entries(profile: typed.Profile) -> list[ProfileEntryOut]:
     """List the statements, then the choices, including superseded ones."""
     mentions = Counter(map(identify_claim, profile.entries))
     statements = [
-        present_entry(entry, profile.timezone, mentions[identify_claim(entry)], entry.id in profile.corrected)
+        present_entry(entry, profile, mentions[identify_claim(entry)], entry.id in profile.corrected)
         for entry in restore_reasons(profile).entries
     ]
     return statements + [_present_choice(id, each, id in profile.corrected) for id, each in profile.decisions.items()]
@@ -103,9 +103,9 @@ def _present_choice(id: str, decision: Decision, confirmed: bool) -> ProfileEntr
 
 
 def present_entry(
-    entry: typed.ProfileEntry, timezone: str, mentions: int = 1, corrected: bool = False
+    entry: typed.ProfileEntry, profile: Profile, mentions: int = 1, corrected: bool = False
 ) -> ProfileEntryOut:
-    """Convert an entry, which the person stated `mentions` times, to its API form.
+    """Convert an entry of a profile, which the person stated `mentions` times, to its API form.
 
     An entry that they `corrected` counts as confirmed.
     """
@@ -115,14 +115,15 @@ def present_entry(
             include={"id", "status", "origin", "private", "unused", "valid_from", "valid_until", "dated_by"}
         ),
         value=entry.value,
-        description=entry.value.describe(timezone),
+        description=entry.describe(profile.timezone, profile.titles),
         confidence=1.0 if confirmed else round(1 - _UNCONFIRMED_PENALTY / mentions, 3),
         confirmed=confirmed,
         audience=entry.audience,
         wording=entry.wording,
         hard=entry.value.is_hard,
         reason=entry.reason,
-        only_for=entry.only_for,
+        project=entry.scope.project,
+        occasion=entry.scope.occasion,
         superseded=entry.superseded_at is not None,
         superseded_at=entry.superseded_at,
         evidence=cite_statement(entry.id, entry),

@@ -112,7 +112,7 @@ def _explain_status(status: TimeStatus, interval: Interval, request: AnswerReque
     profile, zone, appointments = request.profile, request.zone, _find_appointments(interval, request)
     for entry in profile.current:
         if entry.id in status.evidence and not (appointments and status.status == "free"):
-            yield describe_entry(entry, profile.timezone), cite_entries([entry])[0]
+            yield describe_entry(entry, profile), cite_entries([entry])[0]
     for appointment in appointments:
         busy = appointment.busy
         title = quote_text(busy.title) if request.is_owner and busy.title else "busy"

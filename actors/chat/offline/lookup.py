@@ -171,11 +171,7 @@ class ProfileLookup:
     def _find_entries(self, topic: str, *, is_yes_no: bool) -> Reply | None:
         """Find the entries that have every word of the topic. Say yes or no only about exactly that subject."""
         profile, wanted = self.request.profile, collect_stems(topic)
-        named = [
-            each
-            for each in profile.entries
-            if wanted and wanted <= collect_stems(describe_entry(each, profile.timezone))
-        ]
+        named = [each for each in profile.entries if wanted and wanted <= collect_stems(describe_entry(each, profile))]
         current = {entry.id for entry in self._list_current()}
         entries = [each for each in named if each.id in current] or [each for each in named[-1:] if each.is_ending]
         match [entry.value for entry in entries if not entry.is_ending]:
@@ -199,7 +195,7 @@ class ProfileLookup:
         is_dated = (
             entry.valid_until or entry.begins_later or (entry.value.type == "availability" and entry.value.intervals)
         )
-        text = quote if _stands_alone(quote) and is_intact and not is_dated else describe_entry(entry, profile.timezone)
+        text = quote if _stands_alone(quote) and is_intact and not is_dated else describe_entry(entry, profile)
         return text if text.endswith((".", "!")) else f"{text}."
 
 

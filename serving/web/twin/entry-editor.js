@@ -23,20 +23,6 @@ export async function loadValueSchemas() {
 }
 
 /**
- * A choice between always and one decision. Its values are `only_for` as JSON.
- * @param {Session} me @param {string[]} current
- */
-async function selectScope(me, current) {
-  const rooms = await get("/people/{uid}/rooms", { uid: me.uid, limit: 50 });
-  const open = rooms.filter((room) => room.status === "open");
-  const choices = open.map((room) => [JSON.stringify([room.room_id]), `Only for “${room.question}”`]);
-  choices.unshift(["null", "Always"], ["[]", "Only for my next group decision"]);
-  const chosen = JSON.stringify(current);
-  if (!choices.some(([value]) => value === chosen)) choices.push([chosen, "Only for the decisions that were open"]);
-  return select("", choices, { chosen });
-}
-
-/**
  * Open the editor for `entry`, or for a new one. `onSaved` runs once the server has stored it.
  * @param {Session} me @param {Api.ProfileEntryOut} entry @param {Action} onSaved
  * @param {Api.UnreadSentence} [sentence] What the new entry stands for. It is shown, and a secret stays one.
@@ -44,7 +30,11 @@ async function selectScope(me, current) {
 export async function editEntry(me, entry, onSaved, sentence) {
   const schemas = await loadValueSchemas();
   const fields = h(".stack");
-  const scope = await selectScope(me, entry?.only_for ?? null);
+  const places = new Map([["", "Everywhere"]]);
+  if (entry?.project) places.set(entry.project, "In a project that you are not in");
+  for (const { id, title } of await get("/people/{uid}/projects", { uid: me.uid })) places.set(id, `In ${title}`);
+  const project = select("", [...places], { chosen: entry?.project ?? "" });
+  const occasion = input("", { value: entry?.occasion, maxlength: 200 });
   const reason = input("", { value: entry?.reason, maxlength: 2000 });
   const audience = select("", [["", "As usual"], ...AUDIENCES], {
     chosen: entry?.audience ?? (sentence?.confidential ? "self" : ""),
@@ -66,7 +56,8 @@ export async function editEntry(me, entry, onSaved, sentence) {
     const body = {
       value: editor.read(),
       reason: (hasReason() && reason.value.trim()) || null,
-      only_for: JSON.parse(scope.value),
+      project: project.value || null,
+      occasion: occasion.value.trim() || null,
       audience: /** @type {Api.EntryIn["audience"]} */ (audience.value || null),
       wording: wording.value.trim(),
       ...validity.read(),
@@ -91,10 +82,11 @@ export async function editEntry(me, entry, onSaved, sentence) {
     sentence && h("q", sentence.quote),
     field("Type", types),
     fields,
+    field("Where", project),
+    field("Only for", occasion, "A kind of occasion, such as lunch or gifts. Leave it empty for all."),
     field("Who may hear it", audience, "Usually the group hears a plain taste or view, and the mediator a hard limit."),
     field("In these words", wording, "If this is empty, they get the bare entry, without your reason."),
-    field("Counts", scope),
-    h("details", h("summary", "Limit to a period"), validity.element),
+    h("details", { open: Boolean(entry?.valid_until) }, h("summary", "Limit to a period"), validity.element),
     submitButton("Save"),
   );
 }

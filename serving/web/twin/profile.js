@@ -208,7 +208,6 @@ function renderEntry(me, entry, reload) {
     h(
       ".spread",
       h("h3", entry.description),
-      entry.only_for && tag("only this time", "fair"),
       entry.unused && tag("not used", "fair"),
       entry.confirmed ? tag("confirmed", "good") : tag("suggested"),
       details,

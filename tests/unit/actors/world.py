@@ -150,6 +150,9 @@ class TwinWorld:
     async def get_project(self, id: str) -> Project:
         return self.project
 
+    async def list_person_projects(self, person: str) -> list[Project]:
+        return [self.project]
+
     async def get_memberships(self, person: str) -> frozenset[str]:
         return frozenset([PROJECT])
 
