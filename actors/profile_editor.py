@@ -7,6 +7,7 @@ from actors.dependencies import TwinDependencies
 from actors.profile.corrections import find_entry, plan_correction, plan_dismissal, plan_release
 from actors.profile.disclosure import DisclosureOut, DisclosurePolicy
 from actors.profile.forms import Form, plan_form
+from actors.profile.occasions import judge_occasions
 from actors.rating.ballot import select_listed
 from actors.twin_memory import TwinMemory
 from actors.values.corrections import plan_value_edit
@@ -120,14 +121,18 @@ class ProfileEditor:
 
     async def load_policy(self, project: str, proposal: Proposal | None = None, topic: str = "") -> DisclosurePolicy:
         """Return what the twin may use and say in a project, for a room's proposal or on a topic."""
+        conversation, occasions = (), None
+        if proposal:
+            listed = select_listed(proposal)
+            occasions = await judge_occasions(self._fold.profile, listed, self._dependencies.model)
+            conversation = await self._memory.retrieval.shared.search_messages(listed)
         return DisclosurePolicy(
             self._fold,
             project,
             is_guest=project not in await self._dependencies.people.get_memberships(self._uid),
             default_mode=self._dependencies.default_mode,
             proposal=proposal,
-            conversation=await self._memory.retrieval.shared.search_messages(select_listed(proposal))
-            if proposal
-            else (),
+            occasions=occasions,
+            conversation=conversation,
             posts=await self._memory.retrieval.shared.list_own_posts(project, proposal.question if proposal else topic),
         )

@@ -127,7 +127,6 @@ class Twin:
         """Rank options for the person. A repeated request ID returns the stored result."""
         importing = await self.memory.has_waiting_text()
         profile = drop_credential_entries(await self.memory.profile())
-        profile = profile.replace(entries=self._fold.state.occasions.select(profile.entries, None, request.asked_at))
         recommendation = await self._adviser.recommend(profile, request)
         draft = Draft(
             stream=self._stream,
@@ -292,9 +291,8 @@ class Twin:
             if self._fold.state.has_deferred_items:  # first, so that a finished import's statements are all read
                 self._fold.is_importing = await self._dependencies.is_importing(self.principal.uid)
             await self.memory.refresh()
-            policy = await self.editor.load_policy(proposal.project, proposal)
             with bind_scope(room=proposal.room):
-                yield policy
+                yield await self.editor.load_policy(proposal.project, proposal)
         except LlmError:
             raise
         except TwinError as error:

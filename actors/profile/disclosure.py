@@ -7,6 +7,8 @@ from pydantic import Field
 
 from actors.profile.bookings import list_competing
 from actors.profile.fold import ProfileFold, drop_credential_entries
+from actors.profile.occasions import Fits
+from actors.profile.selection import select_for_project, select_for_question
 from parley.events.project import CONVERSATION
 from parley.messages import Source
 from parley.profile.base import Audience
@@ -40,6 +42,7 @@ class DisclosurePolicy:
         is_guest: The person is no member of the project, and only votes until they choose a mode.
         default_mode: The mode of a member who has not chosen one.
         proposal: The question of the room in which the twin takes part, if any.
+        occasions: What an LLM has judged about that question and the person's occasions.
         posts: The paragraphs that the person has posted to all members, the most relevant first.
         conversation: What others have written to the project about the room's question. A guest may read none of it.
 
@@ -55,10 +58,11 @@ class DisclosurePolicy:
         is_guest: bool = False,
         default_mode: SpeakingMode = "show_me_first",
         proposal: Proposal | None = None,
+        occasions: Fits | None = None,
         posts: Sequence[Source] = (),
         conversation: Sequence[Evidence] = (),
     ) -> None:
-        self._fold, self._proposal, self._posts = fold, proposal, posts
+        self._fold, self._proposal, self._occasions, self._posts = fold, proposal, occasions or {}, posts
         self._admits_guests = proposal is not None and proposal.admits_guests
         self.project, self.is_guest = project, is_guest
         self.conversation = () if is_guest else conversation
@@ -76,15 +80,13 @@ class DisclosurePolicy:
     def profile(self) -> Profile:
         """The profile for sealed ballots and checks. It has every audience, so no words may be written from it."""
         profile, state = self.whole, self._fold.state
-        if any(entry.is_one_off for entry in profile.entries):  # A closed room keeps its own.
-            profile = drop_credential_entries(self._fold.build_profile_without(()))
         unused = {entry.id for entry in self.unused}
-        return Profile(
+        usable = Profile(
             person=profile.person,
             name=profile.name,
             timezone=profile.timezone,
             position=profile.position,
-            entries=self._select_for_room([entry for entry in profile.entries if entry.id not in unused]),
+            entries=tuple(entry for entry in profile.entries if entry.id not in unused),
             busy=list_competing(profile.busy, state.bookings, self._proposal) if self._proposal else profile.busy,
             calendars=profile.calendars,
             decisions={id: each for id, each in profile.decisions.items() if not each.is_secret},
@@ -92,11 +94,13 @@ class DisclosurePolicy:
             # Quoted reasons count through their entries and choices.
             account=tuple(each for each in self.whole.account if each.origin in ("person", "llm")),
         )
+        return self.select(usable)
 
-    def _select_for_room(self, entries: list[ProfileEntry]) -> tuple[ProfileEntry, ...]:
+    def select(self, profile: Profile) -> Profile:
+        """Return a profile with the entries that apply to this project and question."""
         if self._proposal is None:
-            return tuple(entry for entry in entries if not entry.is_one_off)
-        return tuple(self._fold.state.occasions.select(entries, self._proposal.room, self._proposal.asked_at))
+            return select_for_project(profile, self.project, self._fold.state.read_at)
+        return select_for_question(profile, self._proposal, self._occasions)
 
     def list_entries(self, audience: Audience) -> list[ProfileEntry]:
         """Return the entries of exactly this audience that hold and may be said here, oldest first, in any mode.
@@ -108,6 +112,8 @@ class DisclosurePolicy:
         return [entry for entry in entries if newest[entry.wording] is entry]
 
     def _is_sayable(self, entry: ProfileEntry) -> bool:
+        if entry.doubt == "age":
+            return False
         return entry.source_file != CONVERSATION or (self.is_posted(entry) and not self._admits_guests)
 
     def is_posted(self, entry: ProfileEntry) -> bool:

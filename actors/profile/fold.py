@@ -7,7 +7,6 @@ from pydantic import BaseModel, Field
 
 from actors.profile.account import AccountState
 from actors.profile.bookings import find_event_uid
-from actors.profile.occasions import Occasions
 from actors.profile.told import ToldState
 from actors.profile.validity import resolve_entries
 from actors.profile.voice import derive_tuning, extract_own_writing
@@ -129,7 +128,6 @@ class FoldState(BaseModel):
     modes: dict[str, SpeakingMode] = Field(default_factory=dict)  # by project
     account: AccountState = Field(default_factory=AccountState)
     told: ToldState = Field(default_factory=ToldState)
-    occasions: Occasions = Field(default_factory=Occasions)
 
 
 class ProfileFold:
@@ -163,7 +161,6 @@ class ProfileFold:
                 self._apply(episode)
                 self.state.account.apply(str(episode.id), episode.event)
                 self.state.told.apply(episode, self.state.statements)
-                self.state.occasions.apply(episode, self.state.statements)
                 self._advance_time(episode.recorded_at)
                 self.state.position, self._profile = episode.version, None
 
@@ -213,7 +210,6 @@ class ProfileFold:
         if self._profile is None:
             state, profile = self.state, self._build_profile(lambda _: True)
             self._profile = profile.replace(
-                entries=[state.occasions.end(entry, state.read_at) for entry in profile.entries],
                 account=state.account.list_statements(profile, state.forgotten),
                 unread=self._list_unread(),
                 titles=self._titles,
@@ -221,12 +217,12 @@ class ProfileFold:
         return self._profile
 
     def build_profile_without(self, entry_ids: Collection[str]) -> Profile:
-        """Return the profile as if these entries had never been stated. It has no account, and one-offs last."""
+        """Return the profile as if these entries had never been stated. It has no account."""
         return self._build_profile(lambda entry_id: entry_id not in entry_ids)
 
     def build_shared_profile(self, projects: frozenset[str]) -> Profile:
-        """Return a guest's view: lasting entries shared with these projects, without private ones or any reason."""
-        hidden = {entry_id for entry_id, each in self.statements.items() if each.private or each.is_one_off}
+        """Return a guest's view: the entries shared with these projects, without private ones or any reason."""
+        hidden = {entry_id for entry_id, each in self.statements.items() if each.private}
         shared = self._build_profile(
             lambda entry_id: entry_id not in hidden and self.projects.get(entry_id) in projects
         )
@@ -237,14 +233,13 @@ class ProfileFold:
             return {entry_id: item for entry_id, item in items.items() if is_visible(entry_id)}
 
         state = self.state
-        withdrawn = {entry_id for entry_id, change in state.corrected.items() if change == "not_any_more"}
         statements = {id: self._fill_wording(each) for id, each in select(self._hide_repeated_secrets()).items()}
         return Profile(
             person=self.person,
             name=self.name,
             timezone=self.timezone,
             position=state.position,
-            entries=resolve_entries(statements, state.read_at, withdrawn),
+            entries=resolve_entries(statements, state.read_at),
             busy=self._list_appointments(is_visible),
             calendars=self._list_calendars(is_visible),
             decisions=dict(sorted(select(state.decisions).items(), key=lambda item: (item[1].at, item[0]))),
@@ -431,7 +426,9 @@ class ProfileFold:
                 state.decisions[entry_id] = correction.decision
         for entry_id in correction.statements.keys() & state.statements.keys():
             stays_confidential = correction.change == "not_any_more" and self._is_confidential(entry_id)
-            state.statements[entry_id] = correction.statements[entry_id]
+            before, after = state.statements[entry_id], correction.statements[entry_id]
+            was_ended = after.valid_until is not None and (before.valid_until is None or before.was_ended)
+            state.statements[entry_id] = after.replace(was_ended=was_ended)
             if stays_confidential:
                 self._make_confidential(entry_id)
         self._advance_time(at)  # Message times run ahead of a frozen clock.

@@ -1,27 +1,28 @@
-"""Decide which statements hold and which are superseded, from their keys and dates alone."""
+"""Decide which statements have been replaced, and which can stand in for another.
+
+A statement replaces an earlier one about the same thing, with the same scope. A narrower or temporary one leaves the
+lasting one in place, and `actors.profile.selection` chooses between them when a question is asked.
+"""
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence, Set
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 
 from parley.events.project import CONVERSATION
-from parley.profile.access import AccessNeed
 from parley.profile.claims import identify_claim
 from parley.profile.entries import Profile, ProfileEntry, Statement
 from parley.profile.facts import Knowledge, PersonalFact
-from parley.profile.food import Allergy, Diet
+from parley.profile.food import Diet
+from parley.profile.money import PriceLimit
 from parley.profile.time import Availability
 
 
-def resolve_entries(
-    statements: Mapping[str, Statement], now: datetime | None = None, withdrawn: Set[str] = frozenset()
-) -> tuple[ProfileEntry, ...]:
+def resolve_entries(statements: Mapping[str, Statement], now: datetime | None = None) -> tuple[ProfileEntry, ...]:
     """Apply supersession and expiry. The result does not depend on the order of `statements`.
 
     Args:
         statements: Statements by journal ID.
         now: Statements whose validity ended by this time have expired.
-        withdrawn: IDs whose `valid_until` comes from a correction. What they replaced does not come back.
 
     Returns:
         One entry per statement, oldest first.
@@ -30,9 +31,11 @@ def resolve_entries(
     successors: dict[str, list[Statement]] = defaultdict(list)
     entries: list[ProfileEntry] = []
     for entry_id, statement in reversed(ordered):
-        key = statement.value.key
+        key = statement.key
         entries.append(_resolve_entry(entry_id, statement, successors[key], now))
-        as_stated = statement.replace(valid_until=None) if entry_id in withdrawn else statement
+        as_stated = (
+            statement.replace(valid_until=None) if statement.was_ended else statement
+        )  # What it replaced is gone.
         for ended_key in {key, *statement.supersedes}:
             successors[ended_key].append(as_stated)
     return _merge_into_confirmed(_prefer_dated(entries[::-1]))
@@ -47,16 +50,18 @@ def is_outdated(entry: ProfileEntry, profile: Profile) -> bool:
     """Whether the entry is no longer true. One that was superseded by a repetition still is."""
     if entry.superseded_at is None:
         return False
-    key = entry.value.key
-    return not any(other.value.key == key and is_repetition(entry, other) for other in profile.current)
+    key = entry.key
+    return not any(other.key == key and is_repetition(entry, other) for other in profile.current)
 
 
 def find_protected(statement: Statement, profile: Profile) -> tuple[ProfileEntry, ...]:
     """Return the hard constraints that an extracted statement contradicts or relaxes, but cannot end."""
 
     def resists(entry: ProfileEntry) -> bool:
-        if statement.softens(entry) or statement.only_for != entry.only_for:
-            return entry.value.key in (statement.value.key, *statement.supersedes) and entry.value != statement.value
+        if stands_in(statement, entry):
+            return False
+        if statement.softens(entry) or statement.is_temporary:
+            return entry.key in (statement.key, *statement.supersedes) and entry.value != statement.value
         return _is_protected(entry, statement) and contradicts(statement, entry)
 
     return tuple(filter(resists, profile.constraints))
@@ -65,6 +70,28 @@ def find_protected(statement: Statement, profile: Profile) -> tuple[ProfileEntry
 def contradicts(later: Statement, earlier: Statement) -> bool:
     """Whether `later` claims to end `earlier` or to replace it with something different."""
     return _replaces(later, earlier) and not is_repetition(later, earlier)
+
+
+def stands_in(exception: Statement, rule: Statement) -> bool:
+    """Whether `exception` takes the place of `rule` where and while it applies. If both are temporary, it is newer."""
+    if rule.is_vital or not rule.scope.covers(exception.scope) or (rule.is_temporary and not exception.is_temporary):
+        return False
+    is_narrower = not exception.scope.covers(rule.scope)
+    is_shorter = exception.is_temporary and (not rule.is_temporary or exception.stated_at > rule.stated_at)
+    is_named = rule.key in exception.supersedes and not _is_protected(rule, exception)
+    return (is_narrower or is_shorter) and (is_named or _share_subject(exception, rule))
+
+
+def _share_subject(later: Statement, earlier: Statement) -> bool:
+    match later.value, earlier.value:
+        case Availability(state="available"), Availability(state="only"):  # That says nothing about the other times.
+            return False
+        case Availability(state="only") as new, Availability(state="only") as old:
+            return new.routine == old.routine
+        case PriceLimit() as new, PriceLimit() as old if later.scope.occasion:
+            return new.per == old.per
+        case new, old:
+            return new.key == old.key
 
 
 def _resolve_entry(
@@ -82,37 +109,48 @@ def _resolve_entry(
     has_expired = statement.is_ending or (now is not None and valid_until is not None and valid_until <= now)
     superseded_at = min(filter(None, [replaced_at, valid_until if has_expired else None]), default=None)
     fields = dict(statement) | {"id": entry_id, "valid_until": valid_until, "superseded_at": superseded_at}
+    if valid_until and not statement.valid_until:
+        fields["was_ended"] = True
     return ProfileEntry.model_construct(**fields)
 
 
 def _replaces(later: Statement, earlier: Statement) -> bool:
-    if later.only_for != earlier.only_for or later.softens(earlier) or later.yields_to(earlier):
+    if not later.scope.covers(earlier.scope) or later.softens(earlier) or later.yields_to(earlier):
         return False
-    key = earlier.value.key
-    if key in later.supersedes and not (earlier.value.is_hard and _share_text(later, earlier)):
+    is_named = earlier.key in later.supersedes and not (earlier.value.is_hard and _share_text(later, earlier))
+    if later.is_temporary and not (earlier.is_temporary and (is_named or _share_period(later, earlier))):
+        return is_named and later.value == earlier.value and not earlier.is_vital  # "My Tuesday course ends in March."
+    if is_named:
         return True
-    if key != later.value.key:
+    if later.key != earlier.key or not _share_subject(later, earlier) or _hold_together(later, earlier):
         return False
-    if not earlier.value.is_hard:  # An LLM lists only a text's final state, so two prices in it both hold.
-        is_listed_together = later.origin == earlier.origin == "llm" and _share_text(later, earlier)
-        return not is_listed_together or is_repetition(later, earlier) or _is_plain_change(later, earlier)
-    if _share_text(later, earlier) and (later.is_ending or not later.value.is_hard):
+    if later.is_ending:
+        return _ends_value(later, earlier)
+    return later.is_temporary == earlier.is_temporary
+
+
+def _hold_together(later: Statement, earlier: Statement) -> bool:
+    """Whether one text states both. An LLM lists only a text's final state, so two prices of a place both hold.
+
+    So do opposite views for two audiences: "I am glad to do it" can hide "I want to stop".
+    """
+    if not _share_text(later, earlier):
         return False
-    if later.is_ending:  # Several diets share a key, but somebody who is no longer vegan may still be vegetarian.
-        return not isinstance(later.value, Diet) or later.value.name is None or later.value == earlier.value
-    if (_get_time_state(earlier), _get_time_state(later)) == ("only", "available"):
-        return False
-    # A vegetarian who goes vegan for January is still vegetarian in February.
-    return later.valid_until is None or (earlier.valid_until is not None and not later.begins_later)
+    if earlier.value.is_hard:
+        return later.is_ending or not later.value.is_hard
+    is_other_view = later.audience != earlier.audience or isinstance(later.value, Knowledge | PersonalFact)
+    return later.origin == earlier.origin == "llm" and is_other_view and not is_repetition(later, earlier)
 
 
-def _is_plain_change(later: Statement, earlier: Statement) -> bool:
-    """Opposite views for two audiences are no change of mind: "I am glad to do it" can hide "I want to stop"."""
-    return later.audience == earlier.audience and not isinstance(later.value, Knowledge | PersonalFact)
+def _ends_value(ending: Statement, earlier: Statement) -> bool:
+    """Somebody who is no longer vegan may still be vegetarian, and a past stay in Oslo ends no home in Porto."""
+    is_one_of_several = isinstance(ending.value, Diet) and ending.value.name is not None
+    is_past_period = ending.valid_from != ending.valid_until
+    return ending.value == earlier.value or not (is_one_of_several or is_past_period)
 
 
-def _get_time_state(statement: Statement) -> str | None:
-    return statement.value.state if isinstance(statement.value, Availability) else None
+def _share_period(one: Statement, other: Statement) -> bool:
+    return len({(each.begins_later and each.valid_from, each.valid_until) for each in (one, other)}) == 1
 
 
 def _share_text(one: Statement, other: Statement) -> bool:
@@ -122,27 +160,27 @@ def _share_text(one: Statement, other: Statement) -> bool:
 
 def _is_protected(earlier: Statement, later: Statement) -> bool:
     """Confirming an entry approves its value, but not the other keys that its extractor claimed to end."""
-    is_approved = later.status == "confirmed" and later.value.key == earlier.value.key
+    is_approved = later.status == "confirmed" and later.key == earlier.key
     is_extracted = later.origin in ("llm", "offline") and not is_approved
     return is_extracted and earlier.value.is_hard and (earlier.status == "confirmed" or _outweighs_post(earlier, later))
 
 
 def _outweighs_post(earlier: Statement, later: Statement) -> bool:
     """Others write the context in which a project's message is read, so it ends no allergy or access need."""
-    return isinstance(earlier.value, Allergy | AccessNeed) and later.source_file == CONVERSATION
+    return earlier.is_vital and later.source_file == CONVERSATION
 
 
 def _merge_into_confirmed(entries: Sequence[ProfileEntry]) -> tuple[ProfileEntry, ...]:
     """Supersede suggestions that only repeat a permanent confirmed entry, so that it is listed once."""
     confirmed = {
-        entry.value
+        (entry.key, entry.value)
         for entry in entries
         if entry.status == "confirmed"
-        if not (entry.superseded_at or entry.valid_until or entry.begins_later or entry.is_one_off)
+        if not (entry.superseded_at or entry.valid_until or entry.begins_later)
     }
     return tuple(
         entry.replace(superseded_at=entry.superseded_at or entry.stated_at)
-        if entry.status == "suggested" and entry.value in confirmed
+        if entry.status == "suggested" and (entry.key, entry.value) in confirmed
         else entry
         for entry in entries
     )
@@ -154,9 +192,9 @@ def _prefer_dated(entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
     result: list[ProfileEntry] = []
     for entry in entries:
         if entry.is_dated and (entry.is_ending or not (entry.superseded_at or entry.valid_until or entry.begins_later)):
-            for key in {entry.value.key, *entry.supersedes}:
+            for key in {entry.key, *entry.supersedes}:
                 dated[key].append(entry)
-        is_outranked = not entry.superseded_at and any(_outranks(each, entry) for each in dated[entry.value.key])
+        is_outranked = not entry.superseded_at and any(_outranks(each, entry) for each in dated[entry.key])
         result.append(entry.replace(superseded_at=entry.stated_at) if is_outranked else entry)
     return result
 

@@ -158,7 +158,7 @@ class Adviser:
             for issue in proposal.issues
         )
         decided = proposal.close(issue.with_candidates(candidates) for issue, candidates in own)
-        profile = policy.profile.replace(entries=tuple(unused.values()))
+        profile = policy.select(policy.profile.replace(entries=tuple(unused.values())))
         evaluation = await Evaluator(self._evaluator.matcher, self._evaluator.fold).evaluate(profile, decided)
         assessments = chain(*(each.values() for each in evaluation.checks.values()))
         checks = (check for each in assessments for check in each.checks if check.status != "met")

@@ -1,6 +1,6 @@
 """How one option suits one person. Only its private explanation may be text that an LLM wrote."""
 
-from datetime import datetime
+from datetime import UTC, datetime
 
 from parley.attributes import ConstraintCheck, ConstraintStatus
 from parley.estimates import Estimate
@@ -14,6 +14,7 @@ from parley.profile.base import (
     quote_briefly,
 )
 from parley.profile.entries import ProfileEntry
+from parley.profile.money import PriceLimit
 from parley.records import Value
 
 MAX_REASON_CHARS = 200
@@ -31,22 +32,22 @@ class Assessment(Value):
 
 
 def is_in_force(entry: ProfileEntry, candidate: Candidate, asked_at: datetime) -> bool:
-    """Return whether an entry holds at an option's time.
-
-    An undated option may be at any time after `asked_at`.
-    """
-    if entry.valid_until is not None and entry.valid_until <= (candidate.start or asked_at):
-        return False
-    return candidate.end is None or entry.valid_from <= entry.stated_at or entry.valid_from < candidate.end
+    """Return whether an entry applies to an option. An undated option may be at any time after `asked_at`."""
+    start, end = candidate.start or asked_at, candidate.end or datetime.max.replace(tzinfo=UTC)
+    return candidate.id not in entry.exempt and entry.holds_during(start, end)
 
 
 def build_check(entry: ProfileEntry, candidate: Candidate, finding: Finding) -> ConstraintCheck:
     """Word the result of checking a candidate against the hard constraint `entry`.
 
-    It has a question for the person if the finding is "unknown" or "disputed".
+    It has a question for the person if the finding is "unknown" or "disputed", or if the entry is in doubt.
     """
-    if finding == "met":
+    if finding == "met" or candidate.id in entry.exempt:
         return ConstraintCheck(evidence_id=entry.id, status="met")
+    if entry.doubt and candidate.id not in entry.undoubted:
+        if finding == "unknown" and isinstance(entry.value, PriceLimit):  # Neither the limit nor the price is certain.
+            return ConstraintCheck(evidence_id=entry.id, status="met")
+        finding = "unknown"
     return ConstraintCheck(
         evidence_id=entry.id,
         status="unknown" if finding == "unknown" else "violated",

@@ -11,7 +11,7 @@ def identify_claim(statement: Statement) -> tuple[object, ...]:
             content = "for" if degree > 0 else "against" if degree < 0 else "neutral"
         case _:
             content = value.model_dump_json().casefold()
-    return statement.key, statement.is_ending, statement.only_for, content
+    return statement.key, statement.is_ending, content
 
 
 def list_outdated(profile: Profile) -> list[ProfileEntry]:
@@ -28,7 +28,7 @@ def list_standing(profile: Profile) -> list[ProfileEntry]:
     """
     standing, successors = list[ProfileEntry](), dict[str, ProfileEntry]()
     for entry in reversed(profile.entries):
-        key = entry.value.key
+        key = entry.key
         if entry.superseded_at is None:
             standing.append(entry)
             successors[key] = entry
@@ -41,7 +41,7 @@ def list_standing(profile: Profile) -> list[ProfileEntry]:
 
 
 def _may_add_reason(entry: Statement, later: Statement) -> bool:
-    is_corrected = entry.value.key in later.supersedes
+    is_corrected = entry.key in later.supersedes
     return entry.origin == "llm" and entry.audience != "self" and not (entry.value.is_hard or is_corrected)
 
 
@@ -53,9 +53,7 @@ def find_earlier_reasons(profile: Profile) -> dict[str, ProfileEntry]:
     """
     reasoned, found = dict[str, ProfileEntry](), dict[str, ProfileEntry]()
     for entry in profile.entries:
-        if entry.is_one_off:
-            continue
-        key = entry.value.key
+        key = entry.key
         earlier = reasoned.pop(key, None)
         if entry.reason:
             reasoned[key] = entry

@@ -1,8 +1,8 @@
 """A profile: typed values with their evidence, validity and status, beside the person's calendar and decisions."""
 
 from collections.abc import Iterable, Mapping
-from datetime import datetime
-from typing import Annotated, Any, Literal, Self, get_args
+from datetime import datetime, timedelta
+from typing import Annotated, Any, Literal, Self, get_args, override
 
 from pydantic import AwareDatetime, Field
 
@@ -36,6 +36,8 @@ DatedBy = Literal["message", "header", "upload", "calendar"]
 EntryStatus = Literal["suggested", "confirmed"]
 EntryOrigin = Literal["form", "llm", "offline"]
 
+MAX_UNCONFIRMED_AGE = timedelta(days=365)
+
 
 def _choose_default_audience(fields: dict[str, Any]) -> Audience:
     return "mediator" if "value" in fields and fields["value"].is_hard else "self"
@@ -53,6 +55,7 @@ class Statement(Value):
         dated_by: Where `stated_at` comes from.
         valid_from: When it starts to hold; `stated_at` unless the person said otherwise.
         valid_until: When it stops holding, exclusive.
+        was_ended: It was stated as lasting. Its `valid_until` comes from a correction or a later statement.
         scope: Where it holds.
         supersedes: The keys of earlier statements that it ends or, if it is narrower or temporary, stands in for.
         source_file: The name of the file that the quote is in.
@@ -75,6 +78,7 @@ class Statement(Value):
     dated_by: DatedBy = "message"
     valid_from: AwareDatetime
     valid_until: AwareDatetime | None = None
+    was_ended: bool = False
     scope: Scope = Scope()
     supersedes: tuple[str, ...] = ()
     source_file: str | None = None
@@ -100,7 +104,7 @@ class Statement(Value):
     @property
     def is_temporary(self) -> bool:
         """Whether it was stated with an end that was still to come."""
-        return self.valid_until is not None and not self.is_ending
+        return self.valid_until is not None and not (self.is_ending or self.was_ended)
 
     @property
     def is_dated(self) -> bool:
@@ -131,6 +135,11 @@ class Statement(Value):
     def begins_later(self) -> bool:
         """Whether it was announced in advance, as in "From September I teach on Tuesdays"."""
         return self.stated_at < self.valid_from
+
+    def is_stale(self, now: datetime) -> bool:
+        """Whether it is an unconfirmed hard limit on time or money that is over a year old."""
+        is_changeable = self.value.is_hard and self.value.disclosure in ("time", "work", "money")
+        return is_changeable and self.status == "suggested" and now - self.stated_at > MAX_UNCONFIRMED_AGE
 
     def limit_to(self, scope: Scope) -> Self:
         """Return a copy with this scope. Allergies and access needs hold everywhere, and diets in every project."""
@@ -195,15 +204,34 @@ class Statement(Value):
 
 
 class ProfileEntry(Statement):
-    """A statement in a profile.
+    """A statement in a profile. The last four attributes are set by `actors.profile.selection`, and never stored.
 
-    `id` is its journal ID; `superseded_at` is when it was replaced or expired.
+    Attributes:
+        id: Its journal ID.
+        superseded_at: When it was replaced or expired.
+        paused: The periods [start, end) in which another entry stands in for it, earliest first.
+        exempt: The IDs of the candidates to which it does not apply.
+        doubt: Why it may not apply, so that it brings a question instead of a veto.
+        undoubted: The IDs of the candidates to which it applies in spite of that.
     """
 
     id: str
     value: ProfileValue
     superseded_at: datetime | None = None
+    paused: tuple[tuple[datetime, datetime], ...] = Field(default=(), exclude=True)
+    exempt: frozenset[str] = Field(default=frozenset(), exclude=True)
     doubt: Literal["age", "occasion"] | None = Field(default=None, exclude=True)
+    undoubted: frozenset[str] = Field(default=frozenset(), exclude=True)
+
+    @override
+    def holds_during(self, start: datetime, end: datetime) -> bool:
+        """Whether it is valid at some time in [start, end) at which nothing stands in for it."""
+        for first, last in self.paused:
+            if first <= start < last:
+                start = last
+                if end <= start:
+                    return False
+        return super().holds_during(start, end)
 
     @property
     def constraint(self) -> Constraint:

@@ -8,6 +8,7 @@ from actors.brief import ANSWER_INQUIRY, COMPARE_VIEWS, ComparisonRequest
 from actors.chat.interface import AnswerRequest, CommandTarget
 from actors.chat.job import ANSWER, SELECT_TARGETS
 from actors.matching.job import MATCH, SUGGEST, build_matcher
+from actors.profile.occasions import JUDGE_OCCASIONS
 from actors.profile.summaries import SUMMARISE, TurnSentence
 from actors.speaking import POSITION_PROMPT, REPLY_PROMPT, WRITE_POSITION, WRITE_REPLY
 from actors.values.llm import WRITE_VALUES, OwnWords, ValuesMaterial
@@ -52,6 +53,7 @@ _ANSWERS = {
     "EntityResponse": {"texts": [{"number": 0, "names": [{"text": "Lisbon", "type": "GPE"}]}]},
     "Ideas": {"ideas": [{"label": "Noodles", "text": "Order noodles."}]},
     "InquiryReply": {"cites": [1], "answer": "Ana loves sushi."},
+    "OccasionFits": {"fits": [{"occasion": 1, "applies": "yes"}]},
     "PlanDraft": {"items": [{"label": "Hiking", "sentences": [1], "categories": ["other"]}]},
     "PlanEdits": {"omissions": [{"text": "Add a fresh meal.", "sources": [1]}]},
     "SelectedTargets": {"ids": [1], "certain": True},
@@ -89,6 +91,7 @@ async def prepare_runs() -> dict[Job[..., Any], JobRun]:
         WRITE_POSITION: (POSITION_PROMPT, {"question": "Dinner?"}, [_SAID]),
         WRITE_REPLY: (REPLY_PROMPT, {"question": "Dinner?"}, [_SAID]),
         WRITE_VALUES: (ValuesMaterial([remark], (), ()),),
+        JUDGE_OCCASIONS: (["dinner"], proposal),
         READ_CONTEXT: (proposal, [ContextSource(source="1", quote=_RULE)]),
         READ_PLAN: (ParseRequest(question="We go hiking.", asked_at=now), Plan(), restore_candidate),
     }

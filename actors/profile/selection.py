@@ -1,0 +1,157 @@
+"""Choose among a person's entries when a question is asked.
+
+An entry applies in its project, to its occasion and during its period. There and then, a narrower or temporary one
+stands in for the lasting one about the same thing. One that may not apply brings a question instead of a veto.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import UTC, datetime, timedelta
+from typing import NamedTuple
+
+from actors.profile.occasions import QUESTION, Fit, Fits, judge_occasions, match_words
+from actors.profile.validity import stands_in
+from parley.options import Candidate
+from parley.ports import ChatModel
+from parley.profile.entries import Profile, ProfileEntry
+from parley.proposals import Proposal
+from parley.questions.time import TimeIssue
+from parley.schedule import load_zone, span_days
+
+_EARLIEST, _LATEST = datetime(1000, 1, 1, tzinfo=UTC), datetime(9000, 1, 1, tzinfo=UTC)
+_INSTANT = timedelta(microseconds=1)
+
+type _Period = tuple[datetime, datetime]
+
+
+class _Subject(NamedTuple):
+    """Something to judge, and when it would take place, if that is known."""
+
+    issue: str
+    candidate: Candidate
+    period: _Period | None
+
+
+def select_for_project(profile: Profile, project: str, now: datetime | None = None) -> Profile:
+    """Return the profile in a project, before any question is asked. Limits are aged as of `now`, if it is given."""
+    entries = [each for each in profile.entries if each.scope.project in (None, project)]
+    entries = [each.replace(doubt="age") if now and each.is_stale(now) else each for each in entries]
+    exceptions = [each for each in _list_exceptions(entries) if not each.scope.occasion]
+    entries = [_pause(each, exceptions) for each in entries]
+    return profile.replace(entries=[x.replace(doubt=x.doubt or "occasion") if x.scope.occasion else x for x in entries])
+
+
+async def select_profile(profile: Profile, proposal: Proposal, model: ChatModel | None) -> Profile:
+    """Return the profile for a question. The LLM, if any, is asked only if the person has entries for occasions."""
+    return select_for_question(profile, proposal, await judge_occasions(profile, proposal, model))
+
+
+def select_for_question(profile: Profile, proposal: Proposal, judged: Fits) -> Profile:
+    """Return the profile for a question, given what an LLM has `judged` about its occasion.
+
+    Entries for other projects and occasions are left out. Those with a stand-in throughout count as superseded.
+    """
+    profile = select_for_project(profile, proposal.project, proposal.asked_at)
+    if not any(each.scope.occasion or each.valid_until or each.begins_later for each in profile.current):
+        return profile
+    subjects = list(_list_subjects(proposal))
+    fits = {each.id: _find_fits(each, profile, proposal, subjects, judged) for each in profile.current}
+    exceptions, entries = _list_exceptions(profile.entries), list[ProfileEntry]()
+    for entry in profile.entries:
+        if entry.superseded_at:
+            entries.append(entry)
+        elif set(fits[entry.id].values()) != {"no"}:
+            stand_ins = [each for each in exceptions if stands_in(each, entry)]
+            entries.append(_apply_to_subjects(entry, stand_ins, subjects, fits, proposal.asked_at))
+    return profile.replace(entries=entries)
+
+
+def _list_exceptions(entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
+    """Return the entries that can stand in for another."""
+    current = [each for each in entries if not each.superseded_at and each.doubt != "age"]
+    return [each for each in current if each.is_temporary or each.scope.conditions]
+
+
+def _pause(entry: ProfileEntry, exceptions: Sequence[ProfileEntry]) -> ProfileEntry:
+    periods = [_get_period(each) for each in exceptions if not entry.superseded_at and stands_in(each, entry)]
+    if (_EARLIEST, _LATEST) in periods:
+        return entry.replace(superseded_at=entry.stated_at)
+    return entry.replace(paused=sorted({*entry.paused, *periods})) if periods else entry
+
+
+def _get_period(entry: ProfileEntry) -> _Period:
+    return entry.valid_from if entry.begins_later else _EARLIEST, entry.valid_until or _LATEST
+
+
+def _apply_to_subjects(
+    entry: ProfileEntry,
+    stand_ins: Sequence[ProfileEntry],
+    subjects: Sequence[_Subject],
+    fits: Mapping[str, Mapping[str, Fit]],
+    now: datetime,
+) -> ProfileEntry:
+    """A subject without a time may be at any time from `now` on, but only a stand-in that holds now counts for it."""
+    applies = dict[str, Fit]()
+    for _, candidate, period in subjects:
+        start, end = period or (now, now + _INSTANT)
+        rivals = [_get_period(each) for each in stand_ins if fits[each.id][candidate.id] == "yes"]
+        gives_way = any(first <= start and end <= last for first, last in rivals)
+        if entry.holds_during(start, end if period else _LATEST) and not gives_way:
+            applies[candidate.id] = fits[entry.id][candidate.id]
+    if stand_ins and not applies:
+        return entry.replace(superseded_at=now)
+    entry = _pause(entry, [each for each in stand_ins if set(fits[each.id].values()) == {"yes"}])
+    entry = entry.replace(exempt={id for id in fits[entry.id] if applies.get(id, "no") == "no"})
+    if entry.doubt != "occasion":
+        return entry
+    if fits[entry.id][QUESTION] == "yes":
+        return entry.replace(doubt=None)
+    return entry.replace(undoubted={id for id, fit in applies.items() if fit == "yes"})
+
+
+def _find_fits(
+    entry: ProfileEntry, profile: Profile, proposal: Proposal, subjects: Sequence[_Subject], judged: Fits
+) -> dict[str, Fit]:
+    """Others wrote what the LLM has read, so it cannot exempt a subject that names a hard limit's occasion."""
+    occasion, fits = entry.scope.occasion, dict[str, Fit]()
+    if not occasion:
+        return {each.candidate.id: "yes" for each in subjects}
+    rivals = {x.scope.occasion for x in profile.current if x.scope.occasion and x.value.type == entry.value.type}
+    for issue, candidate, _ in subjects:
+        fit = match_words(occasion, rivals, proposal, issue, candidate)
+        if occasion in judged and not (fit == "yes" and entry.value.is_hard):
+            fit = judged[occasion].get(candidate.id, judged[occasion][QUESTION])
+        fits[candidate.id] = fit
+    return fits
+
+
+def _list_subjects(proposal: Proposal) -> Iterator[_Subject]:
+    """The first stands for the question. An option without a time has that of the question."""
+    whole = _find_period(proposal)
+    yield _Subject("", Candidate(id=QUESTION, label="?"), whole)
+    for issue in proposal.issues:
+        for each in issue.list_subjects():
+            yield _Subject(issue.name, each.original, _find_own_period(each.original, proposal.asked_at) or whole)
+
+
+def _find_own_period(candidate: Candidate, now: datetime) -> _Period | None:
+    if candidate.start:
+        return candidate.start, candidate.end or candidate.start + _INSTANT
+    return (now, _LATEST) if candidate.attributes.recurrence else None
+
+
+def _find_period(proposal: Proposal) -> _Period | None:
+    """Return the time that spans its tasks, its plan, and each issue whose subjects all have a time."""
+    periods, now = list[_Period | None](), proposal.asked_at
+    if proposal.period:
+        days = span_days(proposal.period.start, proposal.period.end, load_zone(proposal.timezone))
+        periods.append((days.start, days.end))
+    if proposal.plan and proposal.plan.dates:
+        periods.append(_find_own_period(proposal.plan.dates, now))
+    for issue in proposal.issues:
+        own = [_find_own_period(each, now) for each in issue.list_subjects()]
+        if isinstance(issue, TimeIssue) and not own:
+            periods.append((issue.not_before or now, issue.not_after or _LATEST))
+        elif all(own):
+            periods += own
+    known = [each for each in periods if each]
+    return (min(start for start, _ in known), max(end for _, end in known)) if known else None
