@@ -40,6 +40,7 @@ from serving.services.room_messages import send_position, withdraw_room_message
 from serving.services.room_submissions import answer_room
 from serving.services.seats import name_waiting
 from serving.services.speakers import set_speaker
+from serving.services.stale_limits import STALE_NOTICE, find_stale_limits
 from serving.views.profile_view import load_evidence
 
 log = logging.getLogger(__name__)
@@ -132,6 +133,8 @@ async def _complete(question: Question, room: ListedRoom, replica: Replica) -> Q
         text += f" {room.summary.ballot_notice}"
     elif quotes:
         text += f" Please check it against {quotes}"
+        if await find_stale_limits(question, replica):
+            text += f" {STALE_NOTICE}"
     return _place(question.replace(text=text, evidence=evidence), room)
 
 

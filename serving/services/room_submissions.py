@@ -58,6 +58,7 @@ from serving.services.operation import operation
 from serving.services.reopening import require_may_reopen
 from serving.services.rooms import load_history, load_own_room, load_room_events
 from serving.services.seating import seat_member
+from serving.services.stale_limits import settle_stale_limits
 
 MAX_SUBMISSIONS = 50
 """The limit per kind, person and room."""
@@ -144,7 +145,9 @@ async def answer_room(replica: Replica, access: Access, id: Uid, uid: Uid, body:
     question = history.find_question(body.question)
     if question is None or question.person != uid:
         raise RequestError(f"{uid} was asked no such question.", 404, f"See GET /people/{uid}/questions.")
-    return await submit(_parse_answer(history, question, body), history, replica)
+    submitted = await submit(_parse_answer(history, question, body), history, replica)
+    await settle_stale_limits(question, body.answer, replica)
+    return submitted
 
 
 def _parse_answer(history: RoomHistory, question: Question, body: AnswerIn) -> Submission:

@@ -1,0 +1,29 @@
+"""A limit that is over a year old brings one question: the answer ends it or confirms it."""
+
+from actors.profile_editor import ProfileEditor
+from actors.twin_memory import TwinMemory
+from negotiation.people.submissions import NO, YES
+from parley.identity import new_transaction
+from parley.outcomes import Question
+from parley.profile.entries import Change
+from serving.replica import Replica
+
+STALE_NOTICE = "You wrote that over a year ago. “Yes” ends this limit, and “no” confirms it."
+
+_CHANGES: dict[str, Change] = {YES: "not_any_more", NO: "confirm"}
+
+
+async def find_stale_limits(question: Question, replica: Replica) -> list[str]:
+    """Return the IDs of the entries behind a room's question, if it is asked only because of old limits."""
+    ids = {id for part in question.parts for id in part.evidence}
+    if question.kind != "unknown" or not ids or "absent" in ids:
+        return []
+    profile, now = await replica.twin(question.person).call(TwinMemory.profile), replica.adapters.clock.now()
+    return sorted(ids) if ids <= {entry.id for entry in profile.entries if entry.is_stale(now)} else []
+
+
+async def settle_stale_limits(question: Question, answer: str, replica: Replica) -> None:
+    """End or confirm the old limits behind a question that was answered with yes or no. Safe to retry."""
+    if change := _CHANGES.get(answer.strip().casefold()):
+        for id in await find_stale_limits(question, replica):
+            await replica.twin(question.person).call(ProfileEditor.correct, id, change, new_transaction())
