@@ -14,7 +14,7 @@ from parley.ports import ChatMessage, ChatModel
 from parley.profile.entries import Profile
 from parley.proposals import Proposal
 from parley.records import Value
-from parley.text.labels import MEALS, OUTINGS, find_categories, read_heading
+from parley.text.labels import MEALS, OUTINGS, categorise_terms, find_categories, read_heading, read_label
 from parley.text.words import collect_stems
 
 type Fit = Literal["yes", "no", "unclear"]
@@ -114,7 +114,7 @@ def match_words(occasion: str, rivals: Iterable[str], proposal: Proposal, issue:
 
 def _find_kinds(text: str) -> set[str]:
     """Any occasion has a time and a place, so "when" and "where" tell nothing."""
-    categories = find_categories(text) - {"time", "place"}
+    categories = (find_categories(text) | categorise_terms(read_label(text).terms)) - {"time", "place"}
     return {"meal" if each in MEALS else "outing" if each in OUTINGS else each for each in categories}
 
 

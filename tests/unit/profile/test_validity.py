@@ -9,6 +9,8 @@ from actors.profile.validity import find_protected, is_outdated, resolve_entries
 from parley.profile.entries import ProfileEntry
 from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy, Diet
+from parley.profile.money import PriceLimit
+from parley.profile.scope import Scope
 from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
@@ -106,3 +108,26 @@ def test_confirming_an_extracted_entry_does_not_confirm_what_it_claimed_to_end()
 def test_being_free_on_the_only_possible_day_does_not_free_the_others() -> None:
     only = Availability.model_validate({"state": "only", "recurrences": [{"rrule": "FREQ=WEEKLY;BYDAY=TU"}]})
     assert only in list_current(state(only, 1), state(only.model_copy(update={"state": "available"}), 2))
+
+
+def test_a_statement_replaces_only_one_with_its_scope() -> None:
+    def budget(amount: int, on: int, occasion: str | None, **fields: object) -> ProfileEntry:
+        return state(PriceLimit(amount=amount), on, scope=Scope(occasion=occasion), **fields)
+
+    gift, general = budget(20, 1, "a gift"), budget(30, 2, None)
+    laptop, newer = budget(600, 3, "a laptop", supersedes=[gift.key, general.key]), budget(25, 4, "Gifts")
+    assert list_current(gift, general, laptop) == [gift.value, general.value, laptop.value]
+    assert list_current(gift, general, newer) == [general.value, newer.value]
+    assert list_current(gift, state(NEWS, 2, supersedes=[gift.key])) == [NEWS]
+
+
+def test_a_stay_abroad_ends_no_home() -> None:
+    porto, oslo = (PersonalFact(text=f"Lives in {city}", attribute="home") for city in ("Porto", "Oslo"))
+    stay = state(oslo, 2, valid_until=day(5), supersedes=[porto.key])
+    assert list_current(state(porto, 1), stay, today=3) == [porto, oslo]
+    assert list_current(state(porto, 1), stay) == [porto]
+    assert list_current(state(porto, 1), state(oslo, 6, valid_from=day(2), valid_until=day(5))) == [porto]
+
+
+def test_what_a_statement_replaced_stays_replaced_when_it_is_ended() -> None:
+    assert list_current(state(VEGAN, 1), state(VEGETARIAN, 2, valid_until=day(5), was_ended=True)) == []

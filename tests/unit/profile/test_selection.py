@@ -1,0 +1,149 @@
+"""Which entries count in a room: by project, occasion, period and age. The LLM's answers are scripted."""
+
+import json
+from collections.abc import Sequence
+from datetime import timedelta
+from typing import Any
+from unittest.mock import AsyncMock
+
+import pytest
+
+from actors.matching.tables import check_limits
+from actors.profile.selection import select_profile
+from actors.profile.validity import resolve_entries
+from actors.rating.checks import build_bare_request, list_match_options
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from parley.errors import LlmUnavailable
+from parley.profile.access import AccessNeed
+from parley.profile.entries import ProfileEntry
+from parley.profile.facts import PersonalFact
+from parley.profile.food import Allergy, Diet
+from parley.profile.money import PriceLimit
+from parley.profile.scope import Scope
+from parley.profile.time import Availability
+from tests.profiles import NOW, make_entry, make_profile
+
+NEXT_WEEK, LONG_AGO = NOW + timedelta(days=7), NOW - timedelta(days=400)
+
+
+def budget(amount: int, occasion: str | None = None, project: str | None = None, **fields: object) -> ProfileEntry:
+    return make_entry(PriceLimit(amount=amount), scope=Scope(project=project, occasion=occasion), **fields)
+
+
+def weekly(state: str, days: str, **fields: object) -> ProfileEntry:
+    value = Availability.model_validate({"state": state, "recurrences": [{"rrule": f"FREQ=WEEKLY;BYDAY={days}"}]})
+    return make_entry(value, **fields)
+
+
+def dated(label: str, days: int) -> dict[str, object]:
+    start = NOW + timedelta(days=days, hours=2)  # `NOW` is a Friday morning.
+    return {"label": label, "start": start, "end": start + timedelta(hours=1)}
+
+
+async def check(
+    entries: Sequence[ProfileEntry], question: str, *options: object, days: Sequence[int] = (), model: Any = None
+) -> list[str]:
+    """Return the worst finding for each option, in the project "choir". `days` are the options of a second issue."""
+    issues = [{"name": "choice", "options": [{"label": x} if isinstance(x, str) else x for x in options]}]
+    if days:
+        issues.append({"name": "day", "options": [dated(f"Date {chr(65 + each)}", each) for each in days]})
+    request = {"project": "choir", "question": question, "participants": ["ana"], "issues": issues}
+    environment = RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW)
+    proposal = build_room_config(RoomRequest.model_validate(request), environment).proposal
+    stated = make_profile(*resolve_entries({str(number): each for number, each in enumerate(entries)}, NOW))
+    match = build_bare_request(await select_profile(stated, proposal, model), proposal)
+    findings = []
+    for option in list_match_options(proposal.issues[0]).values():
+        statuses = [each.status for each in check_limits(match, option).checks]
+        findings.append(max(statuses, key=["met", "unknown", "violated"].index, default="met"))
+    return findings
+
+
+def answer(*fits: dict[str, object]) -> AsyncMock:
+    return AsyncMock(complete=AsyncMock(return_value=json.dumps({"fits": fits})))
+
+
+MEALS = [budget(15, "lunch"), budget(60, "dinners")]
+PRICES = "Tern (€10 each)", "Skiff (€40 each)", "Ketch (€90 each)"
+
+
+@pytest.mark.parametrize(
+    ("entries", "question", "expected"),
+    [
+        (MEALS, "Where do we have lunch?", "met violated violated"),
+        (MEALS, "Where do we have dinner?", "met met violated"),
+        (MEALS, "Where do we eat?", "met unknown unknown"),
+        (MEALS, "Which hotel?", "met met met"),
+        ([budget(20), budget(60, "dinner")], "Where do we have dinner?", "met met violated"),
+        ([budget(20), budget(60, "dinner")], "Where do we eat?", "met violated violated"),
+        ([budget(20, "a gift"), budget(60, "wedding gifts")], "Which gift for the wedding?", "met met violated"),
+        ([budget(20, "a gift"), budget(60, "wedding gifts")], "Which gift for Ben?", "met violated violated"),
+        ([budget(60, project="choir"), budget(20)], "Which boat?", "met met violated"),
+        ([budget(60, project="job"), budget(20)], "Which boat?", "met violated violated"),
+        ([budget(5, project="job")], "Which boat?", "met met met"),
+        ([budget(20), budget(60, valid_until=NEXT_WEEK)], "Which boat?", "met met violated"),
+        ([budget(20, valid_until=NEXT_WEEK), budget(60, "dinner")], "Dinner?", "met violated violated"),
+        ([budget(20, stated_at=LONG_AGO)], "Which boat?", "met unknown unknown"),
+        ([budget(20, stated_at=LONG_AGO, status="confirmed")], "Which boat?", "met violated violated"),
+        ([budget(20), budget(60, "dinner", stated_at=LONG_AGO)], "Dinner?", "met violated violated"),
+    ],
+)
+async def test_the_budget_that_applies_is_chosen(entries: list[ProfileEntry], question: str, expected: str) -> None:
+    assert await check(entries, question, *PRICES) == expected.split()
+
+
+@pytest.mark.parametrize("question", ["Lunch or dinner?", "How do we celebrate?"])
+async def test_each_option_can_be_another_occasion(question: str) -> None:
+    assert await check(MEALS, question, "Lunch (€40 each)", "Dinner (€50 each)") == ["violated", "met"]
+
+
+async def test_an_option_cannot_name_its_way_out_of_its_question() -> None:
+    assert await check(MEALS, "Lunch?", "Dinner menu (€40 each)", "Soup (€5 each)") == ["violated", "met"]
+
+
+@pytest.mark.parametrize(("days", "expected"), [([2, 3], "met"), ([3, 20], "violated"), ([20, 21], "violated")])
+async def test_an_exception_has_to_cover_every_day_in_question(days: list[int], expected: str) -> None:
+    entries = [make_entry(Diet(name="vegetarian")), make_entry(Diet(name="pescatarian"), valid_until=NEXT_WEEK)]
+    assert await check(entries, "What do we eat?", "Salmon", "Steak", days=days) == [expected, "violated"]
+
+
+async def test_a_temporary_limit_does_not_reach_a_later_day() -> None:
+    assert await check([budget(5, valid_until=NEXT_WEEK)], "Which boat?", *PRICES, days=[20, 21]) == ["met"] * 3
+
+
+async def test_a_routine_pauses_while_another_stands_in() -> None:
+    entries = [weekly("unavailable", "TU"), weekly("available", "TU", valid_until=NEXT_WEEK)]
+    assert await check(entries, "When?", dated("First", 4), dated("Second", 11)) == ["met", "violated"]
+
+
+async def test_a_project_has_its_own_days() -> None:
+    entries = [weekly("only", "MO,TU"), weekly("only", "SA,SU", scope=Scope(project="choir"))]
+    assert await check(entries, "When?", dated("First", 1), dated("Second", 4)) == ["met", "violated"]
+
+
+@pytest.mark.parametrize("narrowing", [{"valid_until": NEXT_WEEK}, {"scope": Scope(occasion="dinner")}])
+async def test_neither_an_exception_nor_age_lifts_an_allergy_or_an_access_need(narrowing: dict[str, object]) -> None:
+    needs = [make_entry(x, stated_at=LONG_AGO) for x in (Allergy(allergen="peanut"), AccessNeed(need="step_free"))]
+    exceptions = [
+        make_entry(PersonalFact(text="Anything goes"), supersedes=[each.key for each in needs], **narrowing),
+        make_entry(Allergy(allergen="peanut", soft=True), status="confirmed", **narrowing),
+    ]
+    found = await check([*needs, *exceptions], "Where do we have dinner?", "Peanut curry", "Bistro (stairs only)")
+    assert found == ["violated", "violated"]
+
+
+async def test_an_llm_tells_the_occasion_by_meaning() -> None:
+    model = answer({"occasion": 1, "applies": "no"}, {"occasion": 2, "applies": "yes", "only_to": [2]})
+    assert await check(MEALS, "Wo essen wir mittags?", *PRICES, model=model) == ["met", "violated", "met"]
+
+
+async def test_an_llm_cannot_deny_an_occasion_that_is_named() -> None:
+    model = answer({"occasion": 1, "applies": "yes"}, {"occasion": 2, "applies": "no"})
+    assert await check(MEALS, "Lunch?", *PRICES, model=model) == ["met", "violated", "violated"]
+
+
+async def test_words_decide_during_an_outage_and_nothing_is_asked_without_an_occasion() -> None:
+    model = AsyncMock(complete=AsyncMock(side_effect=LlmUnavailable("down")))
+    await check([budget(20), budget(5, "lunch", "job")], "Lunch?", *PRICES, model=model)
+    model.complete.assert_not_called()
+    assert await check(MEALS, "Where do we eat?", *PRICES, model=model) == ["met", "unknown", "unknown"]
