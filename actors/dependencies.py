@@ -1,6 +1,6 @@
 """The stores and services that the composition root provides to a twin."""
 
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
@@ -23,10 +23,6 @@ Publish = Callable[[str, *tuple[str, ...]], Awaitable[object]]
 
 async def _is_never_importing(person: str) -> bool:
     return False
-
-
-async def _list_no_rooms(person: str) -> Mapping[str, str]:
-    return {}
 
 
 async def _schedule_nothing(person: str) -> None:
@@ -131,6 +127,5 @@ class TwinDependencies:
     load_decision_log: Callable[[str], Awaitable[ProjectLog]] | None = None  # of a project
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing
     queue_messages: Callable[[str, Sequence[str]], Awaitable[None]] = _queue_nothing  # for `TwinMemory.read_messages`
-    list_open_rooms: Callable[[str], Awaitable[Mapping[str, str]]] = _list_no_rooms  # the project of each, by room ID
     schedule_values: Callable[[str], Awaitable[None]] = _schedule_nothing  # `ProfileEditor.refresh_values`
     open_workspace: Callable[[], Awaitable[Workspace]] = _open_no_workspace

@@ -258,10 +258,10 @@ class _FileImport:
             return
         distinct = sorted(dict.fromkeys(sources), key=lambda source: source.written_at)
         is_ahead = await self._queue.has_waiting()
-        texts = [source.replace(ahead_of_history=is_ahead) for source in distinct]
-        extraction = await build_extractor(None).extract(
-            texts, upload.person, await self.stores.load_entries(upload.person)
-        )
+        texts = [source.replace(ahead_of_history=is_ahead, project=upload.project) for source in distinct]
+        projects = await self.stores.registry.list_person_projects(self.job.person)
+        author = upload.person.replace(projects=[(each.id, each.title) for each in projects])
+        extraction = await build_extractor(None).extract(texts, author, await self.stores.load_entries(upload.person))
         await self.stores.documents.report_cautions(self.job, extraction.cautions)
         for each in extraction.statements:
             self.statements.setdefault(distinct[each.source], []).append(each)

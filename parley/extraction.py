@@ -6,7 +6,9 @@ from typing import Literal, Protocol
 from pydantic import AwareDatetime
 
 from parley.cost import Cost
+from parley.profile.base import Constraint
 from parley.profile.entries import DatedBy, ProfileEntry, Statement
+from parley.profile.scope import Scope
 from parley.profile.unread import UnreadSentence
 from parley.records import Value
 
@@ -15,12 +17,13 @@ Caution = Literal["kept_strict", "unclear_author", "unknown_date", "extractor_er
 
 
 class Author(Value):
-    """The person whose statements are extracted."""
+    """The person whose statements are extracted, with the ID and title of the `projects` that a text may name."""
 
     uid: str
     name: str
     aliases: tuple[str, ...] = ()
     timezone: str = "UTC"
+    projects: tuple[tuple[str, str], ...] = ()
 
     @property
     def names(self) -> frozenset[str]:
@@ -35,6 +38,8 @@ class SourceText(Value):
     Attributes:
         text: The text. Quotes must come from here.
         kind: What it is and whom it addresses, such as "a group chat". An LLM judges audiences by that.
+        project: The ID of the project in which it was posted, said or shared.
+        is_post: It was posted in that project's conversation.
         part: The characters [start, end) to read, if not all. The rest of `text` is then only context.
         written_at: The time that relative dates count from, unless it is only that of the upload.
         dated_by: Where `written_at` comes from.
@@ -51,6 +56,8 @@ class SourceText(Value):
 
     text: str
     kind: str = ""
+    project: str | None = None
+    is_post: bool = False
     part: tuple[int, int] | None = None
     written_at: AwareDatetime
     dated_by: DatedBy = "message"
@@ -74,6 +81,12 @@ class SourceText(Value):
         """Where that part is in `text`, as UTF-8 bytes [start, end)."""
         start = len(self.text[: self.part[0]].encode()) if self.part else 0
         return start, start + len(self.own_text.encode())
+
+    def assign_scope(self, statement: Statement, stated: Scope, *, everywhere: bool) -> Statement:
+        """Give a statement its `stated` scope. A posted limit stays in its project, unless said of `everywhere`."""
+        if self.is_post and isinstance(statement.value, Constraint) and not everywhere:
+            stated = stated.replace(project=self.project)
+        return statement.limit_to(stated)
 
 
 class ExtractedStatement(Value):

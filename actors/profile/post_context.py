@@ -34,6 +34,7 @@ class PostContext:
     async def build_source(self, post: Episode[WordsPosted]) -> SourceText:
         """Return a post with the words that it answers. If those were withdrawn or erased, it has no context."""
         source = SourceText(text=post.event.text, kind="a post to a whole project", written_at=post.occurred_at)
+        source = source.replace(project=post.event.project, is_post=True)
         for id in post.event.context:
             if id not in self._lines:
                 self._lines[id] = await self._load_line(id)

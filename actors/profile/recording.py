@@ -43,7 +43,6 @@ class Recorder:
     def __init__(self, person: Principal, dependencies: TwinDependencies, fold: ProfileFold) -> None:
         self._person, self._fold, self._stream = person, fold, twin_address(person.uid)
         self._journal, self._extractor = dependencies.journal, dependencies.extractor
-        self._is_importing, self._list_open_rooms = dependencies.is_importing, dependencies.list_open_rooms
         self._dependencies = dependencies
         self._last_report: Episode | None = None
 
@@ -67,6 +66,7 @@ class Recorder:
         """
         first = await self._load(event_ids[0])
         pending, known = [first], drop_credential_entries(self._fold.profile).current
+        projects = await self._dependencies.people.list_person_projects(self._person.uid)
         if isinstance(first.event, WordsPosted):
             pending = await self._list_posts(first, event_ids)
             # Others write a post's context and may read the result, so it is read with only what they may know.
@@ -75,12 +75,13 @@ class Recorder:
             )
             sayable = policy.list_entries("group") if policy.mode == "speak_for_me" else []
             known = [each for each in known if not each.private and (each in sayable or policy.is_posted(each))]
+            known = [each for each in known if each.scope.project in (None, first.event.project)]
+            projects = [each for each in projects if each.id == first.event.project]
+        author = self._author.replace(projects=[(each.id, each.title) for each in projects])
         sources = await self._build_sources(pending)
         sources = [each.replace(states_nothing=states_nothing and not each.question) for each in sources]
         with collect_costs(costs := list[Cost]()):  # It is journaled with the result, and kept from the caller's total.
-            extraction = await self._extractor.extract(sources, self._author, known)
-        if any(found.statement.is_one_off for found in extraction.statements):
-            extraction = _tie_to_rooms(extraction, await self._find_rooms(first.event))
+            extraction = await self._extractor.extract(sources, author, known)
         drafts = list[Draft]()
         for number, source in enumerate(pending):
             report = ExtractionFinished(source=str(source.id), statements=0)
@@ -180,13 +181,6 @@ class Recorder:
             cost=report.cost,
         )
 
-    async def _find_rooms(self, event: MessageSent | ChoiceMade | WordsPosted) -> tuple[str, ...] | None:
-        """Return the rooms that "this time" may mean. None for a choice, which is already made."""
-        if isinstance(event, ChoiceMade):
-            return None
-        rooms = await self._list_open_rooms(self._person.uid)
-        return tuple(sorted(room for room, project in rooms.items() if event.project in (None, project)))
-
     async def _build_source(self, pending: Episode, event: MessageSent | ChoiceMade) -> SourceText:
         if isinstance(event, ChoiceMade):
             choice = event.decision.replace(why="").description
@@ -196,14 +190,16 @@ class Recorder:
         turns = await self._find_earlier_turns(event.session_id, pending.version)
         own = (turn for turn in turns if turn.event.role == "person")  # The twin's answers may quote a room.
         lines = (f"{self._person.name}: {' '.join(turn.event.content.split())}" for turn in own)
+        is_importing = self._dependencies.is_importing
         return SourceText(
             text=event.content,
+            project=event.project,
             kind="a private chat with their twin, which speaks for them in groups",
             written_at=pending.occurred_at,
             question=_find_open_question(turns),
             context="\n".join(line[:_CONTEXT_CHARS] for line in lines if not has_credentials(line)),
             to_twin=True,
-            ahead_of_history=self._fold.state.has_deferred_items and await self._is_importing(self._person.uid),
+            ahead_of_history=self._fold.state.has_deferred_items and await is_importing(self._person.uid),
         )
 
     async def _find_earlier_turns(self, session_id: str, version: int) -> list[Episode[ChatTurn]]:
@@ -227,17 +223,6 @@ def _select_statements(extraction: Extraction, number: int) -> list[Statement]:
     return [found.statement for found in extraction.statements if found.source == number]
 
 
-def _tie_to_rooms(extraction: Extraction, rooms: tuple[str, ...] | None) -> Extraction:
-    """Tie the one-off statements to these rooms, or drop them if that is None."""
-    kept = []
-    for found in extraction.statements:
-        if not found.statement.is_one_off:
-            kept.append(found)
-        elif rooms is not None:
-            kept.append(found.replace(statement=found.statement.replace(only_for=rooms)))
-    return extraction.replace(statements=kept)
-
-
 def _build_statement(source: Episode, statement: Statement) -> PreferenceStated:
     match source.event:
         case ChoiceMade():  # A vote is sealed, and its reason was read beside options that others wrote.
@@ -252,7 +237,7 @@ def _build_statement(source: Episode, statement: Statement) -> PreferenceStated:
 
 def _inherit_privacy(statement: Statement, known: Sequence[ProfileEntry]) -> Statement:
     """An amendment such as "Sorry, I meant clams" is as private as the entry that it replaces."""
-    replaced = [entry for entry in known if entry.private and entry.value.key in statement.supersedes]
+    replaced = [entry for entry in known if entry.private and entry.key in statement.supersedes]
     for entry in replaced:
         statement = statement.restrict("mediator" if statement.value.is_hard else entry.audience)
     return statement.inherit_privacy(replaced)

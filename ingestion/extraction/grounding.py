@@ -8,7 +8,7 @@ import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from datetime import datetime, time, timedelta
+from datetime import datetime, timedelta
 from functools import cached_property
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
@@ -19,13 +19,13 @@ from parley.extraction import Caution, ExtractedStatement, SourceText
 from parley.llm.answers import get_numbered
 from parley.llm.parser import describe_problem
 from parley.llm.quotes import find_quote
-from parley.profile.access import AccessNeed
 from parley.profile.claims import identify_claim
 from parley.profile.entries import Statement
-from parley.profile.extracted import ExtractedClaim, More, parse_day
+from parley.profile.extracted import ExtractedClaim, More
 from parley.profile.food import Allergy
+from parley.profile.scope import Scope
 from parley.profile.tastes import Leaning
-from parley.profile.time import Availability
+from parley.profile.time import parse_moment
 from parley.profile.values import ProfileValue, ValueClaim
 from parley.text.credentials import has_credentials
 from parley.text.sentences import BlockKind, ByteOffsets, split_blocks, split_sentences
@@ -107,6 +107,7 @@ class GroundedBatch:
         segments: The texts that the LLM saw, numbered from 1.
         known: The entries that it saw, numbered from 1.
         zone: The author's time zone.
+        projects: The IDs of the projects that it saw, numbered from 1.
         statements: The accepted claims.
         dismissed: Sentences that read like an allergy of the author, which the LLM says they are not.
         cautions: What the person should know about the reading.
@@ -116,6 +117,7 @@ class GroundedBatch:
     segments: Sequence[Segment]
     known: Sequence[Statement]
     zone: ZoneInfo
+    projects: Sequence[str] = ()
     statements: list[ExtractedStatement] = field(default_factory=list[ExtractedStatement])
     dismissed: list[ByteRange] = field(default_factory=list[ByteRange])
     cautions: set[Caution] = field(default_factory=set[Caution])
@@ -187,8 +189,8 @@ class GroundedBatch:
         source, more = evidence.parent.source, claim.more
         written = self._find_entry_date(more, source)
         stated_at = written or source.written_at
-        since, last_day = self._parse_midnight(more.since), self._parse_midnight(more.until)
-        if since and last_day and last_day < since:
+        since, until = self._parse_moment(more.since), self._parse_moment(more.until, "24:00")
+        if since and until and until <= since:
             raise ValueError("`until` is before `since`")
         statement = Statement(
             value=value,
@@ -196,14 +198,14 @@ class GroundedBatch:
             origin="llm",
             stated_at=stated_at,
             dated_by="header" if written else source.dated_by,
-            valid_from=since or min(stated_at, last_day or stated_at),
-            valid_until=last_day + timedelta(days=1) if last_day else None,
+            valid_from=since or min(stated_at, self._parse_moment(more.until) or stated_at),
+            valid_until=until,
         )
-        statement = _assign_audience(statement, claim)
-        if has_credentials(f"{evidence.text}\n{value.key}\n{statement.wording}"):
+        project = get_numbered(self.projects, more.project, "project") if more.project else None
+        scope = Scope(project=project, occasion=(more.occasion or "").removeprefix("for ") or None)
+        statement = _assign_audience(source.assign_scope(statement, scope, everywhere=more.everywhere), claim)
+        if has_credentials(f"{evidence.text}\n{value.key}\n{scope.occasion}\n{statement.wording}"):
             statement = statement.make_private(confidential=True)
-        if more.once and _may_be_one_off(value, source):
-            return statement.replace(only_for=())
         statement = _keep_secret(statement, self.known)
         for successor in self._look_up([more.replaced_by] if more.replaced_by else []):
             if _may_end(successor, statement):
@@ -212,11 +214,11 @@ class GroundedBatch:
 
     def _find_entry_date(self, more: More, source: SourceText) -> datetime | None:
         """A message keeps its timestamp, and no part of a file was written after its upload."""
-        written = None if source.dated_by == "message" else self._parse_midnight(more.written)
+        written = None if source.dated_by == "message" else self._parse_moment(more.written)
         return None if written and source.dated_by == "upload" and written > source.written_at else written
 
-    def _parse_midnight(self, day: str | None) -> datetime | None:
-        return datetime.combine(parse_day(day), time(), self.zone) if day else None
+    def _parse_moment(self, text: str | None, default_time: str = "00:00") -> datetime | None:
+        return parse_moment(text, self.zone, default_time) if text else None
 
     def _look_up(self, numbers: Sequence[int]) -> list[Statement]:
         return [get_numbered(self.known, number, "known entry") for number in numbers]
@@ -233,21 +235,16 @@ def _assign_audience(statement: Statement, claim: ExtractedClaim) -> Statement:
     return statement.replace(audience="mediator" if statement.value.is_hard else claim.audience, wording=wording)
 
 
-def _may_be_one_off(value: ProfileValue, source: SourceText) -> bool:
-    """A hard limit is narrowed only in a chat, whose answer says so. Health needs and dates never are."""
-    if not value.is_hard:
-        return True
-    return source.to_twin and not isinstance(value, Allergy | AccessNeed | Availability)
-
-
 def _keep_secret(statement: Statement, known: Sequence[Statement]) -> Statement:
     """Store the repetition of a known secret as a secret, so that it is not shared with its file."""
-    claim = identify_claim(statement)
-    return statement.inherit_privacy(each for each in known if each.confidential and identify_claim(each) == claim)
+    secrets = (each.replace(scope=statement.scope) for each in known if each.confidential)
+    return statement.inherit_privacy(each for each in secrets if identify_claim(each) == identify_claim(statement))
 
 
 def _may_end(successor: Statement, statement: Statement) -> bool:
-    """An undated hard constraint ends only by what was provably written after it."""
+    """An undated hard constraint ends only by what was provably written after it. A stand-in ends nothing."""
+    if not successor.scope.covers(statement.scope) or (successor.is_temporary and not statement.is_temporary):
+        return False
     if statement.value.is_hard and not statement.is_dated:
         return successor.is_dated and successor.stated_at > statement.stated_at
     return not successor.yields_to(statement)
@@ -270,7 +267,7 @@ def _supersede(statement: Statement, replaced: Sequence[Statement]) -> Statement
         each for each in replaced if each.stated_at == statement.stated_at or not (each.is_dated or statement.is_dated)
     ]
     stated_at = max([statement.stated_at, *(each.stated_at + _INSTANT for each in unordered)])
-    keys = tuple(sorted({each.value.key for each in replaced}))
+    keys = tuple(sorted({each.key for each in replaced}))
     return statement.replace(supersedes=keys, stated_at=stated_at)
 
 

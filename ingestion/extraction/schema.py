@@ -19,4 +19,4 @@ class ExtractionResponse(Value):
     """The statements found."""
 
     statements: tuple[Annotated[ValueClaim | Dismissal, Field(discriminator="kind")], ...]
-    files_conflict: bool = False
+    files_conflict: bool = Field(default=False, description="Texts on different sides of a <file/> disagree")

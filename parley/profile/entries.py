@@ -11,6 +11,7 @@ from parley.profile.base import Audience, Constraint
 from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.decisions import Decision
 from parley.profile.food import Allergy
+from parley.profile.money import PriceLimit
 from parley.profile.ratings import Manner
 from parley.profile.scope import Scope
 from parley.profile.unread import Unread, UnreadSentence
@@ -145,6 +146,9 @@ class Statement(Value):
         """Return a copy with this scope. Allergies and access needs hold everywhere, and diets in every project."""
         if self.is_vital:
             return self
+        if isinstance(self.value, PriceLimit) and scope.occasion:
+            value, occasion = self.value.merge_purpose(scope.occasion)
+            return self.replace(value=value, scope=scope.replace(occasion=occasion))
         return self.replace(scope=scope.replace(project=None) if self.value.disclosure == "food" else scope)
 
     def describe(self, timezone: str = "UTC", titles: Mapping[str, str] | None = None) -> str:

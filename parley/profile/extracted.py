@@ -21,18 +21,20 @@ class More(Value):
     """Rare fields."""
 
     n: int | None = Field(default=None, description="The number of its text, if another text also has the quote")
-    replaces: tuple[int, ...] = Field(default=(), description="Known entries that this ends or corrects")
+    replaces: tuple[int, ...] = Field(default=(), description="Known entries it ends, corrects or stands in for")
     replaced_by: int | None = Field(default=None, description="A newer known entry that has ended this")
     written: str | None = Field(default=None, description="The date of its diary entry, if not that of the text")
-    since: str | None = Field(default=None, description="The first day on which it holds, if stated")
-    until: str | None = Field(default=None, description="The last day on which it holds, if stated")
+    since: str | None = Field(default=None, description="Its first day, or local day and time, if stated")
+    until: str | None = Field(default=None, description="Its last day, or local day and time, if stated")
     over: str | None = Field(default=None, description="What a like is preferred to")
     rank: int | None = Field(default=None, description="Its place in the author's own ranking, from 1")
     because: str | None = Field(default=None, description="The reason for a taste or an opinion, copied exactly")
     only_if: str | None = Field(default=None, description='Its condition, in English, to follow "if"')
     importance: Importance | None = Field(default=None, description="How much it matters to them, if they say so")
     soft: bool = Field(default=False, description="A price, diet or intolerance that is not strict")
-    once: bool = Field(default=False, description="It holds only for the decision at hand")
+    occasion: str | None = Field(default=None, description='The only kind of occasion that it is for, to follow "for"')
+    project: int | None = Field(default=None, description="The number of the only project in which it holds")
+    everywhere: bool = Field(default=False, description="A limit in a post also holds outside that project")
 
 
 class ExtractedClaim(Value):

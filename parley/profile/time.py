@@ -153,11 +153,12 @@ class Times(ExtractedClaim):
 def parse_interval(text: str, zone: ZoneInfo) -> Interval:
     """Parse local dates as `Times` describes them. Raises ValueError."""
     first, _, last = text.partition("/")
-    end = _parse_moment(last or first, zone, default_time="24:00")
-    return Interval(start=_parse_moment(first, zone, default_time="00:00"), end=end)
+    end = parse_moment(last or first, zone, default_time="24:00")
+    return Interval(start=parse_moment(first, zone, default_time="00:00"), end=end)
 
 
-def _parse_moment(text: str, zone: ZoneInfo, default_time: str) -> datetime:
+def parse_moment(text: str, zone: ZoneInfo, default_time: str) -> datetime:
+    """Parse a local ISO 8601 date, which is at `default_time` unless it has a time. Raises ValueError."""
     day, _, clock = text.strip().replace(" ", "T").partition("T")
     clock = clock or default_time
     parsed = _parse_time(clock) or time()

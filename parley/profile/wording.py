@@ -32,6 +32,8 @@ def word_statement(statement: Statement, timezone: str) -> str:
         text = _word_without_free_text(value)
     else:
         text = _word_value(value, timezone).rstrip(".")
+    if statement.scope.occasion:
+        text += f" for {statement.scope.occasion}"
     if statement.begins_later:
         text += f" from {statement.valid_from.astimezone(zone):%Y-%m-%d}"
     if statement.valid_until:

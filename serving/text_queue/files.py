@@ -64,8 +64,10 @@ class FileReader:
         index = StatementIndex(fold.statements)
         read_before = {id for text in texts for id in text.select_own(index)}
         known = fold.build_profile_without(read_before).current
+        projects = await self._adapters.registry.list_person_projects(self._author.uid)
+        author = self._author.replace(projects=[(each.id, each.title) for each in projects])
         with bind_scope(transaction=texts[-1].episode.transaction_id):
-            extraction = await self._extractor.extract(sources, self._author, known)
+            extraction = await self._extractor.extract(sources, author, known)
         if extraction.cautions and (file := await self._queue.find_file(texts[-1].id)):
             await self._adapters.documents.report_cautions(file, extraction.cautions)
         for queued in group_by_file(batch):
@@ -92,7 +94,7 @@ class FileReader:
         numbers = dict[str, int]()
         for text in texts:
             source = trim_context(text.source) if text.is_bulk and self._has_llm else text.source
-            yield source.replace(file=numbers.setdefault(text.sha256, len(numbers)))
+            yield source.replace(file=numbers.setdefault(text.sha256, len(numbers)), project=text.episode.event.project)
 
     def _fold(self, events: Sequence[Episode]) -> ProfileFold:
         fold = ProfileFold(self._author.uid, self._author.name, self._author.timezone)

@@ -167,7 +167,8 @@ def _rebuild_items(events: Sequence[Episode[ItemImported]], ids: Set[str], silen
         if str(episode.id) in ids:
             text = messages[item.revision.item].text
             source = SourceText(text=text, written_at=episode.occurred_at, dated_by=item.dated_by, hearsay=not item.own)
-            source = add_origin(source, item.source, item.thread).replace(kind=_describe_kind(item))
+            place = item.revision.item if item.revision.item.startswith("page:") else f"in the file {item.name}"
+            source = add_origin(source, item.source, item.thread).replace(kind=f"{_describe_kind(item)}, {place}")
             links = item.links.replace(quote=_blank_silenced(item.links.quote, silenced))
             yield StoredText(add_context(source, links, messages), item.start, episode)
 
@@ -180,7 +181,7 @@ def _describe_kind(item: ItemImported) -> str:
     if item.item_kind != "message" and item.source in ("twitter", "linkedin", "website"):
         return f"a public {item.item_kind} ({item.source})"
     if item.listeners == 0:
-        return f"a {item.item_kind} whose readers are unknown, in the file {item.name}"
+        return f"a {item.item_kind} whose readers are unknown"
     return "a one-to-one chat" if item.listeners == 1 else f"a group chat with at least {item.listeners} others"
 
 

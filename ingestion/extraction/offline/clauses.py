@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from ingestion.voices.names import is_person_name
 from parley.text.locale import join_relation_words
+from parley.text.prices import parse_bare_price
 from parley.text.tables import find_section
 from parley.text.words import TOKEN, split_words
 
@@ -213,12 +214,16 @@ def _expand(word: str) -> list[str]:
 def _starts_clause(before: Sequence[ClauseToken], word: str, following: Sequence[str]) -> bool:
     if not following or (before[-1].word in _SPEECH and all(token.word != "i" for token in before)):
         return False
+    if word == "," and before[0].word in ("for", "on", "in") and all(token.word != "i" for token in before):
+        return False
     if word == "and" and any(token.word in _SPEECH for token in before):
         return False
     if word in ("as", "since", "("):
         return following[0] == "i"
     if word == "," and following[0] in ("maybe", "perhaps"):  # the doubt concerns only what follows
         return len(split_words(" ".join(following))) > 1
+    if word in (",", "and") and parse_bare_price(" ".join(following[:2])):  # "€15 on lunch and €60 on dinner"
+        return any(token.word in ("on", "for") for token in before)
     openers = {"i", "my", "it", "that", "we", "he", "she", "they", "what", "where", "is", "could", "keep"}
     return word in (",", "and", "-") and following[0] in openers | _LEADING_VERBS
 

@@ -111,7 +111,7 @@ def _read_text(
         position = bisect_right(dates, segment.start, key=lambda entry: entry[0])
         stated_at = dates[position - 1][1] if position else source.written_at
         dated_by = "header" if position else source.dated_by
-        context = ExtractionContext(stated_at, ZoneInfo(author.timezone))
+        context = ExtractionContext(stated_at, ZoneInfo(author.timezone), source.project, dict(author.projects))
         read_segment = partial(read, segment._replace(text=restated or segment.text))
         try:
             findings = read_undated(read_segment, context, cautions) if dated_by == "upload" else read_segment(context)
@@ -127,6 +127,7 @@ def _read_text(
                 valid_until=stated_at if finding.denied else finding.until,
                 supersedes=_list_replaced_tastes(finding),
             )
+            statement = source.assign_scope(statement, finding.scope, everywhere=finding.everywhere)
             yield segment.start, segment.end, _inherit_privacy(statement, earlier)
         if passage := unread.check(segment, findings):
             start, value = passage

@@ -63,7 +63,9 @@ def read_field(label: str, text: str, context: ExtractionContext) -> list[Findin
     if findings := read_sentence(text, context):
         return findings
     context, text = replace(context, clause=f"{label} {text}", is_form=True), text.rstrip(".")
-    if reader in (BUSY, FREE, read_budget):
+    if reader is read_budget:
+        return read_sentence(f"My budget is {text}", context)
+    if reader in (BUSY, FREE):
         return reader(text, context)
     return join_readings([reader(part, context) for part in re.split("[,;] (?:and )?", text)])
 

@@ -16,11 +16,13 @@ from ingestion.extraction.offline.clauses import (
     PREPOSITIONS,
     PRONOUNS,
     Clause,
+    is_fragment,
     make_clause,
     make_word_set,
     split_clauses,
     split_items,
 )
+from ingestion.extraction.offline.scopes import read_scoped_limits
 from ingestion.extraction.offline.values import (
     MAX_PHRASE_CHARS,
     SEVERITIES,
@@ -48,9 +50,13 @@ from parley.commands import parse_command
 from parley.profile.access import AccessNeed
 from parley.profile.conditions import Conditional, TextConstraint
 from parley.profile.food import Allergy, Diet
+from parley.profile.money import PriceLimit
+from parley.profile.scope import Scope
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
+from parley.text.labels import find_categories
+from parley.text.tables import find_section
 from parley.text.words import split_words
 
 LOVE, LIKE, DISLIKE, HATE = (partial(read_preferences, score) for score in (1.0, 0.6, -0.6, -1.0))
@@ -68,9 +74,11 @@ def _read_access(text: str, context: ExtractionContext) -> list[Finding]:
 
 
 def _read_purpose_and_budget(text: str, context: ExtractionContext) -> list[Finding]:
-    """Read "dinner is €40" or "hotel budget is €90"."""
-    purpose, _, amount = text.replace(" budget is ", " is ").partition(" is ")
-    return read_price_limit(f"{amount} for {purpose}", context)
+    """Read "hotel budget is €90"."""
+    purpose, _, amount = text.partition(" budget is ")
+    if not (find_categories(purpose) or find_section(purpose)):  # "My new budget"
+        return []
+    return read_sentence(f"{context.clause.split()[0]} budget is {amount} for {purpose}", context)
 
 
 def _read_opinion(agreement: float, text: str, _: ExtractionContext) -> list[Finding]:
@@ -123,14 +131,14 @@ _TABLE: list[tuple[str, Reader | None, Reader | None]] = [
     (f"i {_CAN}?(?:fly|(?:take|get on) (?:a )?(?:planes?|flights?))", deny(_NO_FLYING), _NO_FLYING),
     # Money and workload
     ("(?:my|our) budget is X", read_budget, None),
-    (r"(?:my|our) (?:budget for |(?=\w+ budget is ))X", _read_purpose_and_budget, None),
+    (r"(?:my|our) (?=\w+ budget is )X", _read_purpose_and_budget, None),
     ("my (?:limit|max|maximum|ceiling|cap) is X", read_maximum, None),
     (f"i (?:{_CAN}|want to )?(?:afford to )?(?:spend|pay|afford) (?:anything )?{_AT_MOST} X", None, read_budget),
     (f"i (?:{_CAN}|want to )go {_AT_MOST} X", None, read_price_limit),
     ("i (?:can (?:spend|afford|go up to|stretch to)|have a budget of|(?:can|will|want to) (?:pay|spend)(?=.* (?:most|max|tops|up to|no more))) X", read_price_limit, None),
     ("X is my (?:limit|max|maximum|budget|ceiling)", read_maximum, None),
-    ("i (?:can (?:spare|give|offer|do|take(?: on)?|help(?: for)?|work|commit|manage|put in)|have(?=.* (?:at most|hours (?:a|per) week))) X", read_capacity, None),
-    (f"i can (?:spare|give|offer|do|take(?: on)?|work|manage) {_AT_MOST} X", None, read_capacity),
+    ("i (?:can (?:spare|spend|give|offer|do|take(?: on)?|(?:help|work)(?: for)?|commit|manage|put in)|have(?=.* (?:at most|hours (?:a|per) week))) X", read_capacity, None),
+    (f"i can (?:spare|spend|give|offer|do|take(?: on)?|work|manage) {_AT_MOST} X", None, read_capacity),
     ("i have X to spare", read_capacity, None),
     # Times
     ("i (?:am (?:free|available|around)|have time) X", FREE, BUSY),
@@ -190,6 +198,8 @@ def read_sentence(sentence: str, context: ExtractionContext) -> list[Finding]:
         if not (found or requests_secrecy(clause.text)):
             return []
         findings += found
+    if len({each.scope == Scope() for each in findings if each.value.disclosure in ("time", "money", "work")}) > 1:
+        return []  # The scope of one limit may be meant for the other too.
     if findings and len(reasons := split_clauses(reason)) == 1:  # "I can't eat nuts because I'm allergic."
         findings += [each for each in _read_next_clause(reasons[0], findings, context) if each.value.is_hard]
     allergens = [each.value.allergen for each in findings if isinstance(each.value, Allergy) and not each.denied]
@@ -225,6 +235,13 @@ def _read_next_clause(clause: Clause, earlier: Sequence[Finding], context: Extra
     """Read a clause, which may leave out what the clauses with the `earlier` findings have said."""
     if earlier:
         clause = _complete_ellipsis(clause, [each.value for each in earlier])
+    findings = _read_variants(clause, context)
+    if all(isinstance(each.value, Availability) for each in findings):  # "For lunch" can be read as a time too.
+        return read_scoped_limits(clause, context, partial(_read_variants, context=context)) or findings
+    return findings
+
+
+def _read_variants(clause: Clause, context: ExtractionContext) -> list[Finding]:
     for variant in _list_variants(clause, context):
         if findings := _read_clause(variant, context):
             return findings
@@ -280,6 +297,8 @@ def _complete_ellipsis(clause: Clause, values: list[ProfileValue]) -> Clause:
         return make_clause(f"I am allergic to {', '.join(foods)}")
     if isinstance(previous, Availability) and clause.tokens[0].word in ("never", "not"):
         return clause.prepend("i can") if previous.state != "unavailable" or clause.has("never") else clause
+    if isinstance(previous, PriceLimit) and clause.has("on", "for") and is_fragment(clause.text):
+        return make_clause(f"{'Our' if previous.per == 'group' else 'My'} budget is {clause.text}")
     for subject, starts in _OMITTED_SUBJECTS.items():
         if clause.tokens[0].word in starts and not isinstance(previous, Opinion):
             return clause.prepend(subject)

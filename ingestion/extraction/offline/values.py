@@ -4,7 +4,7 @@ Each reader takes the object's text and an `ExtractionContext`, and returns noth
 """
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from typing import Literal, NamedTuple
@@ -16,6 +16,7 @@ from parley.profile.access import AccessNeed
 from parley.profile.conditions import TextConstraint
 from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
+from parley.profile.scope import Scope
 from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
@@ -77,7 +78,6 @@ _NOT_FOODS = make_word_set(
 SEVERITIES = make_word_set("severe bad mild serious slight nasty terrible deadly life-threatening lifelong")
 _EXCEPTION = re.compile(r",? \b(?:only|just|except(?: for)?|apart from|other than|but(?: not)?)\b ")
 _AT_MOST = re.compile(r"^(?:at most|up to|no more than|max) |,? (?:at (?:the )?most|max|tops)$")
-_PURPOSE = re.compile(r"\b(?:on|for|per) (?:an? |the )?(\w+)$")
 _WORKLOAD = re.compile(
     r"(\d{1,3}(?:\.\d)?) ?(?:(hours?|hrs?|h)|tasks?|jobs?)(?:(?: a| per| each|/) ?(day|week|month)| in total)?"
 )
@@ -90,12 +90,16 @@ class ExtractionContext:
     Attributes:
         written_at: When the text was written.
         zone: The author's time zone.
+        project: The ID of "this project", if there is one.
+        titles: The titles of the author's projects, by ID.
         clause: The clause or label that the object belongs to.
         is_form: On a form, "Friday" is every Friday. In a sentence it is the coming one.
     """
 
     written_at: datetime
     zone: ZoneInfo
+    project: str | None
+    titles: Mapping[str, str]
     clause: str = ""
     is_form: bool = False
 
@@ -115,11 +119,13 @@ class ExtractionContext:
 
 
 class Finding(NamedTuple):
-    """A value that holds, perhaps only `until` a time, or that is `denied`."""
+    """A value that holds, perhaps only `until` a time, or that is `denied`, and where the text says it does."""
 
     value: ProfileValue
     denied: bool = False
     until: datetime | None = None
+    scope: Scope = Scope()
+    everywhere: bool = False
 
 
 type Reader = Callable[[str, ExtractionContext], list[Finding]]
@@ -202,15 +208,11 @@ def read_times(state: TimeState, text: str, context: ExtractionContext) -> list[
 
 
 def read_price_limit(text: str, context: ExtractionContext) -> list[Finding]:
-    """Read an amount of money with its unit, and perhaps its purpose: "€40 a head for dinner"."""
-    text, category = _AT_MOST.sub("", text), None
-    if (purpose := _PURPOSE.search(text)) and (category := _find_category(purpose[1])):
-        text = text[: purpose.start()]
-    if (price := parse_bare_price(text)) is None:
+    """Read an amount of money with its unit: "€40 a head"."""
+    if (price := parse_bare_price(_AT_MOST.sub("", text))) is None:
         return []
-    category = None if category == "travel" else category  # a trip's options are also places and lodgings
     per = price.per or ("group" if split_words(context.clause)[:1] in (["we"], ["our"]) else "person")
-    return [Finding(PriceLimit(amount=price.amount, currency=price.currency, per=per, category=category))]
+    return [Finding(PriceLimit(amount=price.amount, currency=price.currency, per=per))]
 
 
 def read_budget(text: str, context: ExtractionContext) -> list[Finding]:

@@ -218,7 +218,7 @@ async def test_equal_replies_are_distinguished_by_number() -> None:
     (found,) = (await build_extractor(model).extract(replies, ANA)).statements
     (prompt,) = model.prompts
     assert found.source == 1
-    assert '<question>Do you like karting?</question>\n<text n="2" written="Fri 2026-11-20">yes</text>' in prompt
+    assert '<question>Do you like karting?</question>\n<text n="2" written="Fri 2026-11-20 10:00">yes</text>' in prompt
 
 
 async def test_data_cannot_close_its_tag() -> None:
@@ -301,7 +301,7 @@ async def test_huge_profile_is_cut_to_constraints_and_related_entries() -> None:
 async def test_truncated_request_is_split_and_the_llm_sees_every_character_once(texts: list[str]) -> None:
     model = ScriptedExtraction(LlmTooLarge("cut"))
     await build_extractor(model).extract([source(text) for text in texts], ANA)
-    shown = [part.partition("</text>")[0] for prompt in model.prompts[1:] for part in prompt.split('-20">')[1:]]
+    shown = [part.partition("</text>")[0] for prompt in model.prompts[1:] for part in prompt.split(':00">')[1:]]
     assert "".join(shown) == "".join(texts) and len(model.prompts[1]) < len(model.prompts[0])
 
 

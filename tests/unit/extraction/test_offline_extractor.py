@@ -59,7 +59,7 @@ def exclude(*foods: str) -> list[ProfileValue]:
         ("I'm vegan, but please keep that to yourself.", [VEGAN]),
         ("Keep this private: I'm vegan.", [VEGAN]),
         ("Five hours is my ceiling.", [Capacity(amount=5, per="total")]),
-        ("My budget for dinner is €30.", [PriceLimit(amount=30, currency="EUR", category="food")]),
+        ("My budget for meals is €30.", [PriceLimit(amount=30, currency="EUR", category="food")]),
         ("I love Thai food", [Preference(subject="Thai food", score=1, category="food")]),
         ("I hate jazz because it never ends.", [Preference(subject="jazz", score=-1)]),
         ("Dietary requirements: vegan, nut allergy, no pork", [VEGAN, NUT, *exclude("pork")]),
@@ -136,7 +136,6 @@ def test_look_alikes_state_nothing(text: str) -> None:
     [
         "I can't spend more than thirty quid on a night out.",
         "I can't spend more than £30 until March.",
-        "My budget for the kitchen is £5,000.",
         "Party budget: £300",
         "I love camping, obviously.",
         "I like potato salad, if nobody drowns it.",

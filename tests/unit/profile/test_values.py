@@ -26,7 +26,6 @@ from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
-from parley.rooms.submissions import ProfileChanged
 from serving.views.profile_view import list_entries
 from tests.unit.actors.world import PROJECT, TwinWorld
 from tests.unit.parsers.builders import NOW
@@ -82,18 +81,14 @@ class Pair(Group):
     """Ana, who has a diary, and Ben."""
 
     def __init__(self) -> None:
-        self.model, self.open_rooms, self.scheduled = ScriptedModel(), dict[str, str](), list[str]()
+        self.model, self.scheduled = ScriptedModel(), list[str]()
         super().__init__(TwinWorld({"ana": "Ana", "ben": "Ben"}, self.model), {})
         self.world.dependencies = replace(
             self.world.dependencies,
             extractor=build_extractor(self.model),
             matcher=ShownMatcher(self.model),
-            list_open_rooms=self._list_open_rooms,
             schedule_values=self._schedule,
         )
-
-    async def _list_open_rooms(self, person: str) -> dict[str, str]:
-        return self.open_rooms
 
     async def _schedule(self, person: str) -> None:
         self.scheduled.append(person)
@@ -225,46 +220,13 @@ async def test_a_soft_limit_lowers_a_rating_without_a_veto(limit: ProfileValue, 
     assert not list_ruled_out(state)
 
 
-@pytest.mark.parametrize("more", [[{"soft": True}, {"replaces": [4]}], [{"once": True}, {"replaces": [4]}]])
-async def test_a_hard_limit_is_not_relaxed_silently(pair: Pair, more: list[object]) -> None:
+async def test_a_hard_limit_is_not_relaxed_silently(pair: Pair) -> None:
     await pair.say("I pay at most 20.", kind="price", amount=20)
-    answer = await pair.say("Fifty or so is fine.", kind="price", amount=50, more=more)
+    answer = await pair.say("Fifty or so is fine.", kind="price", amount=50, more=[{"soft": True}, {"replaces": [4]}])
     await pair.enter(PriceLimit(amount=60, soft=True))
     assert "holds until you remove it from your profile: Pays at most 20" in answer
     room = await pair.decide("Zoo (€30 each)", "Park (€0 each)")
     assert list_ruled_out(await pair.read(room, "ana")) == ["Zoo (€30 each)"]
-
-
-@pytest.mark.parametrize(
-    ("open_rooms", "told", "avoided"),
-    [
-        ([], "your next group decision", [True, False, False]),
-        (["r2"], "the decision that is open", [False, True, False]),
-        (["r1", "r2"], "the 2 decisions", [True, True, False]),
-    ],
-)
-async def test_this_time_counts_only_in_its_decision(
-    pair: Pair, open_rooms: list[str], told: str, avoided: list[bool]
-) -> None:
-    pair.open_rooms = dict.fromkeys(open_rooms, PROJECT)
-    assert told in await pair.say("No pizza this time.", kind="dislike", object="pizza", more=[{"once": True}])
-    assert [await pair.score_pizza() < 2.5 for _ in avoided] == avoided
-    assert "this time" not in str([each for each in pair.model.prompts["Judgements"] if "Loves pizza" in each]).lower()
-
-
-async def test_this_time_ends_with_its_room_but_counts_if_that_is_reopened(pair: Pair) -> None:
-    await pair.enter(Diet(excludes=("cheese",)), only_for=())
-    room = await pair.decide("Cheese", "Apples")
-    assert not (await pair.ana.memory.profile()).constraints
-    await pair.submit(room, ProfileChanged(person="ana"))
-    assert list_ruled_out(await pair.read(room, "ana")) == ["Cheese"]
-
-
-async def test_this_time_does_not_wait_for_ever(pair: Pair) -> None:
-    await pair.enter(Preference(subject="pizza", score=-1), only_for=())
-    pair.world.clock.advance(timedelta(days=8))
-    assert await pair.score_pizza() > 2.5
-    assert not any(entry.is_one_off for entry in (await pair.ana.memory.profile()).current)
 
 
 @pytest.mark.parametrize("is_entered", [False, True])
@@ -274,11 +236,6 @@ async def test_only_the_person_makes_an_allergy_soft(pair: Pair, is_entered: boo
     answer = await pair.say("Milk makes me wheeze a bit.", kind="allergy", object="milk", more=[{"soft": True}])
     ruled_out = list_ruled_out(await pair.read(await pair.decide("Cheese", "Apples"), "ana"))
     assert ("Cheese" in ruled_out) == ("To be safe" in answer) != is_entered
-
-
-async def test_an_allergy_is_never_read_as_one_off(pair: Pair) -> None:
-    await pair.say("No kiwi this time, it chokes me.", kind="allergy", object="kiwi", more=[{"once": True}])
-    assert [entry.is_one_off for entry in (await pair.ana.memory.profile()).constraints] == [False]
 
 
 async def test_the_account_is_written_in_the_background_and_only_when_due(pair: Pair) -> None:
