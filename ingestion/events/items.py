@@ -136,7 +136,7 @@ class DocumentItems:
     @cached_property
     def _listeners(self) -> Counter[str]:
         others = {(item.thread, item.author) for item in self._document.items if not self.is_own(item)}
-        return Counter(thread for thread, _ in others)
+        return Counter(thread for thread, author in others if author)
 
     def _index_neighbours(self) -> dict[int, tuple[Sequence[Item], int]]:
         """Map each item's start to its author's items in that thread and its index among them."""

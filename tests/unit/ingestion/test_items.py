@@ -231,3 +231,13 @@ def test_only_secrecy_request_disables_allergy_veto(texts: tuple[str, ...], veto
         if isinstance(draft.event, PreferenceStated) and draft.event.statement.value.type == "allergy"
     ]
     assert (not nuts.private or not nuts.confidential) is vetoes
+
+
+def test_a_title_line_is_no_listener() -> None:
+    authors = ["", "Ben", "Ana Sousa"]
+    items = [Item(kind="message", author=name, text="x", start=n, end=n + 1) for n, name in enumerate(authors)]
+    document = ParsedDocument(
+        name="chat.txt", media_type="text/plain", text="xxx", text_is_upload=True, source="transcript", items=items
+    )
+    version = DocumentItems(document, make_upload(), lambda _: []).build_version(items[-1], ())
+    assert version.drafts[0].event.listeners == 1
