@@ -46,6 +46,7 @@ class SourceText(Value):
         question: What the text replies to: somebody else's previous message, or a question of the twin.
         context: Earlier messages as "Name: text" lines. They help to understand the text and are never quoted.
         is_reply: Its source records what it replies to, so `question` is more than a guess.
+        is_tweet: It is from X, where a word such as "blind" or "vegan" is seldom about its author.
         hearsay: Somebody else wrote it about the author.
         to_assistant: The text is a prompt for another AI assistant, so it may hold pasted material.
         to_twin: The author wrote it to their twin, whose reply shows what was recorded.
@@ -64,6 +65,7 @@ class SourceText(Value):
     question: str = ""
     context: str = ""
     is_reply: bool = False
+    is_tweet: bool = False
     hearsay: bool = False
     to_twin: bool = False
     to_assistant: bool = False

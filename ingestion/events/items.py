@@ -169,8 +169,9 @@ class DocumentItems:
 
 
 def add_origin(text: SourceText, source: str, title: str) -> SourceText:
-    """Tell the extractor the `title` of a mail or page, and whether the format `source` is an assistant's."""
-    return text.replace(context=title if source in ("mail", "website") else "", to_assistant=source == "assistant")
+    """Tell the extractor the `title` of a mail or page, and whether the format `source` is an assistant's or X's."""
+    context = title if source in ("mail", "website") else ""
+    return text.replace(context=context, to_assistant=source == "assistant", is_tweet=source == "twitter")
 
 
 def _get_document_time(document: ParsedDocument, upload: UploadContext) -> datetime:

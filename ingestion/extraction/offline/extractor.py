@@ -103,7 +103,7 @@ def _read_text(
 ) -> Iterator[tuple[int, int, Statement]]:
     """Yield each statement with the characters [start, end) of its quote."""
     dates = [] if source.dated_by == "message" else find_entry_dates(source.text, source.written_at, author.timezone)
-    unread = UnreadFinder(source.text)
+    unread = UnreadFinder(source)
     for segment in split_segments(source, author):
         restated = _restate_third_person(segment.text, author)
         if source.hearsay and restated is None:

@@ -10,9 +10,11 @@ from ingestion.extraction.offline.clauses import is_fragment, make_clause, make_
 from ingestion.extraction.offline.predicates import split_reason
 from ingestion.extraction.offline.segments import LayoutSegment
 from ingestion.extraction.offline.values import CONDITION_NAME, Finding
+from parley.extraction import SourceText
 from parley.profile.unread import Unread
 from parley.profile.withheld import fingerprint_sentence
-from parley.text.foods import find_foods, mentions_food_limit
+from parley.text.foods import find_foods, mentions_allergy, mentions_food_limit
+from parley.text.quotation import FIRST_PERSON
 from parley.text.words import split_words
 
 _LIMIT_WORD = re.compile(r"\b(?:allerg\w+|intoleran\w+|anaphyla\w+|epi ?pens?|dietary|stairs)\b")
@@ -25,8 +27,8 @@ _CONTEXT_SENTENCES = 2
 class UnreadFinder:
     """Follows the segments of one text in order. A sentence is quoted with those that lead up to it."""
 
-    def __init__(self, text: str) -> None:
-        self._text = text
+    def __init__(self, source: SourceText) -> None:
+        self._text, self._is_tweet = source.text, source.is_tweet
         self._before: list[LayoutSegment] = []
 
     def check(self, segment: LayoutSegment, findings: Sequence[Finding]) -> tuple[int, Unread] | None:
@@ -38,7 +40,7 @@ class UnreadFinder:
             is_listed = not has_limit and _mentions_limit(split_reason(segment.text)[1])
         else:
             is_listed = _may_state_limit(segment, before[-1].text if before else "")
-        if is_listed:
+        if is_listed and (not self._is_tweet or (mentions_allergy(segment.text) and FIRST_PERSON.search(segment.text))):
             fingerprint = fingerprint_sentence(f"{segment.label} {segment.text}")
             return [*before, segment][0].start, Unread(fingerprint=fingerprint)
         if not findings:

@@ -7,6 +7,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from ingestion.events.items import add_origin
 from ingestion.extraction.offline.extractor import OfflineExtractor, find_plain_allergies
 from parley.extraction import Author, SourceText
 from parley.profile.access import AccessNeed
@@ -206,6 +207,12 @@ def test_unread_sentence_is_quoted_with_those_that_lead_up_to_it() -> None:
     passage = "Prawns again at work. Last time I ate one I ended up in hospital. Must get the EpiPen renewed."
     assert list_unread(f"Rain.\n\nA long day. {passage} Early night.") == [passage]
     assert list_unread("Rain.\n\nMust get the EpiPen renewed.") == ["Must get the EpiPen renewed."]
+
+
+def test_of_tweets_only_an_own_allergy_is_listed() -> None:
+    texts = ["My nut allergy struck again.", "We all have a blind spot.", "New vegan place!", "A study of allergies"]
+    tweets = [add_origin(SourceText(text=text, written_at=NOW), "twitter", "") for text in texts]
+    assert [each.statement.quote for each in OfflineExtractor().extract_sync(tweets, ANA).statements] == texts[:1]
 
 
 def test_limit_in_the_reason_for_a_taste_is_listed() -> None:
