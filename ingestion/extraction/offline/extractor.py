@@ -125,7 +125,7 @@ def _read_text(
                 value=finding.value,
                 quote=source.text[segment.start : segment.end],
                 valid_until=stated_at if finding.denied else finding.until,
-                supersedes=_list_replaced_tastes(finding),
+                supersedes=_list_replaced(finding, earlier),
             )
             statement = source.assign_scope(statement, finding.scope, everywhere=finding.everywhere)
             yield segment.start, segment.end, _inherit_privacy(statement, earlier)
@@ -143,9 +143,11 @@ def _restate_third_person(sentence: str, author: Author) -> str | None:
     return None
 
 
-def _list_replaced_tastes(finding: Finding) -> tuple[str, ...]:
-    """Giving up a food for good ends an earlier taste for it."""
-    if not isinstance(finding.value, Diet) or finding.denied or finding.until:
+def _list_replaced(finding: Finding, earlier: Sequence[Statement]) -> tuple[str, ...]:
+    """A denial also ends its value in narrower scopes. Giving up a food for good ends an earlier taste for it."""
+    if finding.denied:
+        return tuple(each.key for each in earlier if each.value == finding.value and each.scope.conditions)
+    if not isinstance(finding.value, Diet) or finding.until:
         return ()
     return tuple(Preference(subject=food, score=0).key for food in finding.value.excludes)
 
