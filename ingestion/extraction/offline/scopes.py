@@ -41,13 +41,14 @@ def read_scoped_limits(
 
 
 def _list_phrases(clause: Clause) -> Iterator[tuple[str, str, Clause]]:
-    """Yield each preposition, the words that it may govern (the most first), and the clause without both."""
+    """Yield each preposition from the last, the words that it may govern (the most first), and the clause without both."""
     tokens = clause.tokens
     if len(tokens) > _MAX_CLAUSE_TOKENS or not clause.has("i", "me", "my", "we", "our"):
         return
-    for start, token in enumerate(tokens):
+    for start, token in reversed(list(enumerate(tokens))):
         if token.word in ("for", "on", "per", "in", "to", "across"):
-            for end in range(min(len(tokens), start + _MAX_PHRASE_TOKENS), start + 1, -1):
+            longest = 2 if token.word == "per" else _MAX_PHRASE_TOKENS
+            for end in range(min(len(tokens), start + longest), start + 1, -1):
                 rest = f"{clause.quote(tokens[:start])} {clause.quote(tokens[end:])}".strip(", ")
                 yield token.word, clause.quote(tokens[start + 1 : end]), make_clause(rest)
 

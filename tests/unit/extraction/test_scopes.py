@@ -42,6 +42,8 @@ async def read_claim(source: SourceText, kind: str, *known: ProfileEntry, **fiel
         (CHAT, "I can give 5 hours a week to my day job.", ["in j"]),
         (CHAT, "I can spend at most 15 euros on lunch and 600 euros on a laptop.", ["for lunch", "for a laptop"]),
         (CHAT, "My budget for the kitchen is £5,000.", ["for the kitchen"]),
+        (CHAT, "I can pay at most €15 per person for lunch.", ["for lunch"]),
+        (CHAT, "I can only do evenings on weekdays for yoga.", ["for yoga"]),
         (CHAT, "For dinner, I can only do weekends.", ["for dinner"]),
         (POST, "For rehearsals I can only do weekends.", ["for rehearsals, in c"]),
         (POST, "I can't do Mondays.", ["in c"]),
