@@ -41,7 +41,7 @@ def read_scoped_limits(
 
 
 def _list_phrases(clause: Clause) -> Iterator[tuple[str, str, Clause]]:
-    """Yield each preposition from the last, the words that it may govern (the most first), and the clause without both."""
+    """Yield each preposition from the last, its possible objects (longest first), and the clause without both."""
     tokens = clause.tokens
     if len(tokens) > _MAX_CLAUSE_TOKENS or not clause.has("i", "me", "my", "we", "our"):
         return
