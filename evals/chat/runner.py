@@ -1,7 +1,7 @@
 """Play a conversation file, and print each reply beside what was expected.
 
-The set-up always runs offline, so that every LLM chats with the same profile and rooms. The server's clock stands
-still, so it is restarted a day later after each room.
+Unless the file says `reads_with_llm`, the set-up runs offline, so that every LLM chats with the same profile and rooms.
+The server's clock stands still, so it is restarted a day later after each room.
 """
 
 from datetime import timedelta
@@ -18,14 +18,17 @@ from scenarios.temporary_server import TemporaryServer, temporary_server, wait_u
 
 HELEN = Path(__file__).with_name("helen.yaml")
 _PROJECT = "group"
+_WAIT_S = 1800
 
 
 class Member(Value):
-    """A person, their files by name, and their earlier messages to their twin."""
+    """A person, their files by name, their earlier messages to their twin, and their `posts` by other projects."""
 
     name: str
+    aliases: tuple[str, ...] = ()
     files: dict[str, str] = Field(default_factory=dict)
     said: tuple[str, ...] = ()
+    posts: dict[str, tuple[str, ...]] = Field(default_factory=dict)
 
 
 class Message(Value):
@@ -41,6 +44,7 @@ class ConversationFile(Value):
 
     now: AwareDatetime
     project: str
+    reads_with_llm: bool = False
     people: dict[str, Member] = Field(min_length=1)
     notes: tuple[str, ...] = ()
     rooms: tuple[str, ...] = ()
@@ -59,7 +63,8 @@ def run(bench: Bench, _: Progress) -> tuple[dict[str, Figures], dict[str, dict[s
         raise ValueError(f"{bench.data} is not valid YAML: {error}") from error
     settings = {"NOW": conversation.get_time(0), "INGESTION__ENTITIES": "false"}
     owner, replies = next(iter(conversation.people)), list[ChatOut]()
-    with temporary_server(settings) as server:
+    reads_with_llm = bench.options["with_model"] and conversation.reads_with_llm
+    with temporary_server(settings, with_model=reads_with_llm, wait_s=_WAIT_S) as server:
         _set_up(server, conversation)
         server.restart(conversation.now.isoformat(), with_model=bench.options["with_model"])
         for number, message in enumerate(conversation.messages[: bench.limit], 1):
@@ -77,9 +82,13 @@ def run(bench: Bench, _: Progress) -> tuple[dict[str, Figures], dict[str, dict[s
 def _set_up(server: TemporaryServer, conversation: ConversationFile) -> None:
     api, people = server.api, list(conversation.people)
     for uid, person in conversation.people.items():
-        server.create_person(uid, name=person.name)
+        server.create_person(uid, name=person.name, aliases=person.aliases)
         if person.files:
             server.wait_for_upload(server.upload(uid, {name: text.encode() for name, text in person.files.items()}))
+        for number, (title, texts) in enumerate(person.posts.items()):
+            api.put_project(f"{uid}-{number}", title=title, members=[uid])
+            for text in texts:
+                api.post_message(f"{uid}-{number}", person=uid, text=text)
         for text in person.said:
             api.chat(uid, message=text, session_id="earlier")
     api.put_project(_PROJECT, title=conversation.project, members=people)
