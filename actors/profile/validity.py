@@ -89,7 +89,7 @@ def _share_subject(later: Statement, earlier: Statement) -> bool:
         case Availability(state="only") as new, Availability(state="only") as old:
             return new.routine == old.routine
         case PriceLimit() as new, PriceLimit() as old if later.scope.occasion:
-            return new.per == old.per
+            return new.per == old.per and new.category in (None, old.category)
         case new, old:
             return new.key == old.key
 

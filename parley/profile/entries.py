@@ -67,8 +67,6 @@ class Statement(Value):
         confidential: The person asked to keep it from the group, which also holds for its repetitions.
         unused: The person said not to use it, so it counts in no room.
         reason: Why, in the person's words, which are part of `quote`.
-        only_for: If it holds "only this time", the IDs of the rooms in which it counts. Empty while it waits for the
-            person's next decision. None if it is lasting.
     """
 
     value: Annotated[ProfileValue | Unread, Field(discriminator="type")]
@@ -90,7 +88,6 @@ class Statement(Value):
     confidential: bool = False
     unused: bool = False
     reason: str | None = None
-    only_for: tuple[str, ...] | None = None
 
     @property
     def key(self) -> str:
@@ -116,11 +113,6 @@ class Statement(Value):
     def known_start(self) -> datetime | None:
         """`valid_from`, or None if that is only the time of an upload."""
         return self.valid_from if self.is_dated or self.valid_from != self.stated_at else None
-
-    @property
-    def is_one_off(self) -> bool:
-        """Whether it holds only for one decision."""
-        return self.only_for is not None
 
     @property
     def is_unread(self) -> bool:
