@@ -9,13 +9,14 @@ from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
 from actors.profile.occasions import QUESTION, Fit, Fits, judge_occasions, match_words
-from actors.profile.validity import stands_in
+from actors.profile.validity import get_category, stands_in
 from parley.options import Candidate
 from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
 from parley.proposals import Proposal
 from parley.questions.time import TimeIssue
 from parley.schedule import load_zone, span_days
+from parley.text.labels import find_issue_categories
 
 _EARLIEST, _LATEST = datetime(1000, 1, 1, tzinfo=UTC), datetime(9000, 1, 1, tzinfo=UTC)
 _INSTANT = timedelta(microseconds=1)
@@ -29,6 +30,7 @@ class _Subject(NamedTuple):
     issue: str
     candidate: Candidate
     period: _Period | None
+    categories: frozenset[str]
 
 
 def select_for_project(profile: Profile, project: str, now: datetime | None = None) -> Profile:
@@ -51,7 +53,7 @@ def select_for_question(profile: Profile, proposal: Proposal, judged: Fits) -> P
     Entries for other projects and occasions are left out. Those with a stand-in throughout count as superseded.
     """
     profile = select_for_project(profile, proposal.project, proposal.asked_at)
-    if not any(each.scope.occasion or each.valid_until or each.begins_later for each in profile.current):
+    if not any(x.scope.occasion or get_category(x) or x.valid_until or x.begins_later for x in profile.current):
         return profile
     subjects = list(_list_subjects(proposal))
     fits = {each.id: _find_fits(each, profile, proposal, subjects, judged) for each in profile.current}
@@ -68,11 +70,12 @@ def select_for_question(profile: Profile, proposal: Proposal, judged: Fits) -> P
 def _list_exceptions(entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
     """Return the entries that can stand in for another."""
     current = [each for each in entries if not each.superseded_at and each.doubt != "age"]
-    return [each for each in current if each.is_temporary or each.scope.conditions]
+    return [each for each in current if each.is_temporary or each.scope.conditions or get_category(each)]
 
 
 def _pause(entry: ProfileEntry, exceptions: Sequence[ProfileEntry]) -> ProfileEntry:
-    periods = [_get_period(each) for each in exceptions if not entry.superseded_at and stands_in(each, entry)]
+    as_wide = [each for each in exceptions if get_category(each) in (None, get_category(entry))]
+    periods = [_get_period(each) for each in as_wide if not entry.superseded_at and stands_in(each, entry)]
     if (_EARLIEST, _LATEST) in periods:
         return entry.replace(superseded_at=entry.stated_at)
     return entry.replace(paused=sorted({*entry.paused, *periods})) if periods else entry
@@ -91,9 +94,10 @@ def _apply_to_subjects(
 ) -> ProfileEntry:
     """A subject without a time may be at any time from `now` on, but only a stand-in that holds now counts for it."""
     applies = dict[str, Fit]()
-    for _, candidate, period in subjects:
+    for _, candidate, period, categories in subjects:
         start, end = period or (now, now + _INSTANT)
-        rivals = [_get_period(each) for each in stand_ins if fits[each.id][candidate.id] == "yes"]
+        covering = [each for each in stand_ins if get_category(each) in (None, get_category(entry), *categories)]
+        rivals = [_get_period(each) for each in covering if fits[each.id][candidate.id] == "yes"]
         gives_way = any(first <= start and end <= last for first, last in rivals)
         if entry.holds_during(start, end if period else _LATEST) and not gives_way:
             applies[candidate.id] = fits[entry.id][candidate.id]
@@ -116,7 +120,7 @@ def _find_fits(
     if not occasion:
         return {each.candidate.id: "yes" for each in subjects}
     rivals = {x.scope.occasion for x in profile.current if x.scope.occasion and x.value.type == entry.value.type}
-    for issue, candidate, _ in subjects:
+    for issue, candidate, *_ in subjects:
         fit = match_words(occasion, rivals, proposal, issue, candidate)
         if occasion in judged and not (fit == "yes" and entry.value.is_hard):
             fit = judged[occasion].get(candidate.id, judged[occasion][QUESTION])
@@ -127,10 +131,12 @@ def _find_fits(
 def _list_subjects(proposal: Proposal) -> Iterator[_Subject]:
     """The first stands for the question. An option without a time has that of the question."""
     whole = _find_period(proposal)
-    yield _Subject("", Candidate(id=QUESTION, label="?"), whole)
+    yield _Subject("", Candidate(id=QUESTION, label="?"), whole, find_issue_categories("", proposal.question))
     for issue in proposal.issues:
+        asked = find_issue_categories(issue.name, proposal.question)
         for each in issue.list_subjects():
-            yield _Subject(issue.name, each.original, _find_own_period(each.original, proposal.asked_at) or whole)
+            period = _find_own_period(each.original, proposal.asked_at) or whole
+            yield _Subject(issue.name, each.original, period, asked.union(each.attributes.categories))
 
 
 def _find_own_period(candidate: Candidate, now: datetime) -> _Period | None:

@@ -76,10 +76,15 @@ def stands_in(exception: Statement, rule: Statement) -> bool:
     """Whether `exception` takes the place of `rule` where and while it applies. If both are temporary, it is newer."""
     if rule.is_vital or not rule.scope.covers(exception.scope) or (rule.is_temporary and not exception.is_temporary):
         return False
-    is_narrower = not exception.scope.covers(rule.scope)
+    is_narrower = not exception.scope.covers(rule.scope) or bool(get_category(exception) and not get_category(rule))
     is_shorter = exception.is_temporary and (not rule.is_temporary or exception.stated_at > rule.stated_at)
     is_named = rule.key in exception.supersedes and not _is_protected(rule, exception)
     return (is_narrower or is_shorter) and (is_named or _share_subject(exception, rule))
+
+
+def get_category(statement: Statement) -> str | None:
+    """Return the only category of purchases that a price limit is for, which narrows it as an occasion does."""
+    return statement.value.category if isinstance(statement.value, PriceLimit) else None
 
 
 def _share_subject(later: Statement, earlier: Statement) -> bool:
@@ -88,8 +93,9 @@ def _share_subject(later: Statement, earlier: Statement) -> bool:
             return False
         case Availability(state="only") as new, Availability(state="only") as old:
             return new.routine == old.routine
-        case PriceLimit() as new, PriceLimit() as old if later.scope.occasion:
-            return new.per == old.per and new.category in (None, old.category)
+        case PriceLimit() as new, PriceLimit() as old:
+            is_within = old.category in (None, new.category) or bool(later.scope.occasion and not new.category)
+            return new.per == old.per and is_within
         case new, old:
             return new.key == old.key
 

@@ -64,6 +64,7 @@ def answer(*fits: dict[str, object]) -> AsyncMock:
 
 
 MEALS = [budget(15, "lunch"), budget(60, "dinners")]
+FOOD = make_entry(PriceLimit(amount=60, category="food"))
 PRICES = "Tern (€10 each)", "Skiff (€40 each)", "Ketch (€90 each)"
 
 
@@ -78,6 +79,8 @@ PRICES = "Tern (€10 each)", "Skiff (€40 each)", "Ketch (€90 each)"
         ([budget(20), budget(60, "dinner")], "Where do we eat?", "met violated violated"),
         ([budget(20, "a gift"), budget(60, "wedding gifts")], "Which gift for the wedding?", "met met violated"),
         ([budget(20, "a gift"), budget(60, "wedding gifts")], "Which gift for Ben?", "met violated violated"),
+        ([budget(20), FOOD], "What do we eat?", "met met violated"),
+        ([budget(20), FOOD], "Which hotel?", "met violated violated"),
         ([budget(60, project="choir"), budget(20)], "Which boat?", "met met violated"),
         ([budget(60, project="job"), budget(20)], "Which boat?", "met violated violated"),
         ([budget(5, project="job")], "Which boat?", "met met met"),
