@@ -39,7 +39,7 @@ another item. Give an item a `time` only if people must be there then, or if its
 - `categories` say what the members themselves would eat, attend or do. Work is "task", and a feature or a rule is \
 "other". `prices` are only what the group pays, not what it charges. Never guess prices, ingredients or access.
 - `dates` is when the whole plan takes place, even if only a month. A date without a year is the next one. `total` is \
-the stated price of the whole plan. Do not add prices up.
+the stated price of the whole plan, or else its budget. A budget is never an item's price. Do not add prices up.
 - Account for every sentence by number: under its items, or in `background` if it settles nothing (greetings, \
 headings, history, "do you accept?"). That something will not be done or provided is an item too. Leave out a sentence \
 that you cannot express: people are then asked to read it."""

@@ -90,7 +90,8 @@ class PriceLimit(Limit, title="Price limit"):
 
     @override
     def check_together(self, parts: Sequence[Candidate], context: CheckContext) -> ConstraintStatus:
-        """A sum above the limit is unknown, because the person may not pay for every part."""
+        """A sum above the limit is unknown, because the person may not pay for every part. A budget is no price."""
+        parts = [part for part in parts if part.ceiling is None]
         prices = [part.attributes.prices[-1] for part in parts if part.attributes.prices and self._covers(part)]
         total = _sum_prices(prices, context.group_size)
         if total is None:
