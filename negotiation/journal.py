@@ -7,7 +7,7 @@ from datetime import datetime
 from typing import Any
 
 from negotiation.lifecycle import admit_submission
-from negotiation.outcomes.bookings import release_booking
+from negotiation.outcomes.bookings import release_bookings
 from negotiation.state import RoomHistory, apply_event
 from parley.clock import next_timestamp
 from parley.errors import Fenced, SyncError, TwinError
@@ -20,7 +20,7 @@ from parley.processes import ServerFailed
 from parley.records import Fence
 from parley.resilience.backoff import Backoff
 from parley.rooms.config import RoomConfig
-from parley.rooms.submissions import Left, Removed, Reopened, Submission
+from parley.rooms.submissions import Left, Reopened, Submission
 
 log = logging.getLogger(__name__)
 
@@ -66,7 +66,7 @@ def build_submission_drafts(
         admitted = [Reopened(person=submission.person), submission]
     else:
         admitted = admit_submission(history, submission, clock.now())
-    drafts = release_booking(history, submission.person) if isinstance(submission, Left | Removed) else []
+    drafts = release_bookings(history, submission, reopens=any(isinstance(each, Reopened) for each in admitted))
     if isinstance(submission, Left) and (history.debate.contributions or history.debate.running):
         withdrawal = Withdrawal(person=submission.person, by_twin=True)
         drafts.append(build_submission_draft(withdrawal, f"{name}:withdrawal", history, clock))

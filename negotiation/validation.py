@@ -30,6 +30,7 @@ def admit_ballot(ballot: Ballot, person: str, proposal: Proposal) -> Ballot:
     if ballot.person != person:
         raise VoteError(f"{person} voted in the name of {ballot.person}")
     _check_evidence([*ballot.sum_limits, *(id for clash in ballot.clashes for id in clash.constraints)])
+    _check_evidence(ballot.working_hours.evidence if ballot.working_hours else ())
     ratings = {target: _admit_rating(rating) for target, rating in index_targets(ballot).items()}
     admitted = Ballot(
         person=person,

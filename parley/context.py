@@ -143,6 +143,7 @@ class Precedent(ContextRule):
 
     Attributes:
         decision: Its ID. Unlike `source`, this stays when the quote is erased.
+        room: The room that made it.
         predecessors: The decisions that it replaced, which stay replaced if its room is deleted.
         is_revisited: Whether the question asks it again. None if they only seem related.
         is_confirmed: The organiser has said whether it does.
@@ -153,6 +154,7 @@ class Precedent(ContextRule):
 
     decision: str
     item: int | None = None
+    room: str | None = None
     predecessors: tuple[str, ...] = ()
     is_revisited: bool | None = True
     is_confirmed: bool = False

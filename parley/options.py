@@ -158,7 +158,7 @@ class Choice(Value):
     """The candidates chosen for one issue. Most kinds of issue choose exactly one.
 
     Attributes:
-        dates: The days within which a task is done. They book no time, and are no part of an option's ID.
+        dates: The days within which a task is done. They are no part of an option's ID.
     """
 
     issue: str

@@ -5,12 +5,12 @@ from collections.abc import Iterable
 from pydantic import AwareDatetime, Field
 
 from parley.attributes import RoomRules, Topic
-from parley.context import ProjectContext
+from parley.context import Precedent, ProjectContext
 from parley.identity import PersonId, ProjectId, ProposalId, RoomId
 from parley.messages import Message
-from parley.options import Candidate, Option
+from parley.options import Candidate, Choice, Option
 from parley.questions import Issue
-from parley.questions.assignment import AssignmentIssue
+from parley.questions.assignment import ASSUMED_TASK_HOURS, AssignmentIssue
 from parley.questions.base import ListIssue
 from parley.questions.plan import Plan, PlanIssue
 from parley.records import Value
@@ -140,6 +140,11 @@ class Proposal(Value):
         return next((issue.plan for issue in self.issues if isinstance(issue, PlanIssue)), None)
 
     @property
+    def first_version(self) -> str | None:
+        """The room of its plan's first version, or None if it has no plan."""
+        return (self.plan.first_version or self.room) if self.plan else None
+
+    @property
     def open_issues(self) -> tuple[Issue, ...]:
         """The issues to which twins may add candidates."""
         return tuple(issue for issue in self.issues if issue.is_open(self.rules))
@@ -149,6 +154,22 @@ class Proposal(Value):
         """How the result comes about, if all issues say the same. Empty for a vote between whole options."""
         notes = {issue.counting_note for issue in self.issues}
         return notes.pop() if len(notes) == 1 else ""
+
+    def list_replaced(self, overturned: Iterable[Precedent]) -> tuple[str, ...]:
+        """Return the rooms whose whole result it replaces: a plan's first version, or those of these precedents."""
+        if self.plan and self.plan.first_version:
+            return (self.plan.first_version,)
+        return tuple(each.room for each in overturned if each.room and each.item is None)
+
+    def list_work(self, choices: Iterable[Choice], person: str) -> list[tuple[Period, float]]:
+        """Return the dates and hours of the person's tasks. One at a fixed time counts towards the whole period."""
+        chosen, work = {x.issue: x.dates for x in choices if x.dates and x.candidates[0].id == person}, []
+        for task in (each for each in self.tasks if each.name in chosen):
+            if not task.is_fixed:
+                work.append((chosen[task.name], task.hours or ASSUMED_TASK_HOURS))
+            elif task.hours and self.period:
+                work.append((self.period, task.hours))
+        return work
 
     def list_over_budget(self) -> list[Candidate]:
         """Return the candidates that cost more than the budget of their issue."""

@@ -9,7 +9,6 @@ from graph.decisions import DecisionGraph, LogPage, join_pages
 from graph.project_log import ProjectLog
 from memory.journal.events import PostgresJournal
 from memory.journal.rows import InvalidEventError
-from negotiation.journal import find_opening
 from parley.decisions import LogEntry, LoggedDecision
 from parley.errors import RetrievalError
 from parley.events.project import NoteAdded
@@ -82,18 +81,6 @@ async def project_decisions(journal: PostgresJournal, graph: DecisionGraph) -> N
         await graph.write_pages(stored, pages)
 
 
-async def find_first_version(journal: PostgresJournal, proposal: Proposal) -> str | None:
-    """Return the room of a plan's first version, or None if the proposal is no plan."""
-    if proposal.plan is None:
-        return None
-    while proposal.plan and proposal.plan.revises:
-        opening = await find_opening(journal, room_address(proposal.plan.revises))
-        if opening is None:  # It was deleted.
-            return proposal.plan.revises
-        proposal = opening.event.config.proposal
-    return proposal.room
-
-
 async def _update_pages(
     journal: PostgresJournal, project: str, versions: Mapping[str, int], stored: Mapping[str, LogPage]
 ) -> dict[str, LogPage]:
@@ -117,4 +104,4 @@ async def _read_entries(journal: PostgresJournal, project: str, stream: str, ver
     if not episodes:  # It was deleted meanwhile.
         return []
     proposal = episodes[0].narrow(RoomOpened).event.config.proposal
-    return list_room_entries(episodes, await find_first_version(journal, proposal))
+    return list_room_entries(episodes, proposal.first_version)

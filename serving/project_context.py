@@ -13,7 +13,6 @@ from parley.events.project import PassageShared, PassagesReplaced, SentencesWith
 from parley.identity import project_address
 from parley.rooms.config import RoomConfig
 from serving.composition import Adapters
-from serving.decision_log import find_first_version
 from serving.decision_sources import DecisionQuery, list_search_texts, select_sources
 
 log = logging.getLogger(__name__)
@@ -68,7 +67,7 @@ class ProjectContextService:
             cited={*known.supersedes, *(x.source for x in known.rules), *(x.decision for x in known.precedents)},
             absent=set(members).difference(config.proposal.participants),
             room=proposal.room,
-            first_version=await find_first_version(self._journal, proposal),
+            first_version=proposal.first_version,
             with_unsettled=proposal.plan is None,
         )
 

@@ -53,6 +53,17 @@ def list_competing(
     )
 
 
+def select_other_plans(bookings: dict[str, Booking], proposal: Proposal) -> dict[str, Booking]:
+    """Return the bookings of work that count in a room: not its own, nor what it or a later one replaces."""
+    revisited = [each for each in proposal.project_context.precedents if each.is_revisited and not each.is_protected]
+    replaced, plans = {proposal.room, *proposal.list_replaced(revisited)}, dict[str, Booking]()
+    for id, booking in reversed(bookings.items()):
+        if booking.work and replaced.isdisjoint([booking.room, *booking.replaces]):
+            plans[id] = booking
+        replaced.update(booking.replaces)
+    return plans
+
+
 def _list_times(proposal: Proposal) -> list[tuple[Issue, Interval]]:
     """Return every time that the room could choose; nothing while the twins are still to propose days."""
     if any(issue.subject_kind == "time" for issue in proposal.open_issues):

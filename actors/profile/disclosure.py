@@ -5,7 +5,7 @@ from functools import cached_property
 
 from pydantic import Field
 
-from actors.profile.bookings import list_competing
+from actors.profile.bookings import list_competing, select_other_plans
 from actors.profile.fold import ProfileFold, drop_credential_entries
 from actors.profile.occasions import Fits
 from actors.profile.selection import select_for_project, select_for_question
@@ -88,6 +88,7 @@ class DisclosurePolicy:
             position=profile.position,
             entries=tuple(entry for entry in profile.entries if entry.id not in unused),
             busy=list_competing(profile.busy, state.bookings, self._proposal) if self._proposal else profile.busy,
+            plans=select_other_plans(state.bookings, self._proposal) if self._proposal else {},
             calendars=profile.calendars,
             decisions={id: each for id, each in profile.decisions.items() if not each.is_secret},
             corrected=profile.corrected,

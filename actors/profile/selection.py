@@ -148,8 +148,8 @@ def _find_own_period(candidate: Candidate, now: datetime) -> _Period | None:
 def _find_period(proposal: Proposal) -> _Period | None:
     """Return the time that spans its tasks, its plan, and each issue whose subjects all have a time."""
     periods, now = list[_Period | None](), proposal.asked_at
-    if proposal.period:
-        days = span_days(proposal.period.start, proposal.period.end, load_zone(proposal.timezone))
+    if work := proposal.plan.period if proposal.plan else proposal.period:
+        days = span_days(work.start, work.end, load_zone(proposal.timezone))
         periods.append((days.start, days.end))
     if proposal.plan and proposal.plan.dates:
         periods.append(_find_own_period(proposal.plan.dates, now))

@@ -110,7 +110,7 @@ def _settle(
     if proposal.may_miss(profile.person, issue):
         checks, missed = excuse_absence(checks, profile)
     if isinstance(issue, AssignmentIssue):
-        limits = _list_unplanned_limits(issue, profile)
+        limits = _list_unplanned_limits(issue, profile, proposal)
         checks = [*checks, *(ConstraintCheck(evidence_id=id, status="unknown") for id in limits)]
     return Assessment(
         checks=tuple(apply_answers(check, subject, profile, proposal.asked_at) for check in checks),
@@ -118,10 +118,12 @@ def _settle(
     )
 
 
-def _list_unplanned_limits(task: AssignmentIssue, profile: Profile) -> Iterator[str]:
-    """Yield the limits that a solver cannot keep: hours for a task without any, and times that are only words."""
-    if task.hours is None:
-        yield from (id for id, capacity in list_capacities(profile) if capacity.unit == "hours")
+def _list_unplanned_limits(task: AssignmentIssue, profile: Profile, proposal: Proposal) -> Iterator[str]:
+    """Yield the limits that a solver cannot keep: hours for a task without any, undated doubts, and times in words."""
+    for entry, capacity in list_capacities(profile, proposal.period, proposal):
+        is_hours = capacity.unit == "hours"
+        if (is_hours and task.hours is None) or (entry.doubt and not (is_hours and task.period)):
+            yield entry.id
     if task.period and not task.is_fixed:
         yield from (
             x.id for x in profile.constraints if isinstance(x.value, TextConstraint) and x.value.topic == "time"

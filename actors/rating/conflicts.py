@@ -124,9 +124,7 @@ def _check_together(evaluation: Evaluation, query: ConflictQuery) -> _Findings:
         vetoes = [evaluation.find_avoidable_veto(issue, each) for each in issue.candidates]
         if vetoes[0] and all(vetoes):
             findings.setdefault(vetoes[0].evidence_id, "violated")
-    for id in list_exceeded(profile, proposal, query.choices):
-        findings.setdefault(id, "violated")
-    return findings
+    return dict(list_exceeded(profile, proposal, query.choices)) | findings
 
 
 def _describe_findings(

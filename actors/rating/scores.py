@@ -176,7 +176,7 @@ class RatingBuilder:
     def __init__(self, profile: Profile) -> None:
         self._values = {entry.id: entry.value for entry in profile.entries}
         self._quotes = {entry.id: entry.quote for entry in profile.entries}
-        self._appointments = {known.evidence_id for known in profile.busy} | {NIGHT_EVIDENCE}
+        self._appointments = {known.evidence_id for known in profile.busy} | {NIGHT_EVIDENCE, *profile.plans}
         self._bookings = {known.evidence_id for known in profile.busy if known.is_booking}
         constraints = {entry.id for entry in profile.constraints}
         self._binding = constraints | self._appointments | profile.decisions.keys()

@@ -1,31 +1,38 @@
 """Compare work with the person's limits on it: tasks in a room, and the items that they own in a plan."""
 
 from collections.abc import Collection, Iterator, Sequence
-from itertools import product
+from datetime import UTC, datetime, timedelta
 from math import ceil
+from typing import Literal
 
 from parley.attributes import ConstraintCheck
 from parley.ballots import Ballot
 from parley.bands import round_down_to_scale
 from parley.options import Candidate, Choice
-from parley.profile.assessment import build_calendar_check, build_check, is_in_force
+from parley.profile.assessment import build_calendar_check, build_check
 from parley.profile.base import Finding
 from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.hours import compute_working_hours
+from parley.profile.hours import FEWEST_DAYS, compute_working_hours
 from parley.profile.work import Capacity
 from parley.proposals import Proposal
 from parley.questions.assignment import MAX_EXTRA_WEEKS
 from parley.questions.plan import Plan, find_days
-from parley.schedule import SERIES_HORIZON, Period, load_zone
+from parley.schedule import SERIES_HORIZON, Interval, Period, load_zone, span_days
 
 _DAYS = {"day": 1, "week": 7, "month": 30}
-_FEWEST_DAYS = _DAYS | {"month": 28}
-_TOLERANCE_HOURS = 0.01
+_LEAST_HOURS = 0.01
 
 
-def list_capacities(profile: Profile) -> Iterator[tuple[str, Capacity]]:
-    """Yield the person's limits on work, each with its evidence ID."""
-    return ((entry.id, entry.value) for entry in profile.constraints if isinstance(entry.value, Capacity))
+def list_capacities(
+    profile: Profile, period: Period | None, proposal: Proposal
+) -> Iterator[tuple[ProfileEntry, Capacity]]:
+    """Yield the person's limits on work that hold in a period or, without one, in the week after the question."""
+    span = Interval(start=proposal.asked_at, end=proposal.asked_at + timedelta(weeks=1))
+    if period:
+        span = span_days(period.start, period.end, load_zone(profile.timezone))
+    for entry in profile.constraints:
+        if isinstance(entry.value, Capacity) and entry.holds_during(span.start, span.end):
+            yield entry, entry.value
 
 
 # Tasks
@@ -35,55 +42,45 @@ def add_limits(ballot: Ballot, profile: Profile, proposal: Proposal) -> Ballot:
     """Return the ballot with the person's limits. Without a period, one week's or month's bounds all the work."""
     if not proposal.tasks:
         return ballot
-    period, limits = proposal.period, dict(list_capacities(profile))
-    binding = [each for each in limits.values() if period or each.per != "day"]
+    period = proposal.period
+    limits = [each for entry, each in list_capacities(profile, period, proposal) if not entry.doubt]
+    binding = [each for each in limits if period or each.per != "day"]
     hours = min((each.amount for each in binding if each.unit == "hours"), default=None)
     tasks = min((int(_scale(each, period)) for each in binding if each.unit == "tasks"), default=None)
-    working, coarse = None, None
-    if period:
-        working = compute_working_hours(profile, period, 7 * MAX_EXTRA_WEEKS).replace(evidence=())
-        coarse = compute_working_hours(_round_limits_down(profile), period, 7 * MAX_EXTRA_WEEKS).replace(evidence=())
-        hours = None if hours is None else working.total
+    if period is None:
+        needs_period = any(each.unit == "hours" and each.per != "total" for each in binding)
+        return ballot.replace(hours=hours, max_tasks=0 if hours == 0 else tasks, needs_period=needs_period)
+    working = compute_working_hours(profile, period, 7 * MAX_EXTRA_WEEKS)
+    coarse = compute_working_hours(_round_limits_down(profile), period, 7 * MAX_EXTRA_WEEKS)
+    most = working.if_need_be and working.if_need_be.replace(evidence=())
     return ballot.replace(
-        hours=hours,
-        max_tasks=0 if hours == 0 and not period else tasks,
-        working_hours=working,
-        coarse_hours=coarse,
-        needs_period=not period and any(each.unit == "hours" and each.per != "total" for each in binding),
+        max_tasks=tasks,
+        working_hours=working.replace(evidence=working.evidence if most else (), if_need_be=most),
+        coarse_hours=coarse.replace(evidence=(), if_need_be=None),
     )
 
 
-def list_exceeded(profile: Profile, proposal: Proposal, choices: Sequence[Choice]) -> Iterator[str]:
-    """Yield the IDs of the limits and absences that leave the person too little time for their tasks in `choices`."""
+def list_exceeded(
+    profile: Profile, proposal: Proposal, choices: Sequence[Choice]
+) -> Iterator[tuple[str, Literal["violated", "unknown"]]]:
+    """Yield the ID of whatever leaves the person too little time for their tasks in `choices`, or may."""
     period, hours = proposal.period, {task.name: task.hours or 0 for task in proposal.tasks}
-    own = [each for each in choices if each.issue in hours and each.candidates[0].id == profile.person]
-    for id, capacity in list_capacities(profile):
-        if capacity.unit == "tasks":
-            if len(own) > _scale(capacity, period):
-                yield id
-        elif (not period or capacity.per == "total") and sum(hours[each.issue] for each in own) > capacity.amount:
-            yield id
+    own = [hours[each.issue] for each in choices if each.issue in hours and each.candidates[0].id == profile.person]
+    for entry, capacity in list_capacities(profile, period, proposal):
+        load = len(own) if capacity.unit == "tasks" else 0 if period else sum(own)
+        if load > _scale(capacity, period):
+            yield entry.id, "unknown" if entry.doubt else "violated"
     if period:
-        fixed = {task.name for task in proposal.tasks if task.is_fixed}
-        yield from _check_dates(
-            profile, period, [(x.dates, hours[x.issue]) for x in own if x.dates and x.issue not in fixed]
-        )
+        sure, work = compute_working_hours(profile, period), proposal.list_work(choices, profile.person)
+        if sure.is_exceeded(work):
+            finding = "violated" if (sure.if_need_be or sure).is_exceeded(work) else "unknown"
+            yield from ((id, finding) for id in sure.evidence)
 
 
-def _check_dates(profile: Profile, period: Period, work: Sequence[tuple[Period, float]]) -> tuple[str, ...]:
-    """Find days that hold more work than hours, and return the evidence for those hours."""
-    daily = dict(zip(period.list_days(), compute_working_hours(profile, period).daily, strict=True))
-    for (first, _), (last, _) in product(work, repeat=2):
-        needed = sum(hours for dates, hours in work if first.start <= dates.start and dates.end <= last.end)
-        if needed > sum(hours for day, hours in daily.items() if first.start <= day <= last.end) + _TOLERANCE_HOURS:
-            return compute_working_hours(profile, Period(start=first.start, end=last.end)).evidence
-    return ()
-
-
-def _round_limits_down(profile: Profile) -> Profile:
+def _round_limits_down(profile: Profile, disclosed: Collection[str] = ()) -> Profile:
     entries = []
     for entry in profile.current:
-        if isinstance(entry.value, Capacity):
+        if isinstance(entry.value, Capacity) and entry.id not in disclosed:
             entry = entry.replace(value=entry.value.replace(amount=round_down_to_scale(entry.value.amount)))
         entries.append(entry)
     return profile.replace(entries=entries)
@@ -107,29 +104,24 @@ def check_workload(
         disclosed: The IDs of the limits that others may know. Any other is rounded down to a fixed scale, so that
             revisions cannot narrow it down, and the person is asked about work beyond that.
     """
+    profile = _round_limits_down(profile, disclosed)
     for period, items in _group_by_period(plan, profile.person, proposal.timezone).items():
-        for entry in profile.constraints:
-            limit = entry.value
-            if not isinstance(limit, Capacity):
-                continue
-            counted = [each for each in items if each.has_hours or limit.unit == "tasks" or not limit.amount]
-            counted = [each for each in counted if is_in_force(entry, each, proposal.asked_at)]
-            if entry.id not in disclosed:
-                limit = limit.replace(amount=round_down_to_scale(limit.amount))
-            finding = _compare(counted, limit, period, entry, profile)
+        findings = _check_hours(items, period, profile) if period else {}
+        for entry, limit in list_capacities(profile, period, proposal):
+            finding = (
+                findings.pop(entry.id, "met") if period and limit.unit == "hours" else _compare(items, limit, period)
+            )
             if finding == "violated" and entry.id not in disclosed:
                 finding = "disputed"
-            if finding != "met":
-                yield from ((each, build_check(entry, each, finding)) for each in counted)
-        if period:
-            yield from _check_absences(items, period, profile)
+            counted = [each for each in items if each.has_hours or limit.unit == "tasks" or not limit.amount]
+            yield from ((each, build_check(entry, each, finding)) for each in counted if finding != "met")
+        for id, finding in findings.items():
+            yield from ((each, build_calendar_check(id, each, finding)) for each in items)
 
 
 def _group_by_period(plan: Plan, person: str, timezone: str) -> dict[Period | None, list[Candidate]]:
     """Return the person's items within each period that the plan names, and all of them. None is an unknown period."""
-    zone = load_zone(timezone)
-    whole = plan.period or (find_days(plan.dates, zone) if plan.dates else None)
-    periods = {item: find_days(item, zone) or whole for item in plan.items if item.owner == person}
+    periods = plan.date_work(person, load_zone(timezone))
     dated = {item: period for item, period in periods.items() if period}
     groups = dict[Period | None, list[Candidate]]()
     for period in dated.values():
@@ -143,52 +135,42 @@ def _span(periods: Collection[Period]) -> Period | None:
     return Period(start=start, end=end) if end - start <= SERIES_HORIZON else None
 
 
-def _compare(
-    items: Sequence[Candidate], limit: Capacity, period: Period | None, entry: ProfileEntry, profile: Profile
-) -> Finding:
-    """Compare work with the `limit` that stands for `entry`. A week's hours can all be spent on a few of its days."""
-    if not limit.amount:
+def _compare(items: Sequence[Candidate], limit: Capacity, period: Period | None) -> Finding:
+    """Compare a number of tasks, or hours without a period, with a limit."""
+    days = len(period.list_days()) if period else FEWEST_DAYS["week"]
+    units, rate = days / FEWEST_DAYS.get(limit.per, days), sum(each.weekly_hours or 0 for each in items)
+    if not limit.amount or (limit.unit == "hours" and rate > limit.amount * units):
         return "violated"
-    days = len(period.list_days()) if period else _FEWEST_DAYS["week"]
-    if limit.unit == "tasks":
-        needed, available = len(items), limit.amount * ceil(days / _FEWEST_DAYS.get(limit.per, days))
-    elif period is None:
-        rate = sum(each.weekly_hours or 0 for each in items)
-        if rate * _FEWEST_DAYS.get(limit.per, days) > limit.amount * days:
-            return "violated"
-        needed, available = rate + sum(each.hours or 0 for each in items), limit.amount
-    else:
-        needed = sum(_count_hours(each, period, entry, profile) for each in items)
-        available = limit.amount
-        if limit.per != "total" and days >= _FEWEST_DAYS[limit.per]:
-            available = _spread(limit, period, entry, profile)
-    if round(needed, 1) <= round(available, 1):
+    needed = len(items) / ceil(units) if limit.unit == "tasks" else rate + sum(each.hours or 0 for each in items)
+    if needed <= limit.amount:
         return "met"
     return "violated" if period or limit.per == "total" else "unknown"
 
 
-def _count_hours(item: Candidate, period: Period, entry: ProfileEntry, profile: Profile) -> float:
+def _check_hours(items: Sequence[Candidate], period: Period, profile: Profile) -> dict[str, Finding]:
+    """Return what leaves too few hours, by ID. Only a capacity is beyond dispute, since a day's length is assumed."""
+    unlimited = profile.replace(entries=[each for each in profile.entries if not isinstance(each.value, Capacity)])
+    needed = max(_LEAST_HOURS, round(sum(_count_hours(each, period, unlimited) for each in items), 2))
+    sure = compute_working_hours(profile, period, may_pack=True)
+    most = sure.if_need_be or sure
+    if needed <= sure.total:
+        return {}
+    if needed <= most.total:
+        return dict.fromkeys([id for id in sure.evidence if id not in most.evidence] or sure.evidence, "unknown")
+    free = compute_working_hours(unlimited, period)
+    free = free.if_need_be or free
+    limits = [id for id in most.evidence if id not in free.evidence]
+    if limits and (most.total < free.total or not free.evidence):
+        return dict.fromkeys(limits, "violated")
+    return dict.fromkeys(free.evidence[:1], "disputed")
+
+
+def _count_hours(item: Candidate, period: Period, unlimited: Profile) -> float:
     """Weekly work pauses while its owner is away."""
     if item.hours or not item.weekly_hours:
         return item.hours or 0
-    own = find_days(item, load_zone(profile.timezone)) or period
-    return _spread(Capacity(amount=item.weekly_hours, per="week"), own, entry, profile)
-
-
-def _spread(rate: Capacity, period: Period, entry: ProfileEntry, profile: Profile) -> float:
-    """Return the hours that a rate gives over a period, less absences."""
-    return compute_working_hours(_replace_limits(profile, entry.replace(value=rate)), period).total
-
-
-def _check_absences(
-    items: Sequence[Candidate], period: Period, profile: Profile
-) -> Iterator[tuple[Candidate, ConstraintCheck]]:
-    """Even without a limit, absences can leave too few days. The length of those is assumed, so the person is asked."""
-    hours = compute_working_hours(_replace_limits(profile), period)
-    if hours.evidence and (not hours.total or hours.total < sum(each.hours or 0 for each in items)):
-        yield from ((each, build_calendar_check(hours.evidence[0], each, "disputed")) for each in items)
-
-
-def _replace_limits(profile: Profile, *limits: ProfileEntry) -> Profile:
-    others = [each for each in profile.entries if not isinstance(each.value, Capacity)]
-    return profile.replace(entries=(*others, *limits))
+    rate, since = Capacity(amount=1, per="week"), datetime.fromtimestamp(0, UTC)
+    entry = ProfileEntry(id="rate", value=rate, quote="", origin="form", stated_at=since, valid_from=since)
+    one_hour = unlimited.replace(entries=(*unlimited.entries, entry), plans={})
+    weeks = compute_working_hours(one_hour, find_days(item, load_zone(unlimited.timezone)) or period)
+    return item.weekly_hours * sum(weeks.daily)

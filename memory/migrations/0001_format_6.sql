@@ -709,7 +709,11 @@ BEGIN
             WHERE stream = NEW.stream AND kind = 'time_booked' AND version > (wanted ->> 'checked_version')::bigint
             ORDER BY payload #>> '{booking,room}', version DESC
         ) AS latest
-        WHERE booking ->> 'room' <> wanted ->> 'room' AND booked_time(booking) && booked_time(wanted)
+        WHERE booking ->> 'room' <> wanted ->> 'room' AND (
+            booked_time(booking) && booked_time(wanted)
+            -- Work on other days may still draw on the same capacity.
+            OR (wanted -> 'work' <> '{}' AND (booking -> 'work' <> '{}' OR booking -> 'slots' <> '[]'))
+        )
     ) THEN
         RAISE exclusion_violation USING CONSTRAINT = 'refuse_stale_booking';
     END IF;

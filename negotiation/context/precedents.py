@@ -67,6 +67,7 @@ def _build_precedent(source: DecisionSource) -> Precedent:
         issues=(),
         decision=source.source,
         item=source.item,
+        room=source.entry.decision.room_id,
         predecessors=source.entry.decision.supersedes if source.item is None else (),
         is_protected=source.is_protected,
         is_by_few=source.entry.is_by_few,

@@ -1,8 +1,14 @@
 """Book a decision's times with its people, in the transaction of the closing or the departure that changes them."""
 
-from collections.abc import Collection, Iterator
+from calendar import SATURDAY
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Sequence
+from datetime import date
 from zoneinfo import ZoneInfo
 
+from negotiation.context.supersession import list_effects
+from negotiation.options.opinions import Opinions
+from negotiation.options.tasks.problem import find_working_hours
 from negotiation.state import RoomHistory, RoundRecord
 from parley.events.twin import TimeBooked
 from parley.identity import is_pseudonym, sanitize_title, twin_address
@@ -10,9 +16,11 @@ from parley.journal import Draft
 from parley.options import Candidate, Option
 from parley.pricing import MAX_FIXED_PERIOD
 from parley.profile.bookings import Booking, Slot, build_slot, derive_event_uid
+from parley.profile.hours import Daily, spread_hours
 from parley.questions import Issue
 from parley.results import Result
-from parley.rooms.submissions import Left, Removed
+from parley.rooms.submissions import Left, Removed, Submission
+from parley.schedule import Period
 
 
 def book_result(history: RoomHistory, result: Result, members: Collection[str]) -> list[Draft]:
@@ -22,21 +30,27 @@ def book_result(history: RoomHistory, result: Result, members: Collection[str]) 
     An unchanged booking keeps its ID, because answers cite it.
     """
     before = _list_held(history)
-    wanted = {person: each.replace(slots=()) for person, each in before.items()}
+    wanted = {person: each.release() for person, each in before.items()}
     decided = _Decision(history, history.current, result).book()
     wanted |= {person: each for person, each in decided.items() if person in members}
     drafts = []
     for person, booking in wanted.items():
         old = before.get(person)
-        if old is None or old.checked_version is None or (old.slots, old.uids) != (booking.slots, booking.uids):
+        is_same = old and old.checked_version is not None and (old.slots, old.uids) == (booking.slots, booking.uids)
+        if not (old and is_same) or old.work or booking.work or old.replaces != booking.replaces:
             drafts.append(_build_draft(history, person, booking))
     return drafts
 
 
-def release_booking(history: RoomHistory, person: str) -> list[Draft]:
-    """Build the event that frees the time of a person who gives up their seat, if the room has booked any."""
-    held = _list_held(history).get(person)
-    return [_build_draft(history, person, held.replace(slots=()))] if held else []
+def release_bookings(history: RoomHistory, submission: Submission, *, reopens: bool) -> list[Draft]:
+    """Build the events that free the time of a person who gives up their seat, and all work if the room `reopens`."""
+    leaver, drafts = submission.person if isinstance(submission, Left | Removed) else None, list[Draft]()
+    for person, held in _list_held(history).items() if leaver or reopens else ():
+        if person == leaver:
+            drafts.append(_build_draft(history, person, held.release()))
+        elif reopens and held.work:
+            drafts.append(_build_draft(history, person, held.replace(work={}, checked_version=None)))
+    return drafts
 
 
 def _list_held(history: RoomHistory) -> dict[str, Booking]:
@@ -55,6 +69,16 @@ def _build_draft(history: RoomHistory, person: str, booking: Booking) -> Draft:
     return Draft(stream=twin_address(person), key=key, occurred_at=at, event=TimeBooked(booking=booking))
 
 
+def _merge_overlapping(tasks: Sequence[tuple[Period, float]]) -> list[tuple[Period, float]]:
+    merged = list[tuple[Period, float]]()
+    for period, hours in sorted(tasks, key=lambda each: each[0].start):
+        if merged and period.start <= merged[-1][0].end:
+            earlier, more = merged.pop()
+            period, hours = earlier.replace(end=max(earlier.end, period.end)), hours + more
+        merged.append((period, hours))
+    return merged
+
+
 class _Decision:
     """The result with which one round closes its room."""
 
@@ -71,8 +95,9 @@ class _Decision:
         proposal, winner = self._proposal, self._result.winner
         if winner is None or self._history.awaits_acceptance(self._record):
             return {}
-        if not (parts := list(self._list_timed_parts(winner))):
-            return {}
+        has_work = bool(proposal.tasks) or (proposal.plan is not None and winner.label == "yes")
+        parts, effects = list(self._list_timed_parts(winner)), list_effects(proposal.project_context, self._result)
+        replaces = proposal.list_replaced(each for each, effect in effects.items() if effect == "replaced")
         ballots, bookings = self._record.ballots, dict[str, Booking]()
         absent = {uid: self._result.list_absent(issue.name, candidate.id) for uid, issue, candidate, _ in parts}
         for person in (each for each in proposal.participants if not is_pseudonym(each)):
@@ -87,8 +112,26 @@ class _Decision:
                 slots=tuple(dict.fromkeys(slot for slots in own.values() for slot in slots)),
                 uids=tuple(own),
                 checked_version=ballots[person].booking_version if person in ballots else None,
+                work=self._spread_work(person, winner) if has_work else {},
+                replaces=replaces if has_work else (),
             )
-        return bookings
+        return {person: each for person, each in bookings.items() if each.uids or each.work or each.replaces}
+
+    def _spread_work(self, person: str, winner: Option) -> Daily:
+        """Spread work evenly over its days. A plan's review does not know the person's own, so it takes weekdays."""
+        proposal, work = self._proposal, defaultdict[date, float](float)
+        if proposal.plan:
+            for item, period in proposal.plan.date_work(person, ZoneInfo(proposal.timezone)).items():
+                days = period.list_days() if period else []
+                days = [day for day in days if day.weekday() < SATURDAY] or days
+                for day in days:
+                    work[day] += item.hours / len(days) if item.hours else (item.weekly_hours or 0) / 5
+        elif proposal.period and (tasks := proposal.list_work(winner.choices, person)):
+            hours = find_working_hours(person, Opinions(proposal, self._record.ballots), proposal.period)
+            hours = hours.if_need_be if hours.if_need_be and hours.is_exceeded(tasks) else hours
+            for period, needed in _merge_overlapping(tasks):
+                work.update(spread_hours(needed, hours.select(period)))
+        return {day: hours for day, hours in sorted(work.items()) if hours}
 
     def _list_timed_parts(self, winner: Option) -> Iterator[tuple[str, Issue, Candidate, list[Slot]]]:
         issues = {issue.name: issue for issue in self._proposal.issues}

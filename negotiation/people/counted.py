@@ -328,14 +328,16 @@ class _Combiner:
         """Return the twin's clashes within an option, and one for the limits that its parts exceed together."""
         ballot, proposal = self.opinions.get_ballot(self.person), self.opinions.proposal
         clashes = [each for each in ballot.clashes if option.parts.issuperset(each.parts)]
-        if not ballot.sum_limits:
+        if not (ballot.sum_limits or ballot.working_hours):
             return clashes
         parts = self._list_commitments(option)
-        subjects = [each.subject for each in parts if each.candidate.ceiling is None]  # a budget is no price
+        subjects = [each.subject for each in parts]
         tasks = [each.issue for each in parts if isinstance(each.issue, AssignmentIssue)]
         hours = [0.0 if proposal.period else task.hours or 0.0 for task in tasks]  # dates keep a daily limit on hours
         context = CheckContext(len(proposal.participants), hours)
         exceeded = [id for id, limit in ballot.sum_limits.items() if limit.check_together(subjects, context) != "met"]
+        if (sure := ballot.working_hours) and sure.is_exceeded(proposal.list_work(option.choices, self.person)):
+            exceeded += sure.evidence
         if exceeded:
             clashes.append(Clash(parts=tuple(each.target for each in parts), constraints=tuple(exceeded)))
         return clashes

@@ -78,15 +78,16 @@ async def parse_plan(
         parts.append(dates.replace(id=PLAN_DATES, attributes=attributes))
     stated = (given.price,) if given.price else reading.total.attributes.prices if reading.total else ()
     parts += _make_total(stated, items, len(request.participants))
-    revises, version = None, 1
+    revises, first, version = None, None, 1
     if previous and earlier:
-        revises, version = previous.room, earlier.version + 1
+        revises, first, version = previous.room, earlier.first_version or previous.room, earlier.version + 1
     unread = reading.unread if parts else (given.text,)
     plan = Plan(
         text=given.text,
         items=tuple(parts),
         unread=unread,
         revises=revises,
+        first_version=first,
         version=version,
         period=period,
         origins=_trace_origins(items, reading, given),

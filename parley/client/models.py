@@ -140,8 +140,8 @@ class Availability(Model):
     """Times, and what they mean for the person.
 
     Attributes:     state: `unavailable` rules these times out and `only` rules out all others. `available` says
-    that they are         free; a dated one overrides a recurring `unavailable`. `preferred` and `avoided` only
-    change scores.     intervals: One-off times.     recurrences: Repeating times, in `timezone`.
+    that they are         free; a dated, temporary or narrower one overrides a routine. `preferred` and
+    `avoided` only change scores.     intervals: One-off times.     recurrences: Repeating times, in `timezone`.
     exceptions: Times to which this value does not apply.     timezone: An IANA name. None means the person's
     own time zone.     routine: These are the person's usual hours of sleep or work. They replace earlier ones,
     and `sleep` replaces         the night that is assumed by default.
@@ -1372,13 +1372,15 @@ class Plan(Model):
     Attributes:     text: What the planner wrote.     items: What people would do, eat or use, then the plan's
     dates and total price.     unread: The parts of the text that no twin can check.     period: When its work
     is done. Unlike during its dates, nobody has to be free throughout.     origins: They tell which items a
-    revision leaves unchanged.     revises: The room of the previous version.
+    revision leaves unchanged.     revises: The room of the previous version.     first_version: The room of the
+    first, if this is a later one.
     """
 
     text: str = ""
     items: list[parley.options.Candidate] = Field(default_factory=list)
     unread: list[str] = Field(default_factory=list)
     revises: str | None = None
+    first_version: str | None = None
     version: int = 1
     period: parley.schedule.Period | None = None
     origins: list[ItemOrigin] = Field(default_factory=list)
@@ -1402,6 +1404,7 @@ class PlanReview(Model):
     items: list[parley.options.Candidate] = Field(default_factory=list)
     unread: list[str] = Field(default_factory=list)
     revises: str | None = None
+    first_version: str | None = None
     version: int = 1
     period: parley.schedule.Period | None = None
     origins: list[ItemOrigin] = Field(default_factory=list)

@@ -1,13 +1,13 @@
-"""Check times against a person's calendar and stated availability, by interval arithmetic.
+"""Judge a meeting, a day or a series by what `parley.profile.free_time` leaves of it.
 
 Nothing here reads text or looks at a second option.
 """
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from datetime import UTC, datetime, time, timedelta
+from datetime import datetime, time, timedelta
 from itertools import chain
-from typing import Literal, NamedTuple, Self
+from typing import Literal, NamedTuple
 from zoneinfo import ZoneInfo
 
 from parley.attributes import ConstraintCheck, ConstraintStatus
@@ -16,13 +16,22 @@ from parley.options import Candidate
 from parley.pricing import MAX_FIXED_PERIOD, WHOLE_DAY
 from parley.profile.assessment import Assessment, build_calendar_check, build_check
 from parley.profile.base import Finding
-from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.free_time import (
+    Block,
+    Diary,
+    FreeTime,
+    Span,
+    drop_counting,
+    intersect,
+    is_weekly,
+    localise_days,
+    span_waking_hours,
+    subtract,
+    sum_durations,
+)
 from parley.profile.time import Availability
 from parley.schedule import MAX_SITTING, Interval, Recurrence, expand, list_occurrences, load_zone
-
-WAKING_HOURS = (time(9), time(22))
-"""The part of a day in which a whole-day option could take place."""
 
 MIN_FREE_STRETCH = timedelta(hours=4)
 """A whole day is possible while one free stretch of this length is left."""
@@ -41,9 +50,6 @@ _MAX_CITED_APPOINTMENTS = 8
 
 _TIME_WEIGHTS = {"preferred": 0.6, "avoided": -0.6, "available": 0.5, "only": 0.5}
 
-type Span = tuple[datetime, datetime]
-"""A half-open range in UTC."""
-
 
 class TimeStatus(NamedTuple):
     """Whether a person is free.
@@ -59,7 +65,7 @@ class TimeStatus(NamedTuple):
 
 def check_interval(profile: Profile, interval: Interval) -> TimeStatus:
     """Check whether the person is free in an interval. Midnight to midnight means their own whole days."""
-    agenda = _Agenda(_Diary.from_profile(profile), interval.start, interval.end)
+    agenda = _Agenda(Diary.from_profile(profile), interval.start, interval.end)
     statuses = agenda.check_conflicts()
     if violated := tuple(key for key, status in statuses.items() if status == "violated"):
         return TimeStatus("busy", violated)
@@ -71,17 +77,11 @@ def check_interval(profile: Profile, interval: Interval) -> TimeStatus:
     return TimeStatus("free" if evidence else "unknown", evidence)
 
 
-def keep_routines(profile: Profile) -> Profile:
-    """Return the profile with only its weekly availability, without appointments and absences."""
-    entries = [each for each in profile.current if isinstance(each.value, Availability) and _is_weekly(each.value)]
-    return profile.replace(entries=entries, busy=())
-
-
 def has_stated_hours(profile: Profile, interval: Interval) -> bool:
     """Return whether the person has said when they sleep, or that these very hours suit them."""
     if any(isinstance(each.value, Availability) and each.value.routine == "sleep" for each in profile.current):
         return True
-    agenda = _Agenda(_Diary.from_profile(profile)._replace(busy=()), interval.start, interval.end)
+    agenda = _Agenda(Diary.from_profile(profile)._replace(busy=()), interval.start, interval.end)
     return any(
         value.state != "avoided"
         and all(each.start_time and each.end_time for each in value.recurrences)
@@ -90,47 +90,27 @@ def has_stated_hours(profile: Profile, interval: Interval) -> bool:
     )
 
 
-class _Diary(NamedTuple):
-    """The part of a profile that is about time."""
-
-    zone: ZoneInfo
-    entries: Sequence[ProfileEntry]
-    busy: Sequence[KnownBusy] = ()
-    calendars: Sequence[CalendarSpan] = ()
-
-    @classmethod
-    def from_profile(cls, profile: Profile) -> Self:
-        entries = [entry for entry in profile.current if isinstance(entry.value, Availability)]
-        return cls(load_zone(profile.timezone), entries, profile.busy, profile.calendars)
-
-
-class _Conflict(NamedTuple):
-    """Time that an appointment or an entry takes. An `absence` takes whole days; a `routine` repeats."""
-
-    evidence_id: str
-    spans: list[Span]
-    kind: Literal["appointment", "absence", "routine"]
-    certain: bool = True
-
-
 class _Agenda:
     """One person's appointments and stated availability during one interval."""
 
-    def __init__(self, diary: _Diary, start: datetime, end: datetime) -> None:
+    def __init__(self, diary: Diary, start: datetime, end: datetime) -> None:
         self._diary, self._zone = diary, diary.zone
-        start, end = _localise_days(start, end, self._zone)
+        start, end = localise_days(start, end, self._zone)
         self._length = min(end - start, HORIZON) if end > start else DEFAULT_DURATION
         self._span = (start, start + self._length)
         self._windows = self._list_windows()
-        self._entries = [(entry, entry.value) for entry in diary.entries if isinstance(entry.value, Availability)]
+        self._time = FreeTime(diary, self._span)
+        self._entries = self._time.entries
         if self._length > MAX_SITTING:
             self._entries = [(entry, value) for entry, value in self._entries if value.routine != "sleep"]
-        appointments = list(self._find_appointments())
-        conflicts = [*(each for each in appointments if each.certain), *self._find_stated_conflicts()]
-        unsure = self._select_decisive([each for each in appointments if not each.certain], conflicts)
+        conflicts, unsure = list[Block](), list[Block]()
+        for block in self._time.list_appointments():
+            (conflicts if block.certain else unsure).append(block)
+        conflicts += self._find_stated_conflicts()
+        unsure = self._select_decisive(unsure, conflicts)
         self._unsure = {each.evidence_id: each.spans for each in unsure}
         conflicts += unsure
-        self.conflicts = [each for each in conflicts if _intersect(each.spans, self._windows)]
+        self.conflicts = [each for each in conflicts if intersect(each.spans, self._windows)]
 
     def check_conflicts(self) -> dict[str, ConstraintStatus]:
         """Return a status for each appointment and entry that overlaps the interval, by journal ID."""
@@ -146,33 +126,32 @@ class _Agenda:
     def find_covering_calendars(self) -> list[str]:
         """Return the calendars that together cover the interval, or nothing if they leave a gap."""
         spans = {each.evidence_id: (each.start, each.end) for each in self._diary.calendars}
-        if _subtract(self._windows, _subtract(spans.values(), chain(*self._unsure.values()))):
+        if subtract(self._windows, subtract(spans.values(), chain(*self._unsure.values()))):
             return []
-        return [key for key, span in spans.items() if _intersect([span], self._windows)]
+        return [key for key, span in spans.items() if intersect([span], self._windows)]
 
     def find_covering_entries(self) -> Iterator[tuple[ProfileEntry, Availability]]:
         """Yield the entries that describe the interval. Avoiding some hours says nothing about a whole day."""
         for entry, value in self._entries:
-            if value.state == "unavailable" or (self._length > MAX_ROUTINE_CONFLICT and _is_weekly(value)):
+            if value.state == "unavailable" or (self._length > MAX_ROUTINE_CONFLICT and is_weekly(value)):
                 continue
-            covered = _intersect(self._expand(value), self._find_scope(entry, value))
+            covered = self._time.list_times(entry, value)
             needed = 0.5 if self._length < WHOLE_DAY or value.state == "avoided" else 0.2
             if self.measure_share(covered) >= needed:
                 yield entry, value
 
     def measure_share(self, spans: Iterable[Span]) -> float:
         """Return how much of the relevant hours the spans cover, from 0 to 1."""
-        return _sum_durations(_intersect(self._windows, spans)) / _sum_durations(self._windows)
+        return sum_durations(intersect(self._windows, spans)) / sum_durations(self._windows)
 
     def _list_windows(self) -> list[Span]:
         if self._length < WHOLE_DAY:
             return [self._span]
         first = self._span[0].astimezone(self._zone).date()
         days = (first + timedelta(days=offset) for offset in range(self._length.days + 2))
-        waking = (_to_utc(*(datetime.combine(day, hour, self._zone) for hour in WAKING_HOURS)) for day in days)
-        return _intersect(waking, [self._span])
+        return intersect((span_waking_hours(day, self._zone) for day in days), [self._span])
 
-    def _is_blocked(self, conflicts: Sequence[_Conflict]) -> bool:
+    def _is_blocked(self, conflicts: Sequence[Block]) -> bool:
         taken = [span for conflict in conflicts for span in conflict.spans]
         if self._length < WHOLE_DAY:
             return bool(taken)
@@ -181,80 +160,34 @@ class _Agenda:
             return self.measure_share(absences) > 0.5 or self.measure_share(taken) > 0.9
         only_routines = all(conflict.kind == "routine" for conflict in conflicts)
         needed = DEFAULT_DURATION if only_routines else MIN_FREE_STRETCH
-        return _sum_durations(_intersect(self._windows, absences)) >= MIN_FREE_STRETCH or not all(
-            any(end - start >= min(needed, _sum_durations([window])) for start, end in _subtract([window], taken))
+        return sum_durations(intersect(self._windows, absences)) >= MIN_FREE_STRETCH or not all(
+            any(end - start >= min(needed, sum_durations([window])) for start, end in subtract([window], taken))
             for window in self._windows
         )
 
-    def _select_decisive(self, unsure: list[_Conflict], others: Sequence[_Conflict]) -> list[_Conflict]:
+    def _select_decisive(self, unsure: list[Block], others: Sequence[Block]) -> list[Block]:
         """Return the `unsure` appointments if they would rule the interval out. A day survives a tentative call."""
         certain = [each for each in others if each.certain]
         if any(map(self._takes_much, unsure)) or (unsure and self._is_blocked([*certain, *unsure])):
             return unsure
         return []
 
-    def _may_block(self, conflict: _Conflict) -> bool:
+    def _may_block(self, conflict: Block) -> bool:
         """Whether the result depends on something unknown, such as the hour of a whole-day option."""
         return self._length < WHOLE_DAY or conflict.evidence_id in self._unsure or self._takes_much(conflict)
 
-    def _takes_much(self, conflict: _Conflict) -> bool:
+    def _takes_much(self, conflict: Block) -> bool:
         if conflict.kind == "appointment":
             return self.measure_share(conflict.spans) > 0.5
-        return _sum_durations(_intersect(self._windows, conflict.spans)) >= MIN_FREE_STRETCH
+        return sum_durations(intersect(self._windows, conflict.spans)) >= MIN_FREE_STRETCH
 
-    def _find_appointments(self) -> Iterator[_Conflict]:
-        titles = Counter(known.busy.title for known in self._diary.busy if known.busy.all_day)
-        for known in self._diary.busy:
-            busy = known.busy
-            span = _localise_days(busy.start, busy.end, self._zone) if busy.all_day else (busy.start, busy.end)
-            if span[0] < self._span[1] and span[1] > self._span[0]:
-                # A single day whose title repeats is a reminder, such as bin day.
-                is_absence = busy.all_day and (titles[busy.title] == 1 or busy.end - busy.start > timedelta(hours=25))
-                spans = _intersect([self._span], [span])
-                yield _Conflict(known.evidence_id, spans, "absence" if is_absence else "appointment", not busy.unsure)
-
-    def _find_stated_conflicts(self) -> Iterator[_Conflict]:
+    def _find_stated_conflicts(self) -> Iterator[Block]:
+        """A weekly routine may pause for a trip."""
         for entry, value in self._entries:
-            may_pause = self._length > MAX_ROUTINE_CONFLICT and value.state == "unavailable" and _is_weekly(value)
-            if not value.is_hard or (may_pause and (entry.status == "suggested" or self._length > MAX_FIXED_PERIOD)):
-                continue
-            is_absence = value.state == "unavailable" and any(
-                each.end - each.start >= WHOLE_DAY for each in value.intervals
-            )
-            for certain in (False,) if may_pause else (True, False):
-                taken = self._find_taken_time(entry, value, certain=certain)
-                yield _Conflict(entry.id, taken, "absence" if is_absence else "routine", certain)
-
-    def _find_taken_time(self, entry: ProfileEntry, value: Availability, *, certain: bool) -> list[Span]:
-        """Return the time that an entry rules out for `certain`, or else all the time that it may rule out."""
-        taken = self._find_scope(entry, value)
-        if value.state == "unavailable":
-            taken = _intersect(taken, self._expand(value, widen=not certain))
-        for other, times in self._entries:
-            same_sentence = value.state == times.state == "only" and other.quote == entry.quote
-            trusted = certain or other.status == "confirmed" or entry.status == "suggested"
-            if same_sentence or (trusted and _is_exception(other, times, entry, value)):
-                free = _intersect(self._expand(times, widen=certain), self._find_scope(other, times))
-                taken = _subtract(taken, free)
-        return taken
-
-    def _find_scope(self, entry: ProfileEntry, value: Availability) -> list[Span]:
-        start = entry.valid_from if entry.valid_from > entry.stated_at else self._span[0]
-        valid = _intersect([self._span], [(start, entry.valid_until or self._span[1])])
-        return _subtract(valid, [(each.start, each.end) for each in value.exceptions])
-
-    def _expand(self, value: Availability, *, widen: bool = False) -> list[Span]:
-        """Expand the times. `widen` includes every time at which a rule without a first day might apply."""
-        zone = load_zone(value.timezone) if value.timezone else self._zone
-        window = Interval(start=self._span[0], end=self._span[1])
-        intervals = list(value.intervals)
-        for recurrence in value.recurrences:
-            found = expand(recurrence, window, zone)
-            if found is None and widen:
-                widened = expand(_drop_counting(recurrence), window, zone)
-                found = [window] if widened is None else widened
-            intervals += found or []
-        return [(each.start, each.end) for each in intervals]
+            if not (self._length > MAX_ROUTINE_CONFLICT and value.state == "unavailable" and is_weekly(value)):
+                yield from self._time.list_blocks(entry, value)
+            elif entry.status == "confirmed" and self._length <= MAX_FIXED_PERIOD:
+                yield from (each._replace(certain=False) for each in self._time.list_blocks(entry, value))
 
 
 def assess_time(
@@ -267,8 +200,8 @@ def assess_time(
         timezone: The IANA time zone of the candidate.
         has_time: The candidate takes place at some time. If that is not typed, upcoming entries get no check.
     """
-    diary, zone = _Diary.from_profile(profile), load_zone(timezone)
-    constraints = {entry.id: entry for entry in diary.entries if entry.value.is_hard}
+    diary, zone = Diary.from_profile(profile, candidate.id), load_zone(timezone)
+    constraints = {entry.id: entry for entry in profile.constraints if isinstance(entry.value, Availability)}
     earliest = min(candidate.start or asked_at, asked_at)
     diary = diary._replace(entries=[entry for entry in diary.entries if not _is_over(entry, earliest)])
     occurrences = list_occurrences(candidate.series, asked_at, zone) if candidate.series else []
@@ -305,7 +238,7 @@ def _build_checks(
     return tuple(checks)
 
 
-def _build_agendas(diary: _Diary, occurrences: Sequence[Interval]) -> list[_Agenda]:
+def _build_agendas(diary: Diary, occurrences: Sequence[Interval]) -> list[_Agenda]:
     """Give each agenda only the appointments near it, since a calendar may hold thousands."""
     timed = [(known.busy.start.toordinal() - 2, known.busy.end.toordinal() + 2, known) for known in diary.busy]
     agendas = []
@@ -340,11 +273,11 @@ def _assess_series(candidate: Candidate, agendas: Sequence[_Agenda], entries: di
     return Assessment(checks=checks, estimate=add_up(scores))
 
 
-def _sample_agendas(recurrence: Recurrence, diary: _Diary, asked_at: datetime, zone: ZoneInfo) -> list[_Agenda]:
+def _sample_agendas(recurrence: Recurrence, diary: Diary, asked_at: datetime, zone: ZoneInfo) -> list[_Agenda]:
     """Build agendas for the next occurrences of an undated option. The calendar does not apply to those."""
     tomorrow = datetime.combine(asked_at.astimezone(zone).date() + timedelta(days=1), time(), zone)
-    occurrences = expand(_drop_counting(recurrence), Interval(start=tomorrow, end=tomorrow + HORIZON), zone) or []
-    stated = _Diary(diary.zone, diary.entries)
+    occurrences = expand(drop_counting(recurrence), Interval(start=tomorrow, end=tomorrow + HORIZON), zone) or []
+    stated = Diary(diary.zone, diary.entries)
     return [
         _Agenda(stated, each.start.astimezone(zone), each.end.astimezone(zone))
         for each in occurrences[:SAMPLED_OCCURRENCES]
@@ -384,65 +317,3 @@ def _is_over(entry: ProfileEntry, now: datetime) -> bool:
     if isinstance(value, Availability) and not value.recurrences and all(each.end <= now for each in value.intervals):
         return True
     return entry.valid_until is not None and entry.valid_until <= now
-
-
-def _is_exception(entry: ProfileEntry, times: Availability, rule: ProfileEntry, rule_times: Availability) -> bool:
-    """Whether "I am free on the 13th" overrides a routine that is no newer, or an absence that is older."""
-    if times.state != "available" or times.recurrences or entry.yields_to(rule):
-        return False
-    return entry.stated_at >= rule.stated_at if rule_times.recurrences else entry.stated_at > rule.stated_at
-
-
-def _is_weekly(value: Availability) -> bool:
-    """Whether the value is an open-ended routine on certain weekdays or at certain hours."""
-    return not value.intervals and all(
-        each.last_day is None
-        and "BYMONTH=" not in each.rrule
-        and ("BYDAY" in each.rrule or each.start_time or each.end_time)
-        for each in value.recurrences
-    )
-
-
-def _drop_counting(recurrence: Recurrence) -> Recurrence:
-    """Turn "every other Saturday" into "every Saturday" if it has no first day to count from."""
-    parts = [part for part in recurrence.rrule.split(";") if not part.startswith(("INTERVAL=", "COUNT="))]
-    return recurrence if recurrence.first_day else recurrence.replace(rrule=";".join(parts))
-
-
-def _localise_days(start: datetime, end: datetime, zone: ZoneInfo) -> Span:
-    """Whole days anywhere are the same whole days in `zone`. Other times stay as they are."""
-    if start.time() == end.time() == time() and start < end:
-        start, end = start.replace(tzinfo=zone), end.replace(tzinfo=zone)
-    return _to_utc(start, end)
-
-
-def _to_utc(start: datetime, end: datetime) -> Span:
-    """Convert to UTC. Open ends such as the year 9999 are moved far enough inwards for date arithmetic."""
-    earliest, latest = datetime(1000, 1, 1, tzinfo=UTC), datetime(9000, 1, 1, tzinfo=UTC)
-    start, end = (min(max(moment, earliest), latest).astimezone(UTC) for moment in (start, end))
-    return start, end
-
-
-def _subtract(spans: Iterable[Span], removed: Iterable[Span]) -> list[Span]:
-    gaps = sorted(_to_utc(start, end) for start, end in removed if start < end)
-    left: list[Span] = []
-    for start, end in spans:
-        position = start
-        for gap_start, gap_end in gaps:
-            if gap_start >= end:
-                break
-            if gap_start > position:
-                left.append((position, gap_start))
-            position = max(position, gap_end)
-        if position < end:
-            left.append((position, end))
-    return left
-
-
-def _intersect(spans: Iterable[Span], others: Iterable[Span]) -> list[Span]:
-    spans = list(spans)
-    return _subtract(spans, _subtract(spans, others))
-
-
-def _sum_durations(spans: Iterable[Span]) -> timedelta:
-    return sum((end - start for start, end in spans), timedelta())

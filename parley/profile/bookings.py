@@ -1,9 +1,9 @@
 """The time that a room's decision takes in one person's availability."""
 
-from datetime import time, timedelta
+from datetime import date, time, timedelta
 from zoneinfo import ZoneInfo
 
-from pydantic import ConfigDict
+from pydantic import ConfigDict, Field
 
 from parley.identity import derive_id
 from parley.options import Option
@@ -31,7 +31,9 @@ class Booking(Value):
         title: Shown only to the person.
         slots: Empty if the decision takes none of the person's time, or once that is released.
         uids: The iCalendar UIDs of the decision's events.
-        checked_version: `Position.booking_version`. The journal refuses slots that overlap a later booking.
+        checked_version: `Ballot.booking_version`. The journal refuses what may clash with a later booking.
+        work: The hours of the person's tasks on each day.
+        replaces: The rooms whose work this one takes over, along with that of their other successors.
     """
 
     model_config = ConfigDict(extra="ignore")  # an import skips bookings, so their fields must not fail it
@@ -42,6 +44,12 @@ class Booking(Value):
     slots: tuple[Slot, ...]
     uids: tuple[str, ...]
     checked_version: int | None
+    work: dict[date, float] = Field(default_factory=dict)
+    replaces: tuple[str, ...] = ()
+
+    def release(self) -> "Booking":
+        """Return the booking that undoes this one."""
+        return self.replace(slots=(), work={}, replaces=())
 
     def list_appointments(self) -> list[Busy]:
         """Return one appointment per slot."""

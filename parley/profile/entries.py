@@ -8,6 +8,7 @@ from pydantic import AwareDatetime, Field
 
 from parley.profile.account import ValueStatement
 from parley.profile.base import Audience, Constraint
+from parley.profile.bookings import Booking
 from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.decisions import Decision
 from parley.profile.food import Allergy
@@ -243,6 +244,7 @@ class Profile(Value):
     Attributes:
         entries: Current and superseded entries, oldest first.
         busy: Calendar appointments, earliest first.
+        plans: In a room, the work that other rooms have booked, by journal ID.
         calendars: The periods that calendars cover. Inside them, a time without an appointment is free.
         decisions: The person's own choices and votes by journal ID, oldest first.
         corrected: The person's latest correction of each entry.
@@ -258,6 +260,7 @@ class Profile(Value):
     position: int = 0
     entries: tuple[ProfileEntry, ...] = ()
     busy: tuple[KnownBusy, ...] = ()
+    plans: dict[str, Booking] = Field(default_factory=dict)
     calendars: tuple[CalendarSpan, ...] = ()
     decisions: dict[str, Decision] = Field(default_factory=dict)
     corrected: dict[str, Change] = Field(default_factory=dict)

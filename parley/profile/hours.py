@@ -1,22 +1,41 @@
-"""How many hours a person can work on each day of a period."""
+"""How many hours a person can work on each day: their free time, within their capacities, less their other plans."""
 
-from collections.abc import Collection, Sequence
-from datetime import date, timedelta
+from calendar import SATURDAY
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from datetime import date, datetime, time, timedelta
+from itertools import product
 from math import inf
 
 from pydantic import Field, NonNegativeFloat
 
-from parley.profile.agenda import check_interval, keep_routines
-from parley.profile.entries import Profile
+from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.free_time import (
+    Block,
+    Diary,
+    FreeTime,
+    Span,
+    intersect,
+    is_weekly,
+    span_waking_hours,
+    subtract,
+    sum_durations,
+)
+from parley.profile.time import Availability
 from parley.profile.work import Capacity
 from parley.records import Value
-from parley.schedule import Interval, Period, load_zone, span_days
+from parley.schedule import MAX_SITTING, Period
 
 FULL_DAY_HOURS = 8.0
-"""What is assumed of a working day for which nobody has stated a limit."""
+"""The length of a working day, unless the person's working hours or capacity make it longer."""
 
-_MONTH = timedelta(days=31)
-_SATURDAY = 5
+FEWEST_DAYS = {"day": 1, "week": 7, "month": 28}
+_HOUR, _MONTH = timedelta(hours=1), timedelta(days=31)
+_TOLERANCE_HOURS = 0.01
+_MAX_CITED_BLOCKS = 5
+
+type Daily = dict[date, float]
+"""Hours by day."""
 
 
 class WorkingHours(Value):
@@ -25,8 +44,9 @@ class WorkingHours(Value):
     Attributes:
         daily: The hours on each day from the start of the period, which may go on beyond its end. 0 on a day off.
         limit: The most hours in all, if the person has stated that.
-        assumed: No stated limit covers some of the days, so they count as `FULL_DAY_HOURS`.
-        evidence: The journal IDs of the limits, routines and absences that were applied.
+        assumed: Neither a capacity nor working hours cover some of the days.
+        evidence: The journal IDs of the capacities, and of what takes the most time.
+        if_need_be: The hours with doubtful time, if those differ. The person has to be asked before it is used.
     """
 
     period: Period
@@ -34,75 +54,187 @@ class WorkingHours(Value):
     limit: float | None = Field(default=None, ge=0)
     assumed: bool = False
     evidence: tuple[str, ...] = ()
+    if_need_be: "WorkingHours | None" = None
 
     @property
     def total(self) -> float:
         """The hours in the whole period."""
-        return round(min(sum(self.daily[: len(self.period.list_days())]), inf if self.limit is None else self.limit), 2)
+        return round(min(sum(self.select(self.period).values()), inf if self.limit is None else self.limit), 2)
+
+    def select(self, days: Period) -> Daily:
+        """Return the hours of those of these days that are in the period."""
+        daily = zip(self.period.list_days(), self.daily, strict=False)
+        return {day: hours for day, hours in daily if days.start <= day <= days.end}
+
+    def is_exceeded(self, work: Sequence[tuple[Period, float]]) -> bool:
+        """Return whether some run of days holds more work than hours, given each task's dates and hours."""
+        daily, total = self.select(self.period), self.total
+        for (first, _), (last, _) in product(work, repeat=2):
+            needed = sum(hours for dates, hours in work if first.start <= dates.start and dates.end <= last.end)
+            free = sum(hours for day, hours in daily.items() if first.start <= day <= last.end)
+            if needed > min(total, free) + _TOLERANCE_HOURS:
+                return True
+        return False
 
 
-def compute_working_hours(profile: Profile, period: Period, extra_days: int = 0) -> WorkingHours:
-    """Spread a person's capacity evenly over their working days, and take out the days on which they are away.
-
-    Working days are Monday to Friday, less those that a weekly routine rules out. If the period has none, they are
-    Saturday and Sunday. A routine moves a week's hours to its other days, whereas an absence loses them.
+def compute_working_hours(
+    profile: Profile, period: Period, extra_days: int = 0, *, may_pack: bool = False
+) -> WorkingHours:
+    """Count the hours that a person has for new work, by the rules in docs/how-to/plan-tasks.md.
 
     Args:
         extra_days: How many days after the period to add, as if it were extended.
+        may_pack: All of a week's or month's capacity may be spent in a period that is shorter than that.
     """
-    zone, days = load_zone(profile.timezone), period.list_days(extra_days)
-    whole = span_days(days[0] - _MONTH, days[-1] + _MONTH, zone)
-    nearby = [each for each in profile.busy if each.busy.start < whole.end and each.busy.end > whole.start]
-    profile = profile.replace(busy=nearby)
-    working_days = _list_working_days(profile, period, whole)
-    stated = _find_limits(profile, span_days(period.start, period.end, zone))
-    limit = min((each.amount for each in stated.values() if each.per == "total"), default=None)
-
-    daily, evidence, assumed = list[float](), set(stated), False
-    for day in days:
-        span = span_days(day, day, zone)
-        found = check_interval(profile, span)
-        if found.status == "busy":
-            evidence.update(found.evidence)
-        if found.status == "busy" or day not in working_days:
-            daily.append(0.0)
-            continue
-        rates = {id: each for id, each in _find_limits(profile, span).items() if each.per != "total"}
-        evidence.update(rates)
-        daily.append(min((_spread(each, day, working_days) for each in rates.values()), default=FULL_DAY_HOURS))
-        assumed |= not rates and limit is None and day <= period.end
-    return WorkingHours(
-        period=period, daily=tuple(daily), limit=limit, assumed=assumed, evidence=tuple(sorted(evidence))
-    )
+    sure, most = (_Workdays(profile, period, extra_days, is_sure=x).count(may_pack=may_pack) for x in (True, False))
+    return sure if (sure.daily, sure.limit) == (most.daily, most.limit) else sure.replace(if_need_be=most)
 
 
-def _find_limits(profile: Profile, span: Interval) -> dict[str, Capacity]:
-    limits = dict[str, Capacity]()
-    for entry in profile.constraints:
-        if (
-            isinstance(entry.value, Capacity)
-            and entry.value.unit == "hours"
-            and entry.holds_during(span.start, span.end)
-        ):
-            limits[entry.id] = entry.value
-    return limits
+def spread_hours(amount: float, free: Mapping[date, float]) -> Daily:
+    """Spread hours as evenly as each day's free hours allow. What does not fit is left out."""
+    shares: Daily = {}
+    for day in sorted(free, key=lambda each: free[each]):
+        shares[day] = max(0.0, min(free[day], amount / (len(free) - len(shares))))
+        amount -= shares[day]
+    return shares
 
 
-def _list_working_days(profile: Profile, period: Period, span: Interval) -> Sequence[date]:
-    routines, zone = keep_routines(profile), load_zone(profile.timezone)
-    days = (span.start.date() + timedelta(days=offset) for offset in range((span.end - span.start).days))
-    free = [day for day in days if check_interval(routines, span_days(day, day, zone)).status != "busy"]
-    weekdays = [day for day in free if day.weekday() < _SATURDAY]
-    if any(period.start <= day <= period.end for day in weekdays):
-        return weekdays
-    return [day for day in free if day.weekday() >= _SATURDAY]
+class _Workdays:
+    """The days of a period, and of the months around it. If it `is_sure`, doubtful time counts as blocked."""
+
+    def __init__(self, profile: Profile, period: Period, extra_days: int, *, is_sure: bool) -> None:
+        diary, self._asked = Diary.from_profile(profile), period.list_days(extra_days)
+        self._profile, self._period, self._zone, self._is_sure = profile, period, diary.zone, is_sure
+        self._days = [period.start - _MONTH + timedelta(days=n) for n in range(len(self._asked) + 2 * _MONTH.days)]
+        self._waking = {day: span_waking_hours(day, self._zone) for day in self._days}
+        self._time = FreeTime(diary, (self._waking[self._days[0]][0], self._waking[self._days[-1]][1]))
+        self._has_work_hours = any(_is_work_time(value) for _, value in self._time.entries)
+        self._limits = list[tuple[ProfileEntry, Capacity]]()
+        for entry in profile.constraints:
+            if isinstance(entry.value, Capacity) and entry.value.unit == "hours" and (is_sure or not entry.doubt):
+                self._limits.append((entry, entry.value))
+        blocks, routines = list(self._time.list_appointments()), list[Block]()
+        for entry, value in self._time.entries:
+            (routines if is_weekly(value) else blocks).extend(self._time.list_blocks(entry, value))
+        self._blocks = [*blocks, *routines]
+        self._absences = self._index(each for each in blocks if each.kind == "absence")
+        self._appointments = self._index(each for each in blocks if each.kind != "absence")
+        self._usual = self._find_usual_times(self._index(routines))
+
+    def count(self, *, may_pack: bool) -> WorkingHours:
+        """An appointment moves a capacity's hours to other days, whereas an absence loses them."""
+        left = {day: subtract(times, self._appointments[day]) for day, times in self._usual.items()}
+        lengths, booked, free, daily = self._measure_days(), self._sum_booked(), {}, {}
+        for day, length in lengths.items():
+            times = intersect(left[day], _take_first(self._usual[day], length)) if self._is_sure else left[day]
+            free[day] = min(length, sum_durations(times) / _HOUR)
+            daily[day] = min(length, sum_durations(subtract(times, self._absences[day])) / _HOUR) - booked[day]
+
+        period, totals, limited, cited = set(self._period.list_days()), list[float](), set[date](), list[str]()
+        for entry, limit in self._limits:
+            held, spent = self._select_held(entry, self._asked), self._sum_booked(entry.scope.project)
+            limited |= held
+            if held & period:
+                cited.append(entry.id)
+            if limit.per == "total" and period <= held:
+                is_one_offer = entry.scope.project or entry.is_temporary
+                days = self._select_held(entry, spent) if is_one_offer else period
+                totals.append(max(0, limit.amount - sum(spent[x] for x in days if x >= entry.stated_at.date())))
+                continue
+            usable = period if may_pack and len(period) < FEWEST_DAYS.get(limit.per, 0) else free
+            for days in self._group_days(entry, limit):
+                shares = spread_hours(limit.amount, {x: free[x] - booked[x] + spent[x] for x in days if x in usable})
+                unspent = {day: share - spent[day] for day, share in shares.items() if day in held}
+                for day, share in spread_hours(limit.amount - sum(spent[x] for x in days), unspent).items():
+                    daily[day] = min(daily[day], share)
+        return WorkingHours(
+            period=self._period,
+            daily=tuple(round(max(0.0, daily[day]), 8) for day in self._asked),
+            limit=min(totals, default=None),
+            assumed=not self._has_work_hours and any(daily[day] > 0 for day in period - limited),
+            evidence=(*cited, *self._cite_blocks()),
+        )
+
+    def _index(self, blocks: Iterable[Block]) -> defaultdict[date, list[Span]]:
+        """List blocked time under each day whose work it may touch. A night shift belongs to its first day."""
+        index = defaultdict[date, list[Span]](list)
+        for start, end in (span for each in blocks if each.certain or self._is_sure for span in each.spans):
+            for day in range(start.toordinal() - 2, end.toordinal() + 2):
+                index[date.fromordinal(day)].append((start, end))
+        return index
+
+    def _find_usual_times(self, routines: Mapping[date, list[Span]]) -> dict[date, list[Span]]:
+        """Take the times that the person has named, else weekdays, else any day, each without weekly routines."""
+        assumed, named = [span for day, span in self._waking.items() if day.weekday() < SATURDAY], list[Span]()
+        for entry, value in self._time.entries:
+            sets_hours = value.state == "only" or _is_work_time(value)
+            if sets_hours and (self._is_sure or not entry.doubt):
+                assumed = subtract(assumed, self._time.find_validity(entry, value))
+            if sets_hours or (value.state == "available" and not entry.doubt):
+                named += self._time.list_times(entry, value, widen=True)
+        for start, end in named:  # "On Saturdays" and "before noon" do not offer the night.
+            is_open = end - start > MAX_SITTING or start.astimezone(self._zone).time() == time()
+            waking = intersect([(start, end)], self._waking.values()) if is_open else []
+            assumed += waking or [(start, end)]
+        usual = {day: list[Span]() for day in self._days}
+        for span in sorted(assumed):
+            day = span[0].astimezone(self._zone).date()
+            usual[day] += subtract([span], [*routines[day], *usual[day]])
+        if any(usual[day] for day in self._period.list_days()):
+            return usual
+        return {x: [] if usual[x] else subtract([span], routines[x]) for x, span in self._waking.items()}
+
+    def _measure_days(self) -> Daily:
+        """Return the length of each working day."""
+        usual = {day: sum_durations(times) / _HOUR for day, times in self._usual.items()}
+        if self._has_work_hours:
+            return usual
+        lengths = dict.fromkeys(usual, FULL_DAY_HOURS)
+        for entry, limit in self._limits:
+            for days in self._group_days(entry, limit) if limit.per != "total" else ():
+                shares = spread_hours(limit.amount, {day: usual[day] for day in days})
+                lengths |= {day: max(lengths[day], shares[day]) for day in self._select_held(entry, days)}
+        return lengths
+
+    def _group_days(self, entry: ProfileEntry, limit: Capacity) -> Iterable[list[date]]:
+        """Return the days that share each of a capacity's amounts."""
+        if limit.per == "total":
+            return [sorted(self._select_held(entry, self._period.list_days()))]
+        groups, pattern = defaultdict[str, list[date]](list), {"day": "%Y %j", "week": "%G %V", "month": "%Y %m"}
+        for day in self._days:
+            groups[day.strftime(pattern[limit.per])].append(day)
+        return groups.values()
+
+    def _select_held(self, entry: ProfileEntry, days: Iterable[date]) -> set[date]:
+        noons = (datetime.combine(day, time(12), self._zone) for day in days)
+        return {noon.date() for noon in noons if entry.holds_during(noon, noon + _HOUR)}
+
+    def _sum_booked(self, project: str | None = None) -> defaultdict[date, float]:
+        """Add up the work of closed plans, in one project or in all."""
+        booked = defaultdict[date, float](float)
+        for booking in self._profile.plans.values():
+            for day, hours in booking.work.items() if project in (None, booking.project) else ():
+                booked[day] += hours
+        return booked
+
+    def _cite_blocks(self) -> list[str]:
+        """Return the journal IDs of what takes the most of the period, doubtful time first."""
+        days, taken = self._period.list_days(), dict[str, tuple[bool, float]]()
+        edges = [at for day in (days[0], days[-1]) for span in (self._waking[day], *self._usual[day]) for at in span]
+        for block in self._blocks:
+            if (block.certain or self._is_sure) and (spans := intersect([(min(edges), max(edges))], block.spans)):
+                taken[block.evidence_id] = not block.certain, sum_durations(spans) / _HOUR
+        for id, booking in self._profile.plans.items():
+            if hours := sum(booking.work.get(day, 0) for day in days):
+                taken[id] = False, hours
+        return sorted(taken, key=lambda id: taken[id], reverse=True)[:_MAX_CITED_BLOCKS]
 
 
-def _spread(capacity: Capacity, day: date, working_days: Collection[date]) -> float:
-    """Return one working day's share of a daily, weekly or monthly limit."""
-    sharing = 1
-    if capacity.per == "week":
-        sharing = sum(each.isocalendar()[:2] == day.isocalendar()[:2] for each in working_days)
-    elif capacity.per == "month":
-        sharing = sum((each.year, each.month) == (day.year, day.month) for each in working_days)
-    return min(24.0, capacity.amount / sharing)
+def _is_work_time(value: Availability) -> bool:
+    return value.routine == "work" and value.state in ("only", "preferred", "available")
+
+
+def _take_first(spans: Iterable[Span], hours: float) -> Iterator[Span]:
+    for start, end in spans:
+        yield start, min(end, start + hours * _HOUR)
+        hours -= (end - start) / _HOUR

@@ -1,6 +1,6 @@
 """When a person is free.
 
-One such value can make an exception to another, so `parley.profile.agenda` checks them all at once, with the calendar.
+One such value can make an exception to another, so `parley.profile.free_time` reads them all, with the calendar.
 """
 
 import re
@@ -40,7 +40,7 @@ class Availability(Constraint):
 
     Attributes:
         state: `unavailable` rules these times out and `only` rules out all others. `available` says that they are
-            free; a dated one overrides a recurring `unavailable`. `preferred` and `avoided` only change scores.
+            free; a dated, temporary or narrower one overrides a routine. `preferred` and `avoided` only change scores.
         intervals: One-off times.
         recurrences: Repeating times, in `timezone`.
         exceptions: Times to which this value does not apply.

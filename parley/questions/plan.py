@@ -46,12 +46,14 @@ class Plan(Value):
         period: When its work is done. Unlike during its dates, nobody has to be free throughout.
         origins: They tell which items a revision leaves unchanged.
         revises: The room of the previous version.
+        first_version: The room of the first, if this is a later one.
     """
 
     text: str = ""
     items: tuple[Candidate, ...] = ()
     unread: tuple[str, ...] = ()
     revises: RoomId | None = None
+    first_version: RoomId | None = None
     version: int = 1
     period: Period | None = Field(default=None, exclude_if=lambda period: period is None)
     origins: tuple[ItemOrigin, ...] = Field(default=(), exclude_if=lambda origins: not origins)
@@ -80,6 +82,11 @@ class Plan(Value):
     def total(self) -> Candidate | None:
         """The stated total, or else the sum of the items."""
         return self.stated_total or self._find_item(PLAN_SUM)
+
+    def date_work(self, person: str, zone: ZoneInfo) -> dict[Candidate, Period | None]:
+        """Return the items that a person owns, each with its own days or else the plan's, if it has any."""
+        whole = self.period or (find_days(self.dates, zone) if self.dates else None)
+        return {item: find_days(item, zone) or whole for item in self.items if item.owner == person}
 
     def _find_item(self, id: str) -> Candidate | None:
         return next((each for each in self.items if each.id == id), None)

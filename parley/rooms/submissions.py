@@ -215,7 +215,7 @@ class CloseRequested(_AboutRoom):
 
 
 class Reopened(Value):
-    """A closed room is counted again. Its decision and bookings hold until it closes again.
+    """A closed room is counted again. Its decision and booked times hold until it closes again.
 
     Attributes:
         person: Who reopened it, if that is known. Readers are not told, because it may reveal a constraint.

@@ -24,7 +24,6 @@ from parley.identity import room_address
 from parley.proposals import Proposal
 from parley.questions.request import PlanRequest
 from parley.rooms.config import RoomConfig
-from serving.decision_log import find_first_version
 from serving.decision_sources import DecisionQuery
 from serving.replica import Replica
 from serving.room_index import read_stream
@@ -105,7 +104,7 @@ async def _load_sources(request: RoomRequest, environment: RoomEnvironment, repl
 async def _require_earlier_voters(config: RoomConfig, environment: RoomEnvironment, replica: Replica) -> None:
     """A revision supersedes the accepted version, so it must ask the members who accepted that."""
     absent = environment.names.keys() - set(config.proposal.participants)
-    first_version = await find_first_version(replica.adapters.journal, config.proposal)
+    first_version = config.proposal.first_version
     if not absent or first_version == config.proposal.room:
         return
     log = await replica.adapters.decisions.load(config.proposal.project)

@@ -23,9 +23,11 @@ def make_slot(hour: int) -> dict[str, str]:
     return {"start": f"2026-06-12T{hour}:00:00Z", "end": f"2026-06-12T{hour + 2}:00:00Z"}
 
 
-async def book(journal: PostgresJournal, person: str, room: str, *hours: int, checked: int = 0) -> None:
+async def book(
+    journal: PostgresJournal, person: str, room: str, *hours: int, checked: int = 0, **fields: object
+) -> None:
     room = f"{person}-{room}"
-    booked = make_time_booked(room=room, slots=[*map(make_slot, hours)], checked_version=checked)
+    booked = make_time_booked(room=room, slots=[*map(make_slot, hours)], checked_version=checked, **fields)
     events = {f"room/{room}": ActionRecorded(status="accepted"), f"twin/{person}": booked}
     drafts = [Draft(stream=to, key=uuid4().hex, occurred_at=OPENED_AT, event=event) for to, event in events.items()]
     await journal.append(drafts, "t")
@@ -36,6 +38,13 @@ async def test_one_of_many_concurrent_bookings_is_stored(journal: PostgresJourna
     results = await asyncio.gather(*(book(journal, ana, room, 10) for room in rooms), return_exceptions=True)
     assert sum(isinstance(each, BookingConflict) for each in results) == 7
     assert sum([await journal.head(f"room/{ana}-{room}") for room in rooms]) == 1
+
+
+async def test_of_two_plans_that_close_at_once_one_has_to_count_again(journal: PostgresJournal) -> None:
+    ana, days = uuid4().hex, ("2026-06-11", "2026-06-12")
+    results = await asyncio.gather(*(book(journal, ana, day, work={day: 4}) for day in days), return_exceptions=True)
+    assert sum(isinstance(each, BookingConflict) for each in results) == 1
+    await book(journal, ana, "informed", checked=1, work={days[0]: 4})
 
 
 async def test_only_unknown_overlaps_are_refused(journal: PostgresJournal) -> None:

@@ -13,6 +13,7 @@ from negotiation.options.tasks.problem import (
     date_tasks,
     find_working_hours,
     narrow_windows,
+    spread_tasks,
 )
 from negotiation.options.tasks.search import Search
 from negotiation.options.tasks.shortfall import Diagnosis
@@ -45,7 +46,8 @@ def plan_tasks(opinions: Opinions, keep: int, earlier: Sequence[Pool] = ()) -> S
     proposal = opinions.proposal
     problem = build_problem(opinions, proposal)
     keep = 1 if proposal.is_left_to_solver else keep
-    digest = derive_id("tasks", repr((problem, proposal.tasks, keep))).hex
+    widest = build_problem(opinions, proposal, asked=problem.workers)
+    digest = derive_id("tasks", repr((problem, widest.workers, proposal.tasks, keep))).hex
     report = TaskReport(digest=digest, assumed=_list_assumed(problem, opinions))
     known = [(pool, _list_splits(pool, problem)) for pool in earlier]
     for pool, splits in known:
@@ -55,26 +57,28 @@ def plan_tasks(opinions: Opinions, keep: int, earlier: Sequence[Pool] = ()) -> S
     if standing and proposal.is_left_to_solver:
         problem = _favour(problem, _read_owners(standing))
 
-    search, plans = Search(problem), list[DatedSplit]()
-    best = search.run()
+    best, plans = Search(problem).run(), list[DatedSplit]()
+    if best.plan is None and widest.workers != problem.workers:
+        problem = _add_doubtful_time(problem, widest)
+        best = Search(problem).run()
     if best.is_impossible:
         report = report.replace(shortfall=Diagnosis(opinions, problem).explain())
     plan = best.plan
     while plan:
-        plans.append(_date_coarsely(plan.owners, opinions) or plan)
+        plans.append(_spread(plan, problem, opinions))
         plan = Search(problem, excluded=plans).run().plan if len(plans) < keep else None
-    return Splits([_build_choices(each, proposal) for each in plans], search.is_settled(best), report)
+    return Splits([_build_choices(each, proposal) for each in plans], Search(problem).is_settled(best), report)
 
 
 def plan_split(opinions: Opinions, choices: Sequence[Choice]) -> tuple[Choice, ...] | None:
     """Return the tasks among `choices` with dates for their owners, or None if they break a limit on work."""
-    problem, chosen = build_problem(opinions, opinions.proposal), _read_owners(choices)
-    owners = {name: chosen[name] for name in problem.tasks}
-    if not problem.allows(owners):
-        return None
+    problem, owners = build_problem(opinions, opinions.proposal), _read_owners(choices)
     fixed = {name: replace(task, fit={owners[name]: 0.0}) for name, task in problem.tasks.items()}
-    plan = _date_coarsely(owners, opinions) or Search(replace(problem, tasks=fixed), is_scored=False).run().plan
-    return _build_choices(plan, opinions.proposal) if plan else None
+    problem = replace(problem, tasks=fixed)
+    if (plan := Search(problem, is_scored=False).run().plan) is None:
+        problem = _add_doubtful_time(problem, build_problem(opinions, opinions.proposal, asked=problem.workers))
+        plan = Search(problem, is_scored=False).run().plan
+    return _build_choices(_spread(plan, problem, opinions), opinions.proposal) if plan else None
 
 
 def sum_hours(proposal: Proposal, choices: Iterable[Choice]) -> dict[str, float]:
@@ -106,10 +110,21 @@ def _list_assumed(problem: Problem, opinions: Opinions) -> tuple[str, ...]:
     return tuple(x for x in problem.workers if x not in given and find_working_hours(x, opinions, period).assumed)
 
 
-def _date_coarsely(owners: Owners, opinions: Opinions) -> DatedSplit | None:
-    """A task's hours and days give its owner's pace, so round secret hours down. None if there is no time for that."""
-    problem = build_problem(opinions, opinions.proposal, is_coarse=True)
-    return date_tasks(problem, owners, narrow_windows(problem, owners))
+def _add_doubtful_time(problem: Problem, widest: Problem) -> Problem:
+    """Give people their hours in `widest`, except those without whose doubtful time the tasks fit too."""
+    wide = replace(problem, workers=widest.workers)
+    for person, worker in problem.workers.items():
+        spared = replace(wide, workers={**wide.workers, person: worker})
+        if spared != wide and Search(spared, is_scored=False).run().plan:
+            wide = spared
+    return wide
+
+
+def _spread(plan: DatedSplit, problem: Problem, opinions: Opinions) -> DatedSplit:
+    """A task's hours and days may give its owner's pace, so round secret hours down if there is time for that."""
+    coarse = build_problem(opinions, opinions.proposal, is_coarse=True)
+    dated = date_tasks(coarse, plan.owners, narrow_windows(coarse, plan.owners))
+    return spread_tasks(coarse, dated) if dated else spread_tasks(problem, plan)
 
 
 def _favour(problem: Problem, owners: Owners) -> Problem:

@@ -1,6 +1,7 @@
 """A task plan as plain numbers. Tasks are known by name, people by ID, and days count from 0."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections import deque
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from functools import cached_property
@@ -125,26 +126,21 @@ class Problem:
         fit = sum(self.tasks[task].fit[person] for task, person in owners.items())
         return fit - sum(map(self.price_load, loads.values()))
 
-    def allows(self, owners: Owners) -> bool:
-        """Return whether the owners keep every limit and rule that is not about dates."""
-        for person, worker in self.workers.items():
-            hours = [task.hours for name, task in self.tasks.items() if owners[name] == person]
-            if sum(hours) > worker.max_hours + EPSILON or not self.min_tasks <= len(hours) <= worker.max_tasks:
-                return False
-        return all(owners[one] != owners[other] for one, other in self.apart)
-
 
 # From a room to a problem
 
 _WHOLE_DAY = timedelta(hours=20)
 
 
-def build_problem(opinions: Opinions, proposal: Proposal, *, is_coarse: bool = False) -> Problem:
+def build_problem(
+    opinions: Opinions, proposal: Proposal, *, is_coarse: bool = False, asked: Collection[str] = ()
+) -> Problem:
     """Build the problem of a proposal's tasks. Day 0 is the start of the room's period.
 
     Args:
         proposal: That of `opinions`, or a variation of it.
         is_coarse: Round down people's hours, so that a result may be published.
+        asked: The people whose doubtful time may be used.
     """
     issues, period = {issue.name: issue for issue in proposal.tasks}, opinions.proposal.period
     tasks, order = dict[str, Task](), list[tuple[str, str]]()
@@ -156,7 +152,7 @@ def build_problem(opinions: Opinions, proposal: Proposal, *, is_coarse: bool = F
             )
             order += [(each, name) for each in issue.after if each in issues and not issues[each].is_fixed]
     people = sorted({person for issue in issues.values() for person in issue.assignees})
-    workers = {person: _build_worker(person, opinions, proposal, is_coarse=is_coarse) for person in people}
+    workers = {x: _build_worker(x, opinions, proposal, is_coarse=is_coarse, is_asked=x in asked) for x in people}
     problem = Problem(tasks, workers, tuple(order), tuple(_list_apart(issues)), proposal.rules.min_tasks_each or 0)
     if proposal.period and _measure_depth(problem) > len(proposal.period.list_days()):
         return replace(problem, handover=0)
@@ -192,11 +188,12 @@ def _find_window(issue: AssignmentIssue, proposal: Proposal, whole: Period) -> D
     return Days((first - whole.start).days, (last - whole.start).days)
 
 
-def _build_worker(person: str, opinions: Opinions, proposal: Proposal, *, is_coarse: bool) -> Worker:
+def _build_worker(person: str, opinions: Opinions, proposal: Proposal, *, is_coarse: bool, is_asked: bool) -> Worker:
     ballot, period = opinions.get_ballot(person), opinions.proposal.period
     daily, limit = (), ballot.hours
     if period and proposal.period:  # The total also covers tasks at a fixed time, which may be on a day off.
         hours = find_working_hours(person, opinions, period, is_coarse=is_coarse)
+        hours = hours.if_need_be if is_asked and hours.if_need_be else hours
         daily, limit = hours.daily, hours.replace(period=period.replace(end=proposal.period.end)).total
     elif is_coarse and ballot.hours:
         limit = round_down_to_scale(ballot.hours)
@@ -314,13 +311,28 @@ def date_tasks(problem: Problem, owners: Owners, targets: Windows) -> DatedSplit
     return DatedSplit(owners, dates)
 
 
+def spread_tasks(problem: Problem, plan: DatedSplit) -> DatedSplit:
+    """Slow each task down in turn, in ever smaller steps, until the plan fills its period. The order of work stays."""
+    targets = plan.dates
+    for step in (1.2, 1.03, 1.003):
+        growing = deque(problem.windows)
+        while growing:
+            name = growing.popleft()
+            task = replace(problem.tasks[name], hours=problem.tasks[name].hours * step + EPSILON)
+            slower = replace(problem, tasks={**problem.tasks, name: task})
+            if dated := date_tasks(slower, plan.owners, targets):
+                problem, plan = slower, dated
+                growing.append(name)
+    return plan
+
+
 def _take_hours(free: list[float], hours: float, days: range) -> Days | None:
     """Take the earliest free hours on these days out of `free`, and return when they are."""
-    working_days = [day for day in days if free[day] > EPSILON]
-    for day in working_days:
-        taken = min(hours, free[day])
+    first = days.stop
+    for day in (each for each in days if free[each] > EPSILON):
+        first, taken = min(first, day), min(hours, free[day])
         free[day] -= taken
         hours -= taken
         if hours <= EPSILON:
-            return Days(working_days[0], day)
+            return Days(first, day)
     return None

@@ -95,7 +95,7 @@ async def test_its_tasks_get_dates_within_the_limits(hours: int, wins: bool) -> 
     tasks = [{"name": "dig", "hours": 4}, {"name": "plant", "hours": 4, "after": ["dig"]}]
     terms = {"issues": tasks, "period": {"start": "2026-06-08", "end": "2026-06-12"}, "hours": {"ben": hours}}
     result = await Outing(propose(*({"issue": x["name"], "label": "Ben"} for x in tasks)), twins=twins, **terms).run()
-    assert (is_adopted(result), [each.dates.start.day for each in result.winner.choices]) == (wins, [8, 9])
+    assert (is_adopted(result), [each.dates.start.day for each in result.winner.choices]) == (wins, [8, 11])
 
 
 async def test_the_items_of_a_set_follow_it() -> None:

@@ -104,7 +104,7 @@ async def test_dates_keep_absences_order_due_dates_and_different_people() -> Non
     group = await Group.create(ana=f"{ANA} I am away from 7 January 2030 to 9 January 2030.", ben="")
     tasks = task("draft", 4, "ana"), task("permit", 2, "ana", due=date(2030, 1, 10))
     state = await plan(group, *tasks, task("backend check", 2, after=["Draft"], not_same_person=["draft"]))
-    assert list_rows(state) == [("permit", "ana", 10, 10), ("draft", "ana", 11, 14), ("backend check", "ben", 15, 15)]
+    assert list_rows(state) == [("permit", "ana", 10, 10), ("draft", "ana", 11, 17), ("backend check", "ben", 18, 18)]
     assert "Where no working hours are known, 8 h a working day were assumed." in format_markdown(state.record)
 
 
@@ -112,7 +112,7 @@ async def test_a_period_can_be_added_later_and_a_no_moves_the_task() -> None:
     group = await Group.create(ana=ANA, ben=BEN)
     room = await group.decide(question="Who does what?", issues=[task("backend", 16)])
     await group.submit(room, IssuesReviewed(issues=configure(task("backend", 16), period=TWO_WEEKS).proposal.issues))
-    assert list_rows(await group.read(room, "ben")) == [("backend", "ana", 7, 16)]
+    assert list_rows(await group.read(room, "ben")) == [("backend", "ana", 7, 18)]
     await group.vote(room, "ana", answers={"backend": {"me": "no"}})
     assert list_rows(await group.read(room, "ben")) == [("backend", "ben", 7, 18)]
 
@@ -122,16 +122,20 @@ async def test_a_period_can_be_added_later_and_a_no_moves_the_task() -> None:
     assert not any("1.8,1.8" in erasure.apply(each.event).model_dump_json() for each in episodes)
 
 
-@pytest.mark.parametrize(("weekly", "hours", "last_day"), [(6, 10, 17), (7, 10, 17), (7, 14, 18)])
-async def test_dates_hide_secret_hours_unless_the_work_needs_them(weekly: int, hours: int, last_day: int) -> None:
-    group = await Group.create(ana=f"I can work at most {weekly} hours a week.", ben=BEN)
-    assert list_rows(await plan(group, task("roof", hours, "ana"))) == [("roof", "ana", 7, last_day)]
+async def test_dates_hide_secret_hours_unless_the_work_needs_them() -> None:
+    rows = []
+    for weekly in (10, 14):
+        group = await Group.create(ana=f"I can work at most {weekly} hours a week.", ben=BEN)
+        rows.append(list_rows(await plan(group, task("roof", 8, "ana"), task("paint", 6, "ben", after=["roof"]))))
+    assert rows[0] == rows[1] != []
+    group = await Group.create(ana="I can work at most 14 hours a week.", ben=BEN)
+    assert list_rows(await plan(group, task("roof", 28, "ana"))) == [("roof", "ana", 7, 18)]
 
 
 async def test_twins_that_know_nothing_give_a_plan_as_a_guess() -> None:
     state = await plan(await Group.create(ana="", ben=""), task("dig", 8), task("plant", 8, after=["dig"]))
     assert state.headline.startswith("Best guess")
-    assert [each.start.day for each in state.verdict.timeline] == [7, 8]
+    assert [each.start.day for each in state.verdict.timeline] == [7, 14]
 
 
 @pytest.mark.parametrize("heading", ["Split", "Who does what"])
@@ -243,7 +247,7 @@ def test_a_later_absence_conflicts_with_the_plan_but_its_weekly_limit_does_not()
     [issue] = proposal.tasks
     choices = [issue.choose(issue.candidates[0]).replace(dates=TWO_WEEKS)]
     assert not list(list_exceeded(make_profile(WEEKLY), proposal, choices))
-    assert "availability" in list_exceeded(make_profile(WEEKLY, AWAY), proposal, choices)
+    assert ("availability", "violated") in list_exceeded(make_profile(WEEKLY, AWAY), proposal, choices)
 
 
 @pytest.mark.parametrize(
