@@ -135,9 +135,11 @@ class Succession:
 
 
 def _is_new_version(entry: LogEntry, earlier: LogEntry) -> bool:
-    """Whether it revises or copies a plan, or its room asked the same people the same question without knowing it."""
+    """Whether it revises a plan, or put a copy of a plan or, without knowing it, a question to the same people."""
+    asks_same_people = bool(earlier.voters) and set(earlier.voters) <= set(entry.voters)
     if entry.first_version:
-        return earlier.first_version == entry.first_version or earlier.decision.items == entry.decision.items
+        is_copy = asks_same_people and earlier.decision.items == entry.decision.items
+        return is_copy or earlier.first_version == entry.first_version
     if not entry.is_unchecked or earlier.over_at or earlier.decision.question != entry.decision.question:
         return False
-    return earlier.options == entry.options and bool(earlier.voters) and set(earlier.voters) <= set(entry.voters)
+    return earlier.options == entry.options and asks_same_people

@@ -227,3 +227,12 @@ async def test_closing_rooms_wait_for_the_llm_together_and_still_see_each_other(
     team.reader = ContextReader(model)
     await asyncio.wait_for(asyncio.gather(team.decide(CITY, PORTO), team.decide(CITY, LISBON)), 60)
     assert (len(await team.list_binding()), model.complete.call_count) == (1, 3)
+
+
+@pytest.mark.parametrize(("voters", "standing"), [(PEOPLE, ["r1 Venue"]), (PEOPLE[:2], ["r0 Venue", "r1 Venue"])])
+async def test_only_those_who_accepted_a_plan_replace_it_with_a_copy(
+    team: Team, voters: Sequence[str], standing: list[str]
+) -> None:
+    await team.vote(team.open("Should we launch?", ["Venue"]), {"yes": 5, "no": 0})
+    await team.vote(team.open("Should we launch?", ["Venue"], participants=voters), {"yes": 5, "no": 0})
+    assert await team.list_binding() == standing
