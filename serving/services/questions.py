@@ -90,7 +90,7 @@ async def answer_question(replica: Replica, access: Access, uid: Uid, body: Answ
             _choose(body, (_DISMISS,))
             await replica.twin(uid).call(ProfileEditor.dismiss_unread, [":".join(id)])
         case [room, id] if id not in get_args(QuestionKind):
-            return await answer_room(replica, access, room, uid, body.model_copy(update={"question": id}))
+            return await answer_room(replica, access, room, uid, body)
         case _:
             question = await _find_question(body.question, uid, replica, access)
             await _carry_out(question, _choose(body, question.answers), replica, access)

@@ -142,7 +142,7 @@ def parse_posted_reason(history: RoomHistory, uid: str, body: VoteIn) -> Message
 async def answer_room(replica: Replica, access: Access, id: Uid, uid: Uid, body: AnswerIn) -> SubmissionOut:
     """Answer a room's question, or change an answer. This reopens a closed room."""
     history = (await load_own_room(uid, id, replica)).history
-    question = history.find_question(body.question)
+    question = history.find_question(body.question.removeprefix(f"{id}:"))
     if question is None or question.person != uid:
         raise RequestError(f"{uid} was asked no such question.", 404, f"See GET /people/{uid}/questions.")
     submitted = await submit(_parse_answer(history, question, body), history, replica)
