@@ -38,11 +38,15 @@ class ProjectContextService:
     ) -> list[ContextSource]:
         """Return document passages (only with an LLM), standing decisions, and then the entries.
 
+        Later sources take precedence, so the entries of the project's owner come last.
+
         Args:
             query: Selects the decisions. By default, they are those that best match the question.
         """
         passages = await self._search_documents(project, question) if self.reader.model else []
         entries = [each for each in await self.list_entries(project) if not each.is_description]
+        owner = (await self._registry.get_project(project)).owner
+        entries.sort(key=lambda each: each.by in (owner, None))
         return [
             *passages,
             *await self._search_decisions(project, query or DecisionQuery([question])),

@@ -1,12 +1,14 @@
 """Reads a project's context entries and open rooms from the journal."""
 
+from collections.abc import Iterable
+
 from pydantic import Field
 
 from memory.journal.rows import parse_episode
 from memory.postgres import Postgres
 from parley.context import ContextValue
 from parley.events.project import NoteAdded
-from parley.journal import select
+from parley.journal import Episode, select
 from parley.records import Value
 
 
@@ -18,6 +20,19 @@ class ProjectNote(Value):
     value: ContextValue | None = Field(default=None, description="Null for free text.")
     superseded_by: str | None = Field(default=None, description="The ID of the entry that replaced it.")
     is_description: bool = Field(default=False, description="It is the project's description, which binds nothing.")
+    by: str | None = Field(default=None, description="Its author's ID. Null if it was added without sign-in.")
+    author: str | None = Field(default=None, description="Their name, in GET /projects/{id}/context.")
+
+
+def build_history(episodes: Iterable[Episode]) -> list[ProjectNote]:
+    """Return the current and the superseded entries among a project's events, in their order."""
+    notes = {str(each.id): each.event for each in select(episodes, NoteAdded)}
+    successors = {old: id for id, note in notes.items() for old in note.replaces}
+    entries = []
+    for id, note in notes.items():
+        entry = ProjectNote(id=id, text=note.text, value=note.value, is_description=note.is_description, by=note.by)
+        entries.append(entry.replace(superseded_by=successors.get(id)))
+    return entries
 
 
 class ContextStore:
@@ -29,21 +44,7 @@ class ContextStore:
     async def list_entries(self, project: str, *, superseded: bool = False) -> list[ProjectNote]:
         """List the current entries, and optionally the superseded ones, oldest first."""
         rows = await self._postgres.fetch_all("list_notes", project=project)
-        notes = select(map(parse_episode, rows), NoteAdded)
-        successors = {old: str(note.id) for note in notes for old in note.event.replaces}
-        entries: list[ProjectNote] = []
-        for note in notes:
-            id, event = str(note.id), note.event
-            if superseded or id not in successors:
-                entry = ProjectNote(
-                    id=id,
-                    text=event.text,
-                    value=event.value,
-                    superseded_by=successors.get(id),
-                    is_description=event.is_description,
-                )
-                entries.append(entry)
-        return entries
+        return [each for each in build_history(map(parse_episode, rows)) if superseded or not each.superseded_by]
 
     async def get_description(self, project: str) -> str:
         """Return what the project is about, or "" if nobody has said."""

@@ -1634,6 +1634,10 @@ class ProjectNote(Model):
     """The ID of the entry that replaced it."""
     is_description: bool = False
     """It is the project's description, which binds nothing."""
+    by: str | None = None
+    """Its author's ID. Null if it was added without sign-in."""
+    author: str | None = None
+    """Their name, in GET /projects/{id}/context."""
 
 
 class ProjectOut(Model):

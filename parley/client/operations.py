@@ -195,7 +195,8 @@ class Operations:
     ) -> models.ContextOut:
         """Add a note or a typed entry, and recount the project's open rooms. Adding it again has no effect.
 
-        A budget, shortlist or decision supersedes the earlier one for the same topic.
+        A budget, shortlist or decision supersedes the earlier one for the same topic. Only the project's owner
+        may supersede what others wrote. An entry that the owner repeats becomes theirs.
         """
 
     @operation("GET", "/projects/{id}/context", query=["limit", "offset", "superseded"])
@@ -208,8 +209,8 @@ class Operations:
     def erase_context(self, id: str, note: str) -> models.ErasureReceipt:
         """Erase one entry with the earlier versions that it superseded, and recount the project's open rooms.
 
-        The `note` "all" erases every entry. Their quotes in rooms, recommendations and answers are erased too.
-        Only the project's owner may erase what others wrote.
+        Their quotes in rooms, recommendations and answers are erased too. Only the project's owner may erase
+        what others wrote, or every entry with the `note` "all".
         """
 
     @operation("POST", "/projects/{id}/messages", headers=["idempotency_key"])
@@ -238,7 +239,7 @@ class Operations:
 
     @operation("PUT", "/projects/{id}/messages/{message}")
     def correct_message(self, id: str, message: str, *, text: str) -> models.ProjectMessage:
-        """Withdraw your message, and post other words instead. Both happen, or neither."""
+        """Withdraw your message, and post other words instead. Both happen, or neither, and only once."""
 
     @operation("DELETE", "/projects/{id}/messages/{message}")
     def withdraw_message(self, id: str, message: str) -> None:

@@ -19,7 +19,7 @@ class NoteAdded(Event):
     Attributes:
         value: None for free text.
         replaces: The notes that it supersedes.
-        by: The ID of the person who added it, if they were signed in.
+        by: The ID of the person who added it, or "planner:" and a program's hash. None without sign-in.
         is_description: It says what the project is about, and binds nothing.
     """
 

@@ -59,6 +59,11 @@ class Access:
         self._rate_limit_key = caller.person or f"program {caller.subject}"
         self._is_suspended = False
 
+    @property
+    def author(self) -> str:
+        """The ID under which the caller writes in a project: their own, or "planner:" and a program's hash."""
+        return self.caller.person or f"planner:{identify_caller(self.caller)}"
+
     async def admit_request(self) -> None:
         """Count one request or WebSocket frame of a caller who is signed in. Raises RequestError (401, 429)."""
         await self._require_signed_in()

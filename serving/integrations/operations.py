@@ -133,7 +133,7 @@ OPERATIONS = {
     ),
     "add_context": AgentOperation(
         context.add_context,
-        "adds",
+        "replaces",
         "Add a note (`text`) or a typed `value`, such as a budget. It binds the project's rooms and plans.",
         id="project",
     ),

@@ -1,18 +1,21 @@
 """Operations for a project's context: the entries that bind its rooms and recommendations."""
 
 from collections.abc import Sequence
-from typing import Annotated
+from contextlib import suppress
+from typing import Annotated, NamedTuple
 
 from pydantic import Field
 
-from memory.journal.project_context import ProjectNote
-from parley.context import ContextValue, ProjectBudget, ProjectDecision, ProjectShortlist, describe_context_value
+from memory.journal.events import EventQuery
+from memory.journal.project_context import ProjectNote, build_history
+from parley.context import ProjectBudget, ProjectDecision, ProjectShortlist, describe_context_value
 from parley.errors import ClosingConflict, RequestError
 from parley.events.project import NoteAdded
-from parley.identity import derive_id, new_transaction, project_address
+from parley.identity import new_transaction, project_address
 from parley.journal import Draft
+from parley.posts import PLANNER
 from serving.auth.access import Access
-from serving.auth.rules import in_project, is_member, owns_project
+from serving.auth.rules import in_project, owns_project
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.projection.recounts import build_context_recounts
 from serving.replica import Replica
@@ -26,44 +29,25 @@ from serving.services.operation import operation
 async def add_context(replica: Replica, access: Access, id: Uid, body: ContextIn) -> ContextOut:
     """Add a note or a typed entry, and recount the project's open rooms. Adding it again has no effect.
 
-    A budget, shortlist or decision supersedes the earlier one for the same topic.
+    A budget, shortlist or decision supersedes the earlier one for the same topic. Only the project's owner may
+    supersede what others wrote. An entry that the owner repeats becomes theirs.
     """
     await replica.adapters.registry.get_project(id)
-    stored = await replica.context.store.list_entries(id, superseded=True)
-    entries = [each for each in stored if not each.is_description]
     text = body.text or (describe_context_value(body.value) if body.value else "")
-    copies = [each for each in entries if (each.text, each.value) == (text, body.value)]
-    for copy in (each for each in copies if not each.superseded_by):
-        if body.supersedes in (None, copy.id, *(each.id for each in entries if each.superseded_by == copy.id)):
-            return ContextOut(id=copy.id)
-    replaces = (*_list_replaced(body, entries), *(each.id for each in copies if not each.superseded_by))
-    change = derive_id("context", body.model_dump_json(), *(each.id for each in entries[-1:])).hex
-    draft = Draft(
-        stream=project_address(id),
-        key=f"context:{change}",
-        occurred_at=replica.adapters.clock.now(),
-        event=NoteAdded(text=text, value=body.value, replaces=replaces, by=access.caller.person),
-    )
-    await _store_and_recount(id, replica, draft)
-    return ContextOut(id=str(draft.id))
+    editor = await _identify_editor(id, access)
+    note = NoteAdded(text=text, value=body.value, by=editor.id)
+    return ContextOut(id=await _store_entry(id, note, body.supersedes, editor, replica))
 
 
 async def describe_project(project: str, text: str, author: str | None, replica: Replica) -> None:
     """Replace a project's description for the rooms that open from now on. An empty `text` erases it."""
-    entries = await replica.context.list_entries(project)
-    current = {each.id: each.text for each in entries if each.is_description}
-    if not text:
-        for id in current:
-            await replica.hosts.erase(ErasureTarget(what="context", of=project, name=id))
-    elif list(current.values()) != [text]:
-        transaction = new_transaction()
-        draft = Draft(
-            stream=project_address(project),
-            key=f"context:{transaction}",
-            occurred_at=replica.adapters.clock.now(),
-            event=NoteAdded(text=text, replaces=tuple(current), by=author, is_description=True),
-        )
-        await replica.adapters.journal.append([draft], transaction)
+    if text:
+        note = NoteAdded(text=text, by=author, is_description=True)
+        await _store_entry(project, note, None, _Editor(author, is_owner=True), replica)
+        return
+    for entry in await replica.context.list_entries(project):
+        if entry.is_description:
+            await replica.hosts.erase(ErasureTarget(what="context", of=project, name=entry.id))
 
 
 @operation(in_project("id"))
@@ -77,61 +61,109 @@ async def list_context(
 ) -> list[ProjectNote]:
     """List a project's notes and typed entries, newest first. Shared documents are excluded."""
     await replica.adapters.registry.get_project(id)
-    return (await replica.context.store.list_entries(id, superseded=superseded))[::-1][offset : offset + limit]
+    entries = (await replica.context.store.list_entries(id, superseded=superseded))[::-1][offset : offset + limit]
+    people = await replica.adapters.registry.list_people([each.by for each in entries if each.by])
+    names = {each.uid: each.name for each in people}
+    return [each.replace(author=each.by and names.get(each.by, PLANNER)) for each in entries]
 
 
-@operation(is_member("id"), limit="erasures")
+@operation(in_project("id"), limit="erasures")
 async def erase_context(replica: Replica, access: Access, id: Uid, note: Uid) -> ErasureReceipt:
     """Erase one entry with the earlier versions that it superseded, and recount the project's open rooms.
 
-    The `note` "all" erases every entry. Their quotes in rooms, recommendations and answers are erased too.
-    Only the project's owner may erase what others wrote.
+    Their quotes in rooms, recommendations and answers are erased too. Only the project's owner may erase what others
+    wrote, or every entry with the `note` "all".
     """
-    if await _list_authors(id, note, replica) - {access.caller.person}:
+    if note == "all":
         await access.require(owns_project("id"), id=id)
+    editor = await _identify_editor(id, access)
+    editor.require_may_remove([note], await replica.context.store.list_entries(id, superseded=True))
     receipt = await replica.hosts.erase(ErasureTarget(what="context", of=id, name="" if note == "all" else note))
-    await _store_and_recount(id, replica)
-    return receipt
+    while True:
+        with suppress(ClosingConflict):
+            await replica.adapters.journal.append(await _build_recounts(id, replica), new_transaction())
+            return receipt
 
 
-async def _list_authors(project: str, note: str, replica: Replica) -> set[str | None]:
-    """Return who wrote an entry or its earlier versions. None stands for a program."""
-    erased, authors = {note}, set[str | None]()
-    for entry in reversed(await replica.adapters.journal.read_kinds(project_address(project), [NoteAdded])):
-        if note == "all" or str(entry.id) in erased:
-            erased.update(entry.event.replaces)
-            authors.add(entry.event.by)
-    return authors
+class _Editor(NamedTuple):
+    """Who changes the context. `id` is as in `NoteAdded.by`."""
+
+    id: str | None
+    is_owner: bool
+
+    def require_may_remove(self, ids: Sequence[str], history: Sequence[ProjectNote]) -> None:
+        """Raise RequestError (403) unless they own the project, or wrote these entries and their earlier versions."""
+        removed = set(ids)
+        for entry in reversed(history):
+            if entry.id in removed or entry.superseded_by in removed:
+                removed.add(entry.id)
+                if entry.by != self.id and not self.is_owner:
+                    problem = "This would replace or erase an entry that somebody else wrote."
+                    raise RequestError(problem, 403, "Ask its author or the project's owner to change it.")
 
 
-def _list_replaced(body: ContextIn, entries: Sequence[ProjectNote]) -> list[str]:
-    current, slot = {each.id: each for each in entries if not each.superseded_by}, _get_slot(body.value)
-    if body.supersedes and body.supersedes not in current:
-        raise RequestError(
-            "The entry to supersede does not exist, or has been replaced.",
-            409,
-            "Take its ID from GET /projects/{id}/context.",
-        )
-    return [id for id, each in current.items() if id == body.supersedes or (slot and slot == _get_slot(each.value))]
+async def _identify_editor(project: str, access: Access) -> _Editor:
+    if access.caller.owner:
+        return _Editor(None, is_owner=True)
+    return _Editor(access.author, await access.can_access("ownership", [project]))
 
 
-def _get_slot(value: ContextValue | None) -> tuple[str, ...] | None:
+async def _store_entry(project: str, note: NoteAdded, supersedes: str | None, editor: _Editor, replica: Replica) -> str:
+    """Commit a note with the recounts, and return its ID or that of the entry which says the same already.
+
+    The project's stream is locked from reading the entries to the commit, so concurrent changes take turns.
+    """
+    stream, transaction = project_address(project), new_transaction()
+    draft = Draft(stream=stream, key=f"context:{transaction}", occurred_at=replica.adapters.clock.now(), event=note)
+    recounts = [] if note.is_description else await _build_recounts(project, replica)
+
+    async def decide(query: EventQuery) -> Sequence[Draft]:
+        stored = await query("list_notes", project=project)
+        history = [each for each in build_history(stored) if each.is_description == note.is_description]
+        if copy := _find_copy(note, supersedes, editor, history):
+            return [each for each in stored if str(each.id) == copy.id]  # Appending it again changes nothing.
+        replaced = _list_replaced(note, supersedes, history)
+        editor.require_may_remove(replaced, history)
+        return [draft.replace(event=note.replace(replaces=replaced)), *recounts]
+
+    try:
+        return str((await replica.adapters.journal.transact(stream, decide, transaction))[0].id)
+    except ClosingConflict:
+        return await _store_entry(project, note, supersedes, editor, replica)
+
+
+def _find_copy(
+    note: NoteAdded, supersedes: str | None, editor: _Editor, history: Sequence[ProjectNote]
+) -> ProjectNote | None:
+    """Another's entry does not stand in for the owner's, because its author could remove it."""
+    for copy in history:
+        is_same = (copy.text, copy.value) == (note.text, note.value)
+        if is_same and not copy.superseded_by and (copy.by == editor.id or not editor.is_owner):
+            earlier = [each.id for each in history if each.superseded_by == copy.id]
+            return copy if supersedes in (None, copy.id, *earlier) else None
+    return None
+
+
+def _list_replaced(note: NoteAdded, supersedes: str | None, history: Sequence[ProjectNote]) -> list[str]:
+    current, slot = {each.id: each for each in history if not each.superseded_by}, _get_slot(note)
+    if supersedes and supersedes not in current:
+        advice = "Load the project's context again, and change a current entry."
+        raise RequestError("That entry does not exist, or has been replaced.", 409, advice)
+    return [id for id, each in current.items() if id == supersedes or _get_slot(each) == slot]
+
+
+def _get_slot(entry: ProjectNote | NoteAdded) -> tuple[object, ...]:
     """Of the entries with the same slot, only the latest holds."""
-    match value:
+    match value := entry.value:
         case ProjectBudget():
             return "budget", (value.topic or "").casefold(), value.limit.per or "group"
         case ProjectShortlist() | ProjectDecision():
             return "options", (value.topic or "").casefold()
         case _:
-            return None
+            return ("description",) if entry.is_description else ("text", entry.text, value)
 
 
-async def _store_and_recount(project: str, replica: Replica, *entries: Draft) -> None:
-    """Commit entries together with the recounts, which the projector then starts."""
-    adapters, transaction = replica.adapters, new_transaction()
+async def _build_recounts(project: str, replica: Replica) -> Sequence[Draft]:
+    """Appending them raises ClosingConflict if one of the rooms has closed meanwhile."""
     rooms = await replica.context.store.list_open_rooms(project, MAX_RECENT_ROOMS)
-    if drafts := [*entries, *await build_context_recounts(rooms, transaction, adapters.journal, adapters.clock)]:
-        try:
-            await adapters.journal.append(drafts, transaction)
-        except ClosingConflict:
-            await _store_and_recount(project, replica, *entries)
+    return await build_context_recounts(rooms, new_transaction(), replica.adapters.journal, replica.adapters.clock)

@@ -22,7 +22,6 @@ from parley.public.messages import publish_message
 from parley.rooms.config import RoomConfig
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, if_present, in_project, is_self
-from serving.auth.tokens import identify_caller
 from serving.replica import Replica
 from serving.schemas.base import Limit, Offset, StreamEvent, Uid
 from serving.schemas.messages import MessageIn, MessagePage, MessageQuestionIn, MessageTextIn, ProjectMessage
@@ -48,7 +47,9 @@ async def post_message(
     members = (await replica.adapters.registry.get_project(id)).members
     if body.person is None and access.caller.person in members:
         body = MessageIn(text=body.text, person=access.caller.person, replies_to=body.replies_to)
-    return await _append(id, await _write_message(id, body, idempotency_key, replica, access), replica, access)
+    drafts = await _write_message(id, body, idempotency_key, replica, access)
+    stored = await replica.adapters.journal.append(drafts, new_transaction())
+    return (await _publish(id, select(stored, MessagePosted), replica, access))[0]
 
 
 @operation(in_project("id"))
@@ -93,13 +94,17 @@ async def withdraw_message(replica: Replica, access: Access, id: Uid, message: s
 async def correct_message(
     replica: Replica, access: Access, id: Uid, message: str, body: MessageTextIn
 ) -> ProjectMessage:
-    """Withdraw your message, and post other words instead. Both happen, or neither."""
+    """Withdraw your message, and post other words instead. Both happen, or neither, and only once."""
     stored = await _load_own_message(id, message, replica, access)
     correction = MessageIn(text=body.text, person=stored.event.by, replies_to=stored.event.message.replies_to)
     drafts = await _write_message(id, correction, message, replica, access, before=stored.version)
-    posted = await _append(id, build_withdrawal_drafts(stored, replica.adapters.clock.now()) + drafts, replica, access)
+    withdrawal = build_withdrawal_drafts(stored, replica.adapters.clock.now())
+    await replica.adapters.journal.append_if_new(withdrawal + drafts, new_transaction())
+    posted = await MessageStore(replica.adapters.postgres, id).find(str(drafts[0].id))
+    if posted is None:
+        raise RequestError("This message has been withdrawn or corrected already.", 409, "Post a new one.")
     await _take_from_rooms(stored, replica)
-    return posted
+    return (await _publish(id, [posted], replica, access))[0]
 
 
 async def _take_from_rooms(withdrawn: StoredMessage, replica: Replica) -> None:
@@ -158,7 +163,7 @@ async def _write_message(
     if recent and not await _is_withdrawn(recent[-1], store):
         latest = recent[-1].event.message
     context = await _list_thread(body.replies_to, store) if body.replies_to else recent
-    speaker = body.person or _identify_speaker(access)
+    speaker = body.person or access.author
     said = compose_message(project, speaker, body.text, body.replies_to, key, latest)
     message = MessagePosted(message=said, by=body.person)
     if body.person is None:
@@ -184,21 +189,12 @@ async def _is_withdrawn(message: StoredMessage, store: MessageStore) -> bool:
     return bool(select(await store.list_updates([message]), MessageWithdrawn))
 
 
-async def _append(project: str, drafts: Sequence[Draft], replica: Replica, access: Access) -> ProjectMessage:
-    stored = await replica.adapters.journal.append(drafts, new_transaction())
-    return (await _publish(project, select(stored, MessagePosted), replica, access))[0]
-
-
 async def _load_own_message(project: str, id: str, replica: Replica, access: Access) -> StoredMessage:
     """Anybody may ask, so a missing message and somebody else's get the same answer."""
     stored = await MessageStore(replica.adapters.postgres, project).find(id)
-    if stored is None or not (access.caller.owner or stored.event.message.person == _identify_speaker(access)):
+    if stored is None or not (access.caller.owner or stored.event.message.person == access.author):
         raise RequestError("You have no such message.", 404, "Use the ID of a message that you wrote.")
     return stored
-
-
-def _identify_speaker(access: Access) -> str:
-    return access.caller.person or f"planner:{identify_caller(access.caller)}"
 
 
 async def _publish(
@@ -214,7 +210,7 @@ async def _publish(
         id, by = str(message.id), message.event.by
         is_erased = message.event.text.isspace()
         said, name = message.event.message.replace(id=id), names.get(by, by) if by else PLANNER
-        shown = publish_message(said, name, _identify_speaker(access), is_withdrawn=is_erased or id in withdrawn)
+        shown = publish_message(said, name, access.author, is_withdrawn=is_erased or id in withdrawn)
         if by is None:
             shown = shown.replace(author="", voice="planner")
         rooms = tuple(each.room for each in questions if each.message == id)

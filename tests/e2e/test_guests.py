@@ -239,9 +239,9 @@ def test_what_an_owner_issued_ends_when_they_leave(choir: Choir) -> None:
 def test_a_member_tidies_up_only_their_own_notes_and_links(choir: Choir) -> None:
     ana, ben, notes = choir["ana"].http, choir["ben"].http, f"{choir.path}/context"
     hers = ana.post(notes, json={"text": "We rehearse in the hall."}).json()["id"]
-    edit = ben.post(notes, json={"text": "We rehearse outside.", "supersedes": hers}).json()["id"]
+    assert_problem(ben.post(notes, json={"text": "We rehearse outside.", "supersedes": hers}), 403)
     his = ben.post(notes, json={"text": "I have the key."}).json()["id"]
-    assert [ben.delete(f"{notes}/{id}").status_code for id in (hers, edit, "all", his)] == [403, 403, 403, 200]
+    assert [ben.delete(f"{notes}/{id}").status_code for id in (hers, "all", his)] == [403, 403, 200]
     her_link, his_link = choir.make_link(choir.ask()), choir.make_link(choir.ask("ben"), by="ben")
     assert ben.get(f"{choir.path}/links").json() == [his_link]
     revoked = [ben.delete(f"{choir.path}/links/{each['id']}").status_code for each in (choir.link, her_link, his_link)]

@@ -146,6 +146,7 @@ export async function renderContext(project) {
     h(
       "li",
       h("p", entry.text),
+      entry.author && h("small", `Added by ${entry.author}`),
       h(
         ".actions.corrections",
         quietButton("Change", () => editEntry(save, entry)),
