@@ -11,6 +11,7 @@ from actors.brief import MemberBrief, TwinAnswer, answer_inquiry, write_brief
 from actors.chat.conversation import TwinChat, build_answer_draft
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.similarity import SimilarityService
+from actors.prediction.replay import replay_votes
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import drop_credential_entries
 from actors.profile.golden import GoldenFact, GoldenFactResult
@@ -120,6 +121,11 @@ class Twin:
         await self.memory.catch_up()
         await self.memory.index_backlog()
         return await self._conversation.examine(fact, self._fold)
+
+    async def examine_votes(self, proposal: Proposal) -> list[float]:
+        """Return `replay_votes` for a room's first proposal. Nothing is journaled. Raises LlmError or VoteError."""
+        async with self._enter_room(proposal) as policy:
+            return await replay_votes(self._evaluator, policy.profile, proposal)
 
     # --- recommendations
 

@@ -32,7 +32,7 @@ groups:
         annotations:
           summary: No reconciliation has ever succeeded, or the server is not scraped. See GET /dead-letters.
       - alert: ParleyNightMissed
-        expr: time() - parley_last_success_timestamp_seconds{task=~"trim|summarise|find_names"} > 26 * 3600
+        expr: time() - parley_last_success_timestamp_seconds{task=~"trim|summarise|find_names|selftest"} > 26 * 3600
         for: 10m
         annotations:
           summary: "The nightly {{ $labels.task }} has not succeeded for over a day. See GET /dead-letters."
@@ -41,6 +41,7 @@ groups:
           absent(parley_last_success_timestamp_seconds{task="trim"})
           or absent(parley_last_success_timestamp_seconds{task="summarise"})
           or absent(parley_last_success_timestamp_seconds{task="find_names"})
+          or absent(parley_last_success_timestamp_seconds{task="selftest"})
         for: 26h
         annotations:
           summary: "The nightly {{ $labels.task }} has never succeeded, or the server is not scraped. See GET /dead-letters."

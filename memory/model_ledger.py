@@ -85,7 +85,7 @@ class ModelLedger:
         await self._postgres.execute("keep_model_answer", person=person, request=request, answer=answer)
 
     async def _reserve(self, cause: Cause, call: UUID, tokens: int) -> _SpentBudget | None:
-        share = BUDGET_SHARES[cause.priority]
+        share = min(BUDGET_SHARES[cause.priority], cause.max_share)
         [(budget,)] = await self._postgres.fetch_all(
             "reserve_tokens",
             **self._attribute(cause, call),

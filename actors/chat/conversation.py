@@ -38,6 +38,7 @@ from actors.profile.memories import as_stored, build_memories, cite_memory
 from actors.profile.sentence_types import keep_statements
 from parley.answers import Answer, PageLink
 from parley.commands import Command, find_named_secret
+from parley.errors import LlmUnavailable
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.twin import Forgotten
 from parley.extraction import ProfileUpdate
@@ -178,7 +179,7 @@ class TwinChat:
     async def examine(self, fact: GoldenFact, fold: ProfileFold) -> GoldenFactResult:
         """Ask a golden question as the owner, without storing anything.
 
-        Search results do not count as an answer.
+        Search results do not count as an answer. Raises LlmUnavailable if the LLM gave none.
         """
         search = RetrievalRequest(
             fact.question, new_transaction(), "", self._principal.uid, wide=self._dependencies.model is not None
@@ -186,7 +187,9 @@ class TwinChat:
         found = await self._retrieval.gather(search, partial(redact_memory, fold))
         request = build_request(search, found, fold, self._dependencies.clock.now())
         reply = await self._dependencies.answerer.answer(request, discard_text)
-        passages = [each.quote for each in found.evidence if each.source != "preference"][:_RECALL_DEPTH]
+        if reply.kind == "unanswered":
+            raise LlmUnavailable("The LLM did not answer, or its budget is spent, so nothing was measured.")
+        passages = [x.quote for x in found.evidence if fact.from_form or x.source != "preference"][:_RECALL_DEPTH]
         is_answer = reply.kind in ("generated", "profile") and bool(reply.evidence)
         return GoldenFactResult(
             fact=fact,

@@ -13,6 +13,7 @@ class GoldenFact(Value):
     question: str = Field(min_length=1, max_length=1_000)
     said: str = Field(pattern=r"\w", max_length=8_000)
     ended: bool = Field(default=False, description="The fact no longer holds, so the twin must not state it.")
+    from_form: bool = Field(default=False, description="No text has it, so finding its entry counts as recall.")
 
     def matches(self, text: str) -> bool:
         """Return whether the text contains the fact's words, ignoring case and punctuation."""
@@ -48,19 +49,20 @@ _QUESTIONS = {
 
 
 def build_golden_set(profile: Profile) -> list[GoldenFact]:
-    """Build a fact for each corrected entry that was extracted from text.
-
-    Form entries have no text to retrieve.
-    """
-    corrected = [entry for entry in profile.entries if entry.id in profile.corrected and entry.origin != "form"]
+    """Build a fact for each entry that the person entered, confirmed or corrected, oldest first."""
     current_quotes = {entry.quote for entry in profile.current}  # One sentence may state several things.
-    current = [entry for entry in corrected if entry.superseded_at is None]
-    ended = [e for e in corrected if profile.corrected[e.id] == "not_any_more" and e.quote not in current_quotes]
-    return [_build_fact(entry, profile.timezone) for entry in (*current, *ended)]
+    facts = []
+    for entry in profile.entries:
+        is_confirmed = entry.superseded_at is None and (entry.origin == "form" or entry.id in profile.corrected)
+        is_ended = profile.corrected.get(entry.id) == "not_any_more" and entry.quote not in current_quotes
+        if is_confirmed or is_ended:
+            facts.append(_build_fact(entry, profile.timezone))
+    return facts
 
 
 def _build_fact(entry: ProfileEntry, timezone: str) -> GoldenFact:
     """The question names the subject, never the person's attitude to it."""
     edge = entry.value.to_edge(timezone)
     question = _QUESTIONS.get(edge.kind, "What do you think of {}?").format(edge.object)
-    return GoldenFact(question=question[:1_000], said=entry.quote[:8_000], ended=entry.superseded_at is not None)
+    ended, from_form = entry.superseded_at is not None, entry.origin == "form"
+    return GoldenFact(question=question[:1_000], said=entry.quote[:8_000], ended=ended, from_form=from_form)

@@ -405,7 +405,7 @@ CREATE TABLE routine (
 CREATE TABLE evaluation (
     measure        text NOT NULL,
     subject        text NOT NULL,
-    value          float NOT NULL,
+    value          float,
     person         text REFERENCES person (uid) ON DELETE CASCADE,
     transaction_id text NOT NULL,
     PRIMARY KEY (measure, subject)

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Literal, NamedTuple
 
+from pydantic import Field
 from pydantic_core import to_json
 
 from memory.postgres import Postgres
@@ -71,6 +72,14 @@ class ReconciliationReport(Value):
     consistent: bool
 
 
+class SelftestResult(Value):
+    """Shares from 0 to 1 in a twin's last self-test. Null if there was nothing to test."""
+
+    golden_recall: float | None = Field(None, description="Share of confirmed entries that the twin's search found")
+    golden_answers: float | None = Field(None, description="Share of confirmed entries on which it answered rightly")
+    golden_votes: float | None = Field(None, description="Share of hidden votes whose top option it predicted")
+
+
 class MetricsStore:
     """Metrics shared by all replicas. All methods raise `SyncError` if Postgres fails."""
 
@@ -102,18 +111,27 @@ class MetricsStore:
         """Count dead letters by task."""
         return {row[0]: row[1] for row in await self._postgres.fetch_all("dead_letters_by_task")}
 
-    async def record_evaluation(self, measure: EvaluationMetric, subject: str, value: float) -> None:
-        """Replace a metric's value for a person (`golden_recall`) or an entity type (`entity_f1`).
+    async def record_evaluation(self, measure: str, subject: str, value: float | None) -> None:
+        """Replace a metric's value for a person or, with `entity_f1`, an entity type. None means unmeasured.
 
         Raises:
             RequestError: 404 for an unknown person.
         """
-        row = {"measure": measure, "subject": subject, "person": subject if measure == "golden_recall" else None}
+        row = {"measure": measure, "subject": subject, "person": None if measure == "entity_f1" else subject}
         await self._postgres.execute("put_evaluation", **row, value=value, transaction_id=new_transaction())
 
-    async def get_evaluations(self, measure: EvaluationMetric) -> dict[str, float]:
+    async def get_evaluations(self, measure: str) -> dict[str, float]:
         """Return a metric's latest values by subject."""
         return {row[0]: row[1] for row in await self._postgres.fetch_all("evaluations", measure=measure)}
+
+    async def get_selftest(self, person: str) -> SelftestResult:
+        """Return the result of the last self-test of a person's twin."""
+        rows = await self._postgres.fetch_all("evaluations_of", person=person, names=list(SelftestResult.model_fields))
+        return SelftestResult.model_validate(dict(rows))
+
+    async def list_untested(self) -> list[tuple[str, int]]:
+        """List the people whose twin's stream has grown beyond their `tested_version`, each with its version."""
+        return await self._postgres.fetch_all("untested_twins")
 
     async def record_reconciliation(self, report: ReconciliationReport) -> None:
         """Replace a person's reconciliation report, unless the person no longer exists."""

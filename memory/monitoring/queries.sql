@@ -26,7 +26,14 @@ INSERT INTO evaluation VALUES (%(measure)s, %(subject)s, %(value)s, %(person)s, 
 ON CONFLICT (measure, subject) DO UPDATE SET value = excluded.value, transaction_id = excluded.transaction_id;
 
 -- name: evaluations
-SELECT subject, value FROM evaluation WHERE measure = %(measure)s;
+SELECT subject, value FROM evaluation WHERE measure = %(measure)s AND value IS NOT NULL;
+
+-- name: evaluations_of
+SELECT measure, value FROM evaluation WHERE measure = ANY(%(names)s) AND subject = %(person)s;
+
+-- name: untested_twins
+SELECT uid, head FROM person JOIN stream ON address = 'twin/' || uid
+WHERE head > coalesce((SELECT value FROM evaluation WHERE measure = 'tested_version' AND subject = uid), 0);
 
 -- name: put_reconciliation
 INSERT INTO reconciliation SELECT uid, %(report)s::jsonb, %(transaction_id)s FROM person WHERE uid = %(person)s

@@ -740,6 +740,8 @@ class GoldenFact(Model):
     said: str
     ended: bool = False
     """The fact no longer holds, so the twin must not state it."""
+    from_form: bool = False
+    """No text has it, so finding its entry counts as recall."""
 
 
 class GoldenFactResult(Model):
@@ -1560,6 +1562,7 @@ class ProfileOut(Model):
     tendencies: list[str]
     """Patterns in their own decisions."""
     faithfulness: Faithfulness
+    selftest: SelftestResult
     stats: ProfileStats
 
 
@@ -2199,6 +2202,17 @@ class ScannableLink(Model):
 
     url: str
     qr_code: str
+
+
+class SelftestResult(Model):
+    """Shares from 0 to 1 in a twin's last self-test. Null if there was nothing to test."""
+
+    golden_recall: float | None = None
+    """Share of confirmed entries that the twin's search found"""
+    golden_answers: float | None = None
+    """Share of confirmed entries on which it answered rightly"""
+    golden_votes: float | None = None
+    """Share of hidden votes whose top option it predicted"""
 
 
 class ServerOut(Model):

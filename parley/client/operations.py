@@ -314,7 +314,7 @@ class Operations:
 
     @operation("POST", "/ingestion/{task}")
     def run_task(self, task: str) -> models.JobsOut:
-        """Queue a periodic task now: `trim`, `summarise`, `find_names` or `reconcile`."""
+        """Queue a periodic task now: `trim`, `summarise`, `find_names`, `selftest` or `reconcile`."""
 
     @operation("GET", "/dead-letters", query=["person", "limit", "offset"])
     def list_dead_letters(

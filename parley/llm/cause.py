@@ -35,12 +35,14 @@ class Cause:
             and its owner without sign-in, who have only the server's budget.
         room: The room whose cost includes the work. What a member privately does about a room is not part of it.
         room_share: The fraction of the payer's daily budget that this room may use.
+        max_share: The fraction of a daily budget at which the work stops, if that is below its priority's.
     """
 
     payer: str | None = None
     priority: Priority = Priority.BACKGROUND
     room: str | None = None
     room_share: float = 1.0
+    max_share: float = 1.0
 
 
 _CAUSE = ContextVar[Cause]("cause")

@@ -169,7 +169,7 @@ class IngestionSettings(SettingsGroup):
     tries: int = Field(5, ge=1, le=20, description="Attempts before a job is dead-lettered")
     retry_s: float = Field(1.0, gt=0, description="Seconds before the first retry; doubles with each retry")
     watch: Path = Field(Path("data"), description="Watched folder: files in <watch>/<uid>/ are imported for <uid>")
-    nightly: str = Field("30 3 * * *", description="Cron schedule (UTC) for memory expiry and summaries")
+    nightly: str = Field("30 3 * * *", description="Cron schedule (UTC) for memory expiry, summaries and self-tests")
     values_delay_s: float = Field(60, ge=0, description="Seconds from new evidence to rewriting a person's values")
     entities: bool = Field(True, description="Extract named entities from imported text")
     ocr_languages: str = Field("eng", pattern=r"^\w+(\+\w+)*$", description="Tesseract's languages for scans: eng+deu")

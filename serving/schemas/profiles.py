@@ -7,6 +7,7 @@ from pydantic import ConfigDict, Field, model_validator
 
 from actors.prediction.faithfulness import Faithfulness
 from actors.profile.golden import GoldenFact
+from memory.monitoring.metrics import SelftestResult
 from parley.attributes import Phrase
 from parley.identity import PersonId, ProjectId, SessionId
 from parley.outcomes import Question
@@ -116,6 +117,7 @@ class ProfileOut(Schema):
     manner: Manner = Field(description="The twin's speaking style, based on their writing and ratings.")
     tendencies: list[str] = Field(description="Patterns in their own decisions.")
     faithfulness: Faithfulness
+    selftest: SelftestResult
     stats: ProfileStats
 
 

@@ -9,7 +9,6 @@ from ingestion.connectors.kinds import CONNECTOR_KINDS, validate_connection
 from ingestion.live_calendars import LIVE_KINDS, end_coverage
 from memory.jobs import NewJob, count_jobs, enqueue
 from memory.journal.connections import ConnectionKey, SourceConnection
-from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.uploads import DeadLetter
 from memory.monitoring.metrics import MetricsStore
 from parley.errors import RequestError
@@ -31,7 +30,7 @@ from serving.schemas.ingestion import (
 )
 from serving.services.connectors import list_connectors, redeem_consent
 from serving.services.operation import operation
-from serving.workers.nightly_jobs import RECONCILE, SUMMARISE, TRIM
+from serving.workers.nightly_jobs import NIGHTLY_TASKS, RECONCILE
 
 PersonFilter = Annotated[str | None, Field(pattern=UID_PATTERN, description="Restrict to this person.")]
 
@@ -70,11 +69,9 @@ async def get_job_counts(replica: Replica, access: Access) -> JobsOut:
 
 @operation(OPERATOR)
 async def run_task(replica: Replica, access: Access, task: str) -> JobsOut:
-    """Queue a periodic task now: `trim`, `summarise`, `find_names` or `reconcile`."""
-    if task not in (TRIM, SUMMARISE, EXTRACT_ENTITIES_TASK, RECONCILE):
-        raise RequestError(
-            f"Unknown task {task!r}.", 404, f"Use {TRIM}, {SUMMARISE}, {EXTRACT_ENTITIES_TASK} or {RECONCILE}."
-        )
+    """Queue a periodic task now: `trim`, `summarise`, `find_names`, `selftest` or `reconcile`."""
+    if task not in (*NIGHTLY_TASKS, RECONCILE):
+        raise RequestError(f"Unknown task {task!r}.", 404, f"Use {', '.join(NIGHTLY_TASKS)} or {RECONCILE}.")
 
     async def work(connection: Any) -> None:
         await enqueue(connection, [NewJob(task=task, dedupe_key=task)])

@@ -13,7 +13,7 @@ from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Histo
 from prometheus_client.registry import Collector
 
 from memory.jobs import count_jobs
-from memory.monitoring.metrics import MetricsStore, RequestCount
+from memory.monitoring.metrics import MetricsStore, RequestCount, SelftestResult
 from parley.errors import ErrorCode
 from serving.monitoring.requests import BUCKETS_S
 from serving.replica import Replica
@@ -105,9 +105,8 @@ async def _collect_llm(replica: Replica) -> AsyncIterator[Metric]:
 
 
 async def _collect_quality(store: MetricsStore) -> AsyncIterator[Metric]:
-    yield _build_labelled_gauge(
-        "golden_recall", "Recall in a twin's last self-test", "twin", await store.get_evaluations("golden_recall")
-    )
+    for name, field in SelftestResult.model_fields.items():
+        yield _build_labelled_gauge(name, field.description or "", "twin", await store.get_evaluations(name))
     yield _build_labelled_gauge(
         "entity_f1", "F1 in the last `evals ner --publish`", "type", await store.get_evaluations("entity_f1")
     )

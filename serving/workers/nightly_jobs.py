@@ -17,10 +17,11 @@ from parley.log import bind_scope
 from parley.text.quotation import sanitise_name
 from serving.composition import Adapters
 
-TRIM, SUMMARISE, RECONCILE = "trim", "summarise", "reconcile"
+TRIM, SUMMARISE, RECONCILE, SELFTEST = "trim", "summarise", "reconcile", "selftest"
 """Queue task names. These tasks take no arguments."""
 
-PERIODIC_TASKS = (TRIM, SUMMARISE, EXTRACT_ENTITIES_TASK, POLL_TASK, RECONCILE)
+NIGHTLY_TASKS = (TRIM, SUMMARISE, EXTRACT_ENTITIES_TASK, SELFTEST)
+PERIODIC_TASKS = (*NIGHTLY_TASKS, POLL_TASK, RECONCILE)
 """The tasks whose last success /healthz reports."""
 
 _MAX_TURNS = 200  # Per session summary.

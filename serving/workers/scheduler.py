@@ -9,7 +9,6 @@ from typing import Any
 from ingestion.pipeline import JobOutcome
 from memory.jobs import JobHandler, JobRunner, QueuedJob, RetryJob, enqueue
 from memory.journal.connections import POLL_TASK, ConnectionKey
-from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.uploads import READ_FILE_TASK
 from memory.monitoring.clock_jumps import ClockJumpMonitor
 from memory.monitoring.metrics import MetricsStore
@@ -20,7 +19,7 @@ from parley.errors import LlmUnavailable, SyncError
 from parley.resilience.backoff import Backoff
 from serving.composition import Adapters, resolve_conninfo
 from serving.notifications.worker import NotificationWorker
-from serving.workers.nightly_jobs import PERIODIC_TASKS, RECONCILE, SUMMARISE, TRIM
+from serving.workers.nightly_jobs import NIGHTLY_TASKS, PERIODIC_TASKS, RECONCILE
 from serving.workers.recounts import RECOUNT_TASK
 from serving.workers.values import VALUES_TASK
 from serving.workers.watched_folder import FolderWatcher
@@ -72,9 +71,7 @@ class Scheduler:
         handlers: dict[str, JobHandler] = dict.fromkeys(
             (READ_FILE_TASK, READ_TEXT_TASK, RECOUNT_TASK, VALUES_TASK, *PERIODIC_TASKS), self._handle
         )
-        nightly: dict[str, str] = dict.fromkeys(
-            (EXTRACT_ENTITIES_TASK, TRIM, SUMMARISE), self._adapters.settings.ingestion.nightly
-        )
+        nightly: dict[str, str] = dict.fromkeys(NIGHTLY_TASKS, self._adapters.settings.ingestion.nightly)
         periodic = nightly | {RECONCILE: self._adapters.settings.stores.reconcile}
         runner = JobRunner(await resolve_conninfo(self._adapters.settings), handlers, _MAX_OPEN_JOBS, periodic)
         running = asyncio.create_task(runner.run())

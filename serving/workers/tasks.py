@@ -23,6 +23,7 @@ from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.registry import Person
 from memory.journal.uploads import READ_FILE_TASK, FileContents, FileKey
+from memory.monitoring.metrics import MetricsStore
 from memory.subscriptions.calendar_feeds import CalendarFeedStore
 from memory.text_queue.store import READ_TEXT_TASK
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable, LlmUnusable, TwinError
@@ -33,10 +34,11 @@ from parley.settings import Settings
 from serving.composition import Adapters, build_directory
 from serving.ingestion_composition import build_ingestion_stores, load_connectors
 from serving.monitoring.reconciler import reconcile
+from serving.monitoring.selftest import run_selftests
 from serving.room_index import load_listed_rooms
 from serving.text_queue.job import QueueReader
 from serving.views.calendar_events import RoomCalendar, render_icalendar
-from serving.workers.nightly_jobs import RECONCILE, SUMMARISE, TRIM, SessionSummariser
+from serving.workers.nightly_jobs import RECONCILE, SELFTEST, SUMMARISE, TRIM, SessionSummariser
 from serving.workers.pool import WorkerPool, run_in_worker
 from serving.workers.recounts import RECOUNT_TASK, RoomChecks
 from serving.workers.values import VALUES_TASK
@@ -99,6 +101,8 @@ class Dispatcher:
             with suppress(LlmRefusal, LlmUnusable, LlmTooLarge):  # Only an outage is worth a retry.
                 await self._twins.twin(args["person"]).call(ProfileEditor.refresh_values)
             return None
+        if task == SELFTEST:
+            return await run_selftests(MetricsStore(self._adapters.postgres), self._adapters.journal, self._twins)
         if task == POLL_TASK:
             return await self._pool.run(_poll, args, cpus=0)
         return await _MAINTENANCE[task](self._adapters)

@@ -173,7 +173,7 @@ def test_selftest_detects_missing_facts_and_stores_no_turns(client: ApiClient, t
     assert not client.http.post(f"/twin/{ana}/selftest", json={"facts": [wrongly]}).json()[0]["recalled"]
     correct(client, ana, "camping", "not_any_more")
     (result,) = client.http.post(f"/twin/{ana}/selftest", json={}).json()
-    assert (result["fact"], result["recalled"]) == (wrongly, True)
+    assert (result["fact"], result["recalled"]) == (wrongly | {"from_form": False}, True)
     assert client.profile(ana)["stats"]["chat_turns"] == 0
 
 

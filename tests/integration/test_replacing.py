@@ -84,9 +84,7 @@ async def club(
     tmp_path: Path, fresh_database: str, falkordb_socket: str, monkeypatch: pytest.MonkeyPatch
 ) -> AsyncIterator[Club]:
     async def erase_from_journal(target: ErasureTarget) -> None:
-        await harness.adapters.postgres.run(
-            lambda link: JournalErasure(JournalRewrite(link), Mock()).erase(target)
-        )
+        await harness.adapters.postgres.run(lambda link: JournalErasure(JournalRewrite(link), Mock()).erase(target))
 
     async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
         club = Club(harness, fresh_database)

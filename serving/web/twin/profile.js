@@ -55,7 +55,7 @@ export async function profileView({ me }) {
     redraw(values, [profile.values, query], () => !query && renderValues(me, profile.values, load));
     redraw(list, found, () => renderGroups(found, (entry) => renderEntry(me, entry, load)));
     redraw(aside, profile, () => [
-      renderFaithfulness(profile.faithfulness),
+      renderFaithfulness(profile),
       renderNote("How you decide", profile.tendencies),
       renderNote("How you write", [profile.voice]),
     ]);
@@ -243,18 +243,9 @@ const renderNote = (title, lines) =>
     lines.map((line) => h("p", line)),
   );
 
-/** @param {Api.Faithfulness} faithfulness */
-function renderFaithfulness({
-  decisions,
-  top1,
-  kendall_tau,
-  calibration_error,
-  likeness,
-  drift,
-  alerts,
-  history,
-  ratings,
-}) {
+/** @param {Api.ProfileOut} profile */
+function renderFaithfulness({ faithfulness, selftest }) {
+  const { decisions, top1, kendall_tau, calibration_error, likeness, drift, alerts, history, ratings } = faithfulness;
   /** @param {string} label @param {number} value @param {(value: number) => string} format */
   const row = (label, value, format) => value != null && h("li.spread", h("small", label), format(value));
   /** @param {number} value */
@@ -293,6 +284,8 @@ function renderFaithfulness({
         row("Recent change in accuracy", drift, (fall) => `${fall > 0 ? "−" : "+"}${formatPercent(Math.abs(fall))}`),
         row("Similarity to other twins", likeness, formatPercent),
       ],
+      row("Self-test: right answers about entries you confirmed", selftest.golden_answers, formatPercent),
+      row("Self-test: your latest votes predicted", selftest.golden_votes, formatPercent),
       row("Your rating of its answers", ratings.content, outOfFive),
       row("Your rating of its style", ratings.voice, outOfFive),
     ),
