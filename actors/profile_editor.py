@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Collection, Sequence
 
 from actors.dependencies import TwinDependencies
-from actors.profile.corrections import find_entry, plan_correction, plan_dismissal, plan_release
+from actors.profile.corrections import build_correction, find_entry, plan_correction, plan_dismissal, plan_release
 from actors.profile.disclosure import DisclosureOut, DisclosurePolicy
 from actors.profile.forms import Form, plan_form
 from actors.profile.occasions import judge_occasions
@@ -14,9 +14,9 @@ from actors.values.corrections import plan_value_edit
 from actors.values.llm import WRITE_VALUES
 from actors.values.writer import AccountWriter
 from parley.disclosure import DisclosureChange
-from parley.events.twin import ConsentChanged
+from parley.events.twin import ConsentChanged, Corrected
 from parley.identity import new_transaction, twin_address
-from parley.journal import Draft
+from parley.journal import Draft, select
 from parley.profile.entries import Change, Profile, ProfileEntry
 from parley.proposals import Proposal
 
@@ -43,6 +43,16 @@ class ProfileEditor:
                 drafts = plan_correction(self._fold, entry, change, transaction, self._dependencies.clock.now())
                 await self._dependencies.journal.append(drafts, transaction, fence=self._memory.fence)
         return await self._memory.profile()
+
+    async def commit(self, drafts: Sequence[Draft], transaction: str) -> None:
+        """Commit events that a chat has planned. Its corrections are planned again, to keep any made meanwhile."""
+        async with self._edit_lock:
+            await self._memory.catch_up()
+            events = {}
+            for draft in select(drafts, Corrected):
+                again = build_correction(self._fold, draft.event.ids, draft.event.change, draft.key, draft.occurred_at)
+                events[draft.id] = again[0].event
+            await self._memory.commit([x.replace(event=events.get(x.id, x.event)) for x in drafts], transaction)
 
     async def dismiss_unread(self, ids: Sequence[str]) -> Profile:
         """Take the unread sentences with these IDs off the person's list, and return the profile. Safe to retry."""

@@ -114,7 +114,8 @@ class Twin:
         recorded = await self.memory.recorder.report(str(question.id))
         answer = answer.replace(cost=sum(costs, recorded.cost))
         draft = build_answer_draft(question, answer, self._dependencies.clock.now())
-        await self.memory.commit([draft, *changes], question.transaction_id)
+        commit = self.editor.commit if changes else self.memory.commit
+        await commit([draft, *changes], question.transaction_id)
 
     async def examine(self, fact: GoldenFact) -> GoldenFactResult:
         """Test whether the twin retrieves a known fact and uses it in its answer. Nothing is journaled."""

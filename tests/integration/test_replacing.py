@@ -205,8 +205,8 @@ async def test_a_correction_in_the_chat_keeps_one_that_was_made_meanwhile(
         await commit(*arguments)
 
     twin, entry = club.harness.twins["ana"], await save_liking(club, "rowing")
-    commit = twin.memory.commit
-    monkeypatch.setattr(twin.memory, "commit", correct_first)
+    commit = twin.editor.commit
+    monkeypatch.setattr(twin.editor, "commit", correct_first)
     await club.harness.say("ana", "Keep what I said about rowing private.", "s", "1")
     await twin.reply("s", "1")
     [corrected] = [each for each in (await twin.memory.profile()).entries if each.id == entry]
