@@ -15,6 +15,7 @@ from parley.profile.facts import Knowledge, PersonalFact
 from parley.profile.food import Diet
 from parley.profile.money import PriceLimit
 from parley.profile.time import Availability
+from parley.profile.work import Capacity
 
 
 def resolve_entries(statements: Mapping[str, Statement], now: datetime | None = None) -> tuple[ProfileEntry, ...]:
@@ -96,6 +97,8 @@ def _share_subject(later: Statement, earlier: Statement) -> bool:
         case PriceLimit() as new, PriceLimit() as old:
             is_within = old.category in (None, new.category) or bool(later.scope.occasion and not new.category)
             return new.per == old.per and is_within
+        case Capacity(per="total") as new, Capacity() as old if later.is_temporary:  # "30 hours in that week"
+            return new.unit == old.unit and old.per != "day"
         case new, old:
             return new.key == old.key
 
