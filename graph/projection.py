@@ -143,7 +143,7 @@ def _build_statement_fact(owner: Entity, evidence_id: str, statement: Statement)
         relation=_RELATIONS[edge.kind],
         target=user(value.key, edge.object) if edge.kind == "relation" else topic(edge.object),
         text=statement.scope.qualify(_describe_statement(owner.name, statement, edge)),
-        slot=f"{statement.key}:soft" if value.is_soft_limit else statement.key,
+        slot=statement.key + ":soft" * value.is_soft_limit + ":temporary" * statement.is_temporary,
         valid_at=statement.valid_from,
         invalid_at=statement.valid_until,
         evidence_id=evidence_id,
@@ -178,7 +178,8 @@ def _build_end_marker(fact: Fact, key: str) -> Fact:
 
 def _build_preference_facts(owner: Entity, episode: Episode, statement: Statement) -> list[Fact]:
     fact = _build_statement_fact(owner, str(episode.id), statement)
-    ended = () if statement.value.is_soft_limit else statement.supersedes
+    named = () if statement.value.is_soft_limit or statement.is_temporary else statement.supersedes
+    ended = [key for key in named if statement.scope.conditions.issubset(key.split("|"))]  # A wider one stays.
     facts = [fact, *(_build_end_marker(fact, key) for key in ended if key != fact.slot)]
     if statement.span is None:
         return facts

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from actors.profile.citations import describe_entry
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
+from actors.profile.validity import stands_in
 from parley.answers import PageLink, RecordedEntry
 from parley.errors import LlmError, LlmOverBudget, LlmUnavailable
 from parley.extraction import ProfileUpdate
@@ -46,11 +47,13 @@ _KEPT_STRICT = "To be safe, I treat an intolerance as strict until you mark it â
 
 
 def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str]:
-    """Yield sentences on what was recorded, what that replaced, and what it will rule out."""
+    """Yield sentences on what was recorded, what that replaces or stands in for, and what it will rule out."""
     if recorded.entries:
         yield f"Recorded: {describe_entries(recorded.entries, fold.profile)}.".replace("?.", "?")
     if recorded.ended:
         yield f"This replaces: {describe_entries(recorded.ended, fold.profile)}."
+    if usual := list_usual(recorded, fold.profile):
+        yield f"Otherwise this still holds: {describe_entries(usual, fold.profile)}."
     if recorded.protected:
         protected = describe_entries(recorded.protected, fold.profile)
         is_confirmed = all(entry.status == "confirmed" for entry in recorded.protected)
@@ -65,7 +68,7 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
         if entry not in muted:
             promises.setdefault(_choose_promise(entry), []).append(entry)
     for promise, entries in promises.items():
-        is_all = len(entries) == len(recorded.entries) and not (recorded.ended or recorded.protected)
+        is_all = len(entries) == len(recorded.entries) and not (recorded.ended or usual or recorded.protected)
         yield f"{promise} this." if is_all else f"{promise}: {describe_entries(entries, fold.profile)}."
     if muted:
         yield VETOES_NOTHING
@@ -77,6 +80,12 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
         yield _KEPT_STRICT
     if "unclear_author" in recorded.cautions:
         yield UNCLEAR_AUTHOR
+
+
+def list_usual(recorded: ProfileUpdate, profile: Profile) -> list[ProfileEntry]:
+    """Return the current entries for which a new one stands in."""
+    narrow = [entry for entry in recorded.entries if entry.is_narrow and not entry.superseded_at]
+    return [old for old in profile.current if any(stands_in(new, old) for new in narrow)]
 
 
 def describe_wordings(entries: Iterable[ProfileEntry]) -> str:

@@ -20,6 +20,7 @@ from actors.chat.confirmation import (
     describe_confidential,
     describe_unread,
     list_changes,
+    list_usual,
 )
 from actors.chat.conflicts import warn_of_conflicts
 from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
@@ -253,9 +254,10 @@ class TwinChat:
             links.append(LIMITS_LINK)
         if message.event.is_edit:
             sentences.append(_EDITED)
+        named = [*recorded.entries, *recorded.ended, *recorded.protected, *list_usual(recorded, fold.profile)]
         return Answer(
             text=" ".join(sentences),
-            evidence=cite_entries([*recorded.entries, *recorded.ended, *recorded.protected]),
+            evidence=cite_entries(named),
             recorded=list_changes(recorded, fold.profile),
             links=tuple(links),
         )

@@ -8,6 +8,7 @@ from zoneinfo import ZoneInfo
 
 from actors.chat.decisions import FoundDecision
 from actors.chat.workspace import ToolResult
+from actors.profile.citations import describe_entry
 from parley.answers import AnswerKind, PageLink
 from parley.commands import Command
 from parley.ports import ChatMessage, Tool
@@ -30,6 +31,7 @@ class ChatPassage:
         thread: The title of the conversation that it is from.
         private: It holds something sensitive or confidential. Only the owner gets such passages.
         superseded: Entries that were extracted from it and no longer hold.
+        narrow: Current entries that it states, and that hold only somewhere or for a while.
     """
 
     evidence: Evidence
@@ -37,6 +39,7 @@ class ChatPassage:
     thread: str = ""
     private: bool = False
     superseded: Sequence[ProfileEntry] = ()
+    narrow: Sequence[ProfileEntry] = ()
 
 
 class ToolRunner(Protocol):
@@ -91,6 +94,11 @@ class AnswerRequest:
     def add_results(self, *results: ToolResult) -> Self:
         """Return a copy with more tool results."""
         return replace(self, results=(*self.results, *results))
+
+    def describe(self, entry: ProfileEntry) -> str:
+        """Describe an entry with its scope and period, and an old, unconfirmed limit with its year."""
+        text = describe_entry(entry, self.profile)
+        return f"{text} (from {entry.stated_at.year}, perhaps outdated)" if entry.is_stale(self.now) else text
 
     @property
     def is_owner(self) -> bool:

@@ -3,7 +3,7 @@
 from datetime import timedelta
 from zoneinfo import ZoneInfo
 
-from actors.chat.confirmation import PROFILE_LINK, describe_entries
+from actors.chat.confirmation import PROFILE_LINK, describe_entries, list_usual
 from actors.profile.citations import cite_entries
 from parley.answers import Answer
 from parley.extraction import ProfileUpdate
@@ -19,7 +19,7 @@ def report_standing(recorded: ProfileUpdate, profile: Profile) -> Answer:
     standing = []
     for old in profile.constraints:
         is_freed = any(_frees_time(new, old, profile.timezone) for new in recorded.entries)
-        if is_freed and old not in recorded.protected:
+        if is_freed and old not in (*recorded.protected, *list_usual(recorded, profile)):
             standing.append(old)
     if not standing:  # The report of what was recorded names the protected entries.
         return Answer(text="", links=(PROFILE_LINK,) if recorded.protected else ())

@@ -77,6 +77,7 @@ class _View:
         texts = [*found.evidence, *self._convert_facts(found), *found.surrounding]
         allowed = [each for each in texts if each.id.partition(":")[0] not in excluded]
         outdated = [entry for entry in list_outdated(self.profile) if not entry.is_ending]
+        narrow = [entry for entry in self.profile.current if entry.is_narrow]
         private = [entry for entry in self.profile.entries if entry.private]
         return [
             ChatPassage(
@@ -85,6 +86,7 @@ class _View:
                 thread=found.threads.get(each.id, "") if self._is_owner else "",
                 private=each.id in found.private or any(is_source(each, entry) for entry in private),
                 superseded=[entry for entry in outdated if is_source(each, entry)],
+                narrow=[entry for entry in narrow if is_source(each, entry)],
             )
             for each in _drop_copies(self._quote_texts(allowed))
         ]

@@ -137,7 +137,7 @@ def _quote_reasons(profile: Profile) -> Iterator[ValueStatement]:
     """Yield the entries with a reason or a high importance, then the choices with a reason, each newest first."""
     earlier = find_earlier_reasons(profile)
     views = [earlier.get(each.id, each) for each in reversed(profile.current)]
-    usable = [each for each in views if not (each.private or each.unused or each.scope.conditions or each.is_temporary)]
+    usable = [each for each in views if not (each.private or each.unused or each.is_narrow)]
     evidence = list(cite_entries(filter(_shows_values, usable)))
     evidence += [
         cite_decision(id, each) for id, each in reversed(profile.decisions.items()) if each.shows_values and each.why

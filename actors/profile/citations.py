@@ -5,6 +5,7 @@ from datetime import date, datetime, time, timedelta
 from functools import lru_cache
 from zoneinfo import ZoneInfo
 
+from parley.events.project import CONVERSATION
 from parley.profile.account import ValueStatement
 from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.decisions import Decision
@@ -133,4 +134,6 @@ def is_source(evidence: Evidence, entry: ProfileEntry) -> bool:
     """Whether the entry was extracted from this passage or message."""
     if entry.span is not None:
         return spans_overlap(entry.span, evidence.span)
+    if entry.source_file == evidence.source_file == CONVERSATION:
+        return evidence.whose == "own" and evidence.valid_from == entry.stated_at
     return evidence.source == "chat" and evidence.valid_from == entry.stated_at

@@ -122,8 +122,10 @@ def _change_statement(statement: Statement, change: Change, at: datetime) -> Sta
             has_ended = statement.is_ending or (until is not None and until <= at)
             confirmed = statement.replace(status="confirmed")
             return confirmed.replace(valid_until=None, wording="") if has_ended else confirmed
+        case "not_any_more" if statement.is_temporary and at <= statement.stated_at:  # It must not become an ending.
+            return statement.replace(stated_at=at - datetime.resolution, valid_until=at)
         case "not_any_more":
-            return statement.replace(valid_until=min(at, until or at))
+            return statement.replace(valid_until=min(at, until or at), was_ended=until is None or statement.was_ended)
         case "stronger" | "weaker":
             regraded = statement.replace(value=_regrade_value(statement.value, change), wording="")
             return regraded.restate() if statement.origin == "form" else regraded

@@ -85,9 +85,11 @@ def _find_replaced(fold: ProfileFold, statements: Sequence[Statement], target: P
     replaced = set[str]()
     for entry in fold.profile.current:
         successor = undated.get(entry.key)
-        if entry.origin == "form" and successor and not successor.softens(entry):
+        if entry.origin == "form" and successor and not (entry.is_temporary or successor.softens(entry)):
             replaced.add(entry.id)
-    return replaced.union(find_repetitions(fold.profile, target)) if target and not target.superseded_at else replaced
+    if target and not target.superseded_at:
+        replaced.update([target.id] if target.is_temporary else find_repetitions(fold.profile, target))
+    return replaced
 
 
 def _build_draft(fold: ProfileFold, statement: Statement, key: str) -> Draft:

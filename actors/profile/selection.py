@@ -70,7 +70,7 @@ def select_for_question(profile: Profile, proposal: Proposal, judged: Fits) -> P
 def _list_exceptions(entries: Sequence[ProfileEntry]) -> list[ProfileEntry]:
     """Return the entries that can stand in for another."""
     current = [each for each in entries if not each.superseded_at and each.doubt != "age"]
-    return [each for each in current if each.is_temporary or each.scope.conditions or get_category(each)]
+    return [each for each in current if each.is_narrow or get_category(each)]
 
 
 def _pause(entry: ProfileEntry, exceptions: Sequence[ProfileEntry]) -> ProfileEntry:

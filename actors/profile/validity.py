@@ -88,6 +88,11 @@ def get_category(statement: Statement) -> str | None:
     return statement.value.category if isinstance(statement.value, PriceLimit) else None
 
 
+def list_stand_ins(entry: ProfileEntry, profile: Profile) -> list[ProfileEntry]:
+    """Return the current entries that take the place of a current one, somewhere or at some time."""
+    return [] if entry.superseded_at else [x for x in profile.current if x.is_narrow and stands_in(x, entry)]
+
+
 def _share_subject(later: Statement, earlier: Statement) -> bool:
     match later.value, earlier.value:
         case Availability(state="available"), Availability(state="only"):  # That says nothing about the other times.

@@ -153,7 +153,8 @@ def _cite(id: str, profile: Profile) -> tuple[str, Evidence] | None:
     zone = load_zone(profile.timezone)
     for entry in profile.entries:
         if entry.id == id:
-            return f"“{entry.value.describe(profile.timezone).rstrip('.')}”", cite_entries([entry])[0]
+            description = entry.scope.qualify(entry.value.describe(profile.timezone))
+            return f"“{description.rstrip('.')}”", cite_entries([entry])[0]
     for known in profile.busy:
         if known.evidence_id == id:
             title = sanitize_title(known.busy.title, "Busy")

@@ -159,7 +159,8 @@ class Evaluator:
             passages = await retrieve_passages(
                 self.load_namespace, self.fold, queries, proposal.asked_at, use=use, unused=unused, scale=scale
             )
-        request = build_bare_request(hide_unused_words(profile, unused), proposal)
+        elsewhere = [x for x in self.fold.profile.entries if x.scope.project not in (None, proposal.project)]
+        request = build_bare_request(hide_unused_words(profile, [*unused, *elsewhere]), proposal)
         request = request.replace(options=options, passages=passages, comments=_list_comments(profile, proposal))
         if check:
             return request.replace(check=check, topics=request.topics | {"": find_topics(proposal)})

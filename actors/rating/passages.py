@@ -102,7 +102,7 @@ class _VisibleText:
         profile = fold.profile
         self._use, self._forgotten = use, fold.forgotten
         settled = list_outdated(profile) + [entry for entry in profile.entries if entry.id in profile.corrected]
-        narrow = [x for x in profile.entries if x.scope.conditions or x.is_temporary]  # They count only as entries.
+        narrow = [entry for entry in profile.entries if entry.is_narrow]  # They count only as entries.
         self._withdrawn = fold.silenced | fingerprint_statements([*settled, *narrow])
         private = [*unused, *(entry for entry in profile.entries if entry.private and use == "account")]
         ended = [entry for entry in settled if profile.corrected.get(entry.id) == "not_any_more"]

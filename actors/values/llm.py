@@ -18,7 +18,8 @@ would give up for what. They will read it, and correct it.
 - Each is one plain sentence of at most 30 words, in the first person and in their language, such as "I would rather \
 ship something small than wait for a big launch, unless safety is at stake."
 - Name the reason or the priority behind their views, with its conditions and exceptions. Do not list single tastes. \
-Where they are torn, say so.
+Where they are torn, say so. Of two views, the one with the later "date" holds. What is for one occasion or period \
+is no general value.
 - In "cites", give the numbers "n" of all the evidence that a statement rests on. Claim no more than that shows. Never \
 guess at health, faith, party or other traits.
 - The person has written "own" themselves: neither repeat nor contradict it. They have deleted "rejected": do not say \
@@ -78,7 +79,8 @@ def _read_values(remarks: Sequence[OwnWords], written: WrittenValues) -> CitedTe
 def _build_prompt(material: ValuesMaterial) -> list[ChatMessage]:
     evidence = []
     for number, remark in enumerate(material.remarks, 1):
-        fields = {"n": number, "context": remark.context, "said": remark.evidence.quote}
+        day = remark.evidence.valid_from and f"{remark.evidence.valid_from:%Y-%m-%d}"
+        fields = {"n": number, "date": day, "context": remark.context, "said": remark.evidence.quote}
         evidence.append({name: value for name, value in fields.items() if value})
     data = {"evidence": evidence, "own": material.own, "rejected": material.rejected}
     return [

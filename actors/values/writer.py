@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from datetime import datetime
 
-from actors.profile.citations import cite_decision, cite_entries
+from actors.profile.citations import cite_decision, cite_entries, describe_entry
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.rating.passages import LoadNamespace, retrieve_passages
@@ -67,7 +67,7 @@ class AccountWriter:
         return Draft(stream=stream, key=key, occurred_at=self._now, event=event)
 
     def _present_entry(self, entry: ProfileEntry) -> OwnWords:
-        context = "" if entry.origin == "form" else entry.value.describe(self._fold.timezone)
+        context = "" if entry.origin == "form" and not entry.is_narrow else describe_entry(entry, self._fold.profile)
         return OwnWords(cite_entries([entry])[0], context)
 
 

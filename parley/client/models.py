@@ -1536,6 +1536,8 @@ class ProfileEntryOut(Model):
     unused: bool = False
     """Its person said not to use it, so it counts in no room."""
     valid_from: datetime
+    begins_later: bool = False
+    """It was announced before `valid_from`."""
     valid_until: datetime | None = None
     dated_by: str
     superseded: bool

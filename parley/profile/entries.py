@@ -106,6 +106,11 @@ class Statement(Value):
         return self.valid_until is not None and not (self.is_ending or self.was_ended)
 
     @property
+    def is_narrow(self) -> bool:
+        """Whether it holds only in one project, for one kind of occasion or for a while."""
+        return bool(self.scope.project or self.scope.occasion) or self.is_temporary
+
+    @property
     def is_dated(self) -> bool:
         """Whether the date of writing is known. Otherwise `stated_at` is the upload, and so the latest possible."""
         return self.dated_by != "upload"

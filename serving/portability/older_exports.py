@@ -3,6 +3,7 @@
 Its entries have no audience, so they get the default: `self`, or `mediator` for a hard limit.
 """
 
+from datetime import datetime, timedelta
 from typing import Any
 
 from pydantic_core import to_json
@@ -39,7 +40,8 @@ def convert_episode(episode: Payload) -> Episode | None:
         event["is_bulk"] = event.get("deferred", False)
     if event["kind"] == "corrected":
         event["change"] = "use" if event["change"] == "not_private" else event["change"]
-        event["statements"] = {id: _convert_statement(each) for id, each in event["statements"].items()}
+        ending = {"was_ended": event["change"] == "not_any_more"}
+        event["statements"] = {id: _convert_statement(each | ending) for id, each in event["statements"].items()}
     return Episode.model_validate_json(to_json(episode), extra="ignore")
 
 
@@ -56,6 +58,10 @@ def _convert_statement(statement: Payload) -> Payload:
     if statement.get("source_file") == "a shared chat":
         # Another member uploaded these words. Like a project's message, they must never end an allergy.
         statement = statement | {"source_file": CONVERSATION}
+    if statement.get("only_for") is not None:  # It was meant for one decision on that server, so it has expired.
+        start = datetime.fromisoformat(statement["stated_at"])
+        period: Payload = {"valid_from": start, "valid_until": start + timedelta(microseconds=1), "was_ended": False}
+        statement = dict(statement, supersedes=[], **period)
     if not _is_suspected_limit(statement):
         return statement
     value = statement["value"]

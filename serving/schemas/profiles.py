@@ -79,6 +79,7 @@ class ProfileEntryOut(Schema):
     private: bool = Field(description="Its sentence is withheld even from a project with which its file is shared.")
     unused: bool = Field(False, description="Its person said not to use it, so it counts in no room.")
     valid_from: datetime
+    begins_later: bool = Field(default=False, description="It was announced before `valid_from`.")
     valid_until: datetime | None = None
     dated_by: str
     superseded: bool

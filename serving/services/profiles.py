@@ -127,7 +127,7 @@ def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
         reason=entry.reason,
     )
     statement = statement.limit_to(scope).restate(timezone)
-    if statement.scope != scope:
+    if statement.scope.project != entry.project or (entry.occasion and statement.is_vital):
         rule = "Allergies and access needs hold everywhere and for every occasion, and diets in every project."
         raise RequestError(rule, 422, "Save it without that restriction.")
     if is_private_entry(description):

@@ -122,6 +122,7 @@ def present_entry(
         wording=entry.wording,
         hard=entry.value.is_hard,
         reason=entry.reason,
+        begins_later=entry.begins_later,
         project=entry.scope.project,
         occasion=entry.scope.occasion,
         superseded=entry.superseded_at is not None,

@@ -105,13 +105,51 @@ def test_erasing_an_entry_leaves_the_rest_of_its_form(client: ApiClient) -> None
     assert "quinzel" not in str(fetch_export(client, ana))
 
 
-def test_an_entry_can_be_tied_only_to_an_open_room(client: ApiClient) -> None:
-    people = client.create_group("this-time", {"ana": {}, "ben": {}})
-    room = client.open_room("this-time", "Pizza or soup?", people, wait_for_people=True)["room_id"]
-    path, value = f"/twin/{people[0]}/profile/entries", {"type": "preference", "subject": "pizza", "score": -1}
-    assert_problem(client.http.post(path, json={"entries": [{"value": value, "only_for": ["nowhere"]}]}), 422)
-    saved = client.http.post(path, json={"entries": [{"value": value, "only_for": [room]}]}).json()
-    assert saved["entries"][0]["only_for"] == [room]
+def budget(amount: int, **fields: object) -> dict[str, Any]:
+    return {"value": {"type": "price_limit", "amount": amount, "currency": "EUR"}, **fields}
+
+
+def test_an_entry_is_narrowed_exported_and_widened(client: ApiClient) -> None:
+    _, ana = client.create_group("scoped", {"ben": {}, "ana": {}})
+    title = client.http.get("/projects/scoped").json()["title"]
+    usual, lunch = add(client, ana, budget(60), budget(15, occasion="lunch"))
+    narrowed = post(client, ana, budget(15, occasion="lunch", project="scoped"), replaces=lunch["id"])
+    [lunch] = narrowed.json()["entries"]
+    assert lunch["description"].endswith(f"(for lunch, in {title})")
+    assert list_current(client, ana) == [lunch["description"], usual["description"]]
+
+    export = fetch_export(client, ana)
+    assert lunch["description"] in export["profile.md"]
+    post_import(client, "ana-unscoped", export).raise_for_status()
+    assert list_current(client, "ana-unscoped")[0].endswith("(for lunch, in a project that you are not in)")
+
+    [wide] = post(client, ana, budget(15), replaces=lunch["id"]).json()["entries"]
+    assert list_current(client, ana) == [wide["description"]]
+
+
+def test_a_scope_that_cannot_hold_is_refused(client: ApiClient) -> None:
+    ana, _ = client.create_group("unscoped", {"ana": {}, "ben": {}})
+    diet = {"value": {"type": "diet", "name": "vegan"}}
+    for entry in (budget(5, project="nowhere"), allergy("egg", occasion="lunch"), diet | {"project": "unscoped"}):
+        assert_problem(post(client, ana, entry), 422)
+    assert len(add(client, ana, diet | {"occasion": "lunch"}, budget(80, occasion="hotels"))) == 2
+
+
+def test_a_temporary_entry_and_a_lasting_one_do_not_end_each_other(client: ApiClient) -> None:
+    ana = client.create_person("ana-saves-up")
+    _, brief = add(client, ana, budget(60), budget(10, valid_until="2199-01-01T00:00:00Z"))
+    [usual] = add(client, ana, budget(70))
+    [brief] = post(client, ana, budget(20, valid_until="2198-01-01T00:00:00Z"), replaces=brief["id"]).json()["entries"]
+    assert list_current(client, ana) == [brief["description"], usual["description"]]
+    client.http.patch(f"/twin/{ana}/profile/{brief['id']}", json={"change": "not_any_more"}).raise_for_status()
+    assert list_current(client, ana) == [usual["description"]]
+
+
+def test_an_occasion_is_erased_with_its_entry(client: ApiClient) -> None:
+    ana = client.create_person("ana-has-an-occasion")
+    _, entry = add(client, ana, budget(60), budget(15, occasion="zorbing"))
+    client.http.delete(f"/twin/{ana}/memories/{entry['id']}").raise_for_status()
+    assert "zorb" not in str(fetch_export(client, ana))
 
 
 def test_the_group_hears_only_a_plain_view_and_never_its_reason(client: ApiClient) -> None:

@@ -1,11 +1,13 @@
 """The events of an export from version 0.2.0 are converted to today's."""
 
+from datetime import timedelta
 from typing import Any
 from zipfile import ZipFile
 
 import pytest
 from pydantic_core import from_json
 
+from actors.profile.validity import resolve_entries
 from parley.events.project import CONVERSATION
 from serving.portability.older_exports import convert_episode
 from tests.e2e.test_export import SAVED_EXPORT
@@ -61,3 +63,14 @@ def test_entries_start_as_self_and_hard_limits_as_mediator() -> None:
     events = [each["event"] for each in read_saved_episodes() if each["event"]["kind"] == "preference_stated"]
     statements = [convert_event(each).statement for each in events]
     assert {(each.value.is_hard, each.audience) for each in statements} == {(True, "mediator"), (False, "self")}
+
+
+@pytest.mark.parametrize("rooms", [[], ["r1"]])
+def test_an_entry_for_one_decision_has_expired_and_ends_nothing(rooms: list[str]) -> None:
+    events = [each["event"] for each in read_saved_episodes() if each["event"]["kind"] == "preference_stated"]
+    [event] = [each for each in events if each["statement"]["quote"] == "I love chess"]
+    lasting = convert_event(dict(event)).statement
+    later = lasting.stated_at + timedelta(days=1)
+    event["statement"] |= {"only_for": rooms, "stated_at": later.isoformat()}
+    entries = resolve_entries({"lasting": lasting, "once": convert_event(event).statement}, later + timedelta(hours=1))
+    assert [each.id for each in entries if not each.superseded_at] == ["lasting"]

@@ -12,8 +12,10 @@ from actors.profile.citations import (
     format_day,
     format_period,
 )
+from actors.profile.selection import select_for_project
 from parley.profile.agenda import TimeStatus, check_interval
 from parley.profile.calendars import KnownBusy
+from parley.profile.entries import ProfileEntry
 from parley.records import Evidence
 from parley.schedule import Interval, expand, span_days
 from parley.text.quotation import quote_text
@@ -70,20 +72,34 @@ def describe_availability(intervals: Sequence[Interval], request: AnswerRequest,
     """
     sentences, evidence = list[str](), dict[str, Evidence]()
     subject = "you're" if request.is_owner else "I'm"
+    selected = select_for_project(request.profile, "", request.now)
+    general = selected.replace(entries=[each for each in selected.current if not each.doubt])
     for interval in intervals:
-        status = check_interval(request.profile, interval)
+        status, caveats = check_interval(general, interval), list(_find_caveats(interval, request))
         reasons = list(_explain_status(status, interval, request))
         evidence |= {cited.id: cited for _, cited in reasons[:_MAX_REASONS]}
         result = _RESULTS[status.status].format(subject, format_period(interval.start, interval.end, request.zone))
         listed = "; ".join(dict.fromkeys(text for text, _ in reasons[:_MAX_REASONS])) or "no calendar covers it"
         more = f" and {len(reasons) - _MAX_REASONS} more" if len(reasons) > _MAX_REASONS else ""
-        opening = _YES_OR_NO.get(status.status, "") if is_yes_no else ""
+        opening = _YES_OR_NO.get(status.status, "") if is_yes_no and not caveats else ""
         link = ", apart from" if status.status == "free" and _find_appointments(interval, request) else ":"
         sentence = f"{opening}{result}{link} {listed}{more}."
+        if caveats:
+            sentence += f" But note: {'; '.join(map(request.describe, caveats))}."
+            evidence |= {cited.id: cited for cited in cite_entries(caveats)}
         sentences.append(sentence[0].upper() + sentence[1:])
     return Reply(
         kind="profile" if evidence else "unknown", text="\n".join(sentences), evidence=tuple(evidence.values())
     )
+
+
+def _find_caveats(interval: Interval, request: AnswerRequest) -> Iterator[ProfileEntry]:
+    """Yield the entries about this time that hold only in a project or for an occasion, or that may be outdated."""
+    for entry in request.profile.current:
+        if entry.scope.conditions or entry.is_stale(request.now):
+            alone = request.profile.replace(entries=[entry], busy=())
+            if entry.id in check_interval(alone, interval).evidence:
+                yield entry
 
 
 def _find_intervals(question: str, request: AnswerRequest) -> Iterator[Interval]:

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from actors.chat.interface import AnswerRequest, Reply
 from actors.chat.offline.availability import answer_availability
 from actors.profile.citations import cite_entries, describe_entry, is_source
-from actors.profile.validity import is_outdated
+from actors.profile.validity import is_outdated, list_stand_ins
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy, Diet
@@ -41,7 +41,8 @@ _FORMS = {
     "food_limits": rf"{_WHAT} {_CANNOT} (?:eat|drink)|{_MY} diet(?:ary \w+)?",
     "limits": rf"{_WHAT} {_CANNOT} do|what is out of the question(?: for me)?"
     rf"|{_MY} (?:dealbreakers|constraints|limits)",
-    "budget": rf"{_MY} (?:budget|price limit)|how much (?:can|will|would) i (?:spend|pay|afford)",
+    "budget": rf"(?:{_MY} (?:budget|price limit)|how much (?:can|will|would) i (?:spend|pay|afford))"
+    r"(?: (?:for|on|in) (?P<topic>.+))?",
     "skills": rf"what am i good at|{_MY} skills",
     "dislikes": rf"{_WHAT} {_DISLIKE}(?P<more>.*)",
     "likes": rf"{_WHAT} (?:do )?i {_LIKE}(?P<more>(?! about)(?: \w+){{0,5}})|{_MY} favou?rite (?P<kind>\w+)",
@@ -97,6 +98,8 @@ class ProfileLookup:
                 return self._summarise_profile()
             case "time" if reply := answer_availability(question, self.request):
                 return reply
+            case "budget" if topic:
+                return self._find_budgets(topic)
             case "likes" | "dislikes":
                 return self._list_tastes(topic, 1 if form == "likes" else -1)
             case "food" if limits := _find_food_conflicts(profile.constraints, topic):
@@ -174,28 +177,46 @@ class ProfileLookup:
         named = [each for each in profile.entries if wanted and wanted <= collect_stems(describe_entry(each, profile))]
         current = {entry.id for entry in self._list_current()}
         entries = [each for each in named if each.id in current] or [each for each in named[-1:] if each.is_ending]
+        is_plain = is_yes_no and not any(each.is_narrow or list_stand_ins(each, profile) for each in entries)
         match [entry.value for entry in entries if not entry.is_ending]:
-            case [Preference(subject=subject, score=score)] if is_yes_no and score and collect_stems(subject) == wanted:
+            case [Preference(subject=subject, score=score)] if is_plain and score and collect_stems(subject) == wanted:
                 return self._build_reply(entries, 1, "Yes: " if score > 0 else "No: ")
             case _:
                 return self._build_reply(entries, _MAX_TASTES)
 
+    def _find_budgets(self, topic: str) -> Reply | None:
+        """Find the price limits that name the topic, or else the general ones."""
+        named, general = list[ProfileEntry](), list[ProfileEntry]()
+        for entry in self.request.profile.current:
+            if entry.value.type == "price_limit":
+                if collect_stems(topic) & collect_stems(self.request.describe(entry)):
+                    named.append(entry)
+                elif not entry.scope.occasion and entry.value.category in (None, *find_categories(topic)):
+                    general.append(entry)
+        return self._build_reply(named or general, _MAX_LISTED)
+
     def _build_reply(self, entries: Sequence[ProfileEntry], limit: int, opening: str = "") -> Reply | None:
         if not entries:
             return None
-        text = opening + " ".join(dict.fromkeys(map(self._phrase_entry, entries[:limit])))
+        phrases = dict[ProfileEntry, str]()
+        for entry in sorted(entries[:limit], key=lambda each: each.is_narrow):
+            stand_ins = list_stand_ins(entry, self.request.profile)
+            exceptions = [each for each in stand_ins if each in entries or not (each.private or each.scope.occasion)]
+            phrases |= {each: self._phrase_entry(each) for each in exceptions}
+            phrases[entry] = "Otherwise: " * bool(exceptions) + self._phrase_entry(entry)
+        text = opening + " ".join(dict.fromkeys(phrases.values()))
         more = f" The profile has {len(entries) - limit} more." if len(entries) > limit else ""
-        return Reply(kind="profile", text=text + more, evidence=cite_entries(entries[:limit]))
+        return Reply(kind="profile", text=text + more, evidence=cite_entries(phrases))
 
     def _phrase_entry(self, entry: ProfileEntry) -> str:
-        """Use the person's own sentence if it is short, has no dates to resolve, and is still true as a whole."""
+        """Use the person's own sentence if it is short, has no dates or scope, and is still true as a whole."""
         profile, quote = self.request.profile, " ".join(entry.quote.split())
         siblings = (each for each in profile.entries if each.quote == entry.quote and not each.is_ending)
         is_intact = not any(is_outdated(each, profile) or each.private != entry.private for each in siblings)
-        is_dated = (
-            entry.valid_until or entry.begins_later or (entry.value.type == "availability" and entry.value.intervals)
-        )
-        text = quote if _stands_alone(quote) and is_intact and not is_dated else describe_entry(entry, profile)
+        has_dates = entry.value.type == "availability" and entry.value.intervals
+        description = self.request.describe(entry)
+        is_plain = not has_dates and description == entry.value.describe(profile.timezone).rstrip(".")
+        text = quote if _stands_alone(quote) and is_intact and is_plain else description
         return text if text.endswith((".", "!")) else f"{text}."
 
 

@@ -89,9 +89,8 @@ def _list_excerpts(question: str, request: AnswerRequest) -> Iterator[_Excerpt]:
     skipped = {entry.quote for passage in request.passages for entry in passage.superseded}
     skipped |= {entry.quote for entry in request.recorded}
     for quote, entry in {entry.quote: entry for entry in related if entry.quote not in skipped}.items():
-        yield _Excerpt(
-            quote, ChatPassage(cite_entries([entry])[0], None if entry.dated_by == "upload" else entry.stated_at)
-        )
+        written_at = entry.stated_at if entry.is_dated else None
+        yield _Excerpt(quote, ChatPassage(cite_entries([entry])[0], written_at, narrow=[entry] * entry.is_narrow))
 
 
 def _has_only_expired(entry: ProfileEntry, profile: Profile) -> bool:
@@ -123,4 +122,5 @@ def _format_result(result: _Excerpt, request: AnswerRequest) -> str:
     day = f" ({format_day(written_at.astimezone(request.zone))})" if written_at else ""
     text = result.text if len(result.text) <= _MAX_CHARS else f"{result.text[:_MAX_CHARS]}…"
     author = "You wrote" if request.is_owner and evidence.whose == "own" else introduce_author(evidence)
-    return f"- {author}: {quote_text(text)}{day}"
+    narrow = "; ".join(request.describe(x) for x in result.passage.narrow if contains_words(result.text, x.quote))
+    return f"- {author}: {quote_text(text)}{day}" + (f". Recorded as: {narrow}." if narrow else "")

@@ -86,7 +86,12 @@ export async function editEntry(me, entry, onSaved, sentence) {
     field("Only for", occasion, "A kind of occasion, such as lunch or gifts. Leave it empty for all."),
     field("Who may hear it", audience, "Usually the group hears a plain taste or view, and the mediator a hard limit."),
     field("In these words", wording, "If this is empty, they get the bare entry, without your reason."),
-    h("details", { open: Boolean(entry?.valid_until) }, h("summary", "Limit to a period"), validity.element),
+    h(
+      "details",
+      { open: Boolean(entry?.valid_until || entry?.begins_later) },
+      h("summary", "Limit to a period"),
+      validity.element,
+    ),
     submitButton("Save"),
   );
 }

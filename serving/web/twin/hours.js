@@ -21,7 +21,7 @@ const USUAL = {
 export function editHours(me, entries, onSaved) {
   /** @param {string} routine */
   const find = (routine) => {
-    for (const { id, value, superseded } of entries)
+    for (const { id, value, superseded } of entries.filter((x) => !(x.project || x.occasion || x.valid_until)))
       if (value?.type === "availability" && value.routine === routine && !superseded) return { id, value };
   };
   const sleep = find("sleep")?.value.recurrences[0] ?? USUAL.sleep;

@@ -3,7 +3,7 @@
 import { del, get, patch } from "../lib/api.js";
 import { h, navigate, redraw } from "../lib/dom.js";
 import { actions, bar, button, confirmErasure, input, quietButton, section, tag, toast } from "../lib/widgets.js";
-import { formatDate, formatNumber, formatPercent, joinParts, pluralise } from "../lib/format.js";
+import { formatDate, formatNumber, formatPercent, formatTime, joinParts, pluralise } from "../lib/format.js";
 import { showConflicts } from "../notifications/questions.js";
 import { renderWording } from "../privacy/audiences.js";
 import { editEntry } from "./entry-editor.js";
@@ -192,6 +192,8 @@ function renderEntry(me, entry, reload) {
     ...weights,
     entry.unused ? "use" : entry.value ? "do_not_use" : null,
   ];
+  const until = entry.valid_until ? ` until ${formatTime(entry.valid_until)}` : "";
+  const from = entry.begins_later ? ` from ${formatTime(entry.valid_from)}` : "";
   const details = entry.superseded
     ? h("small", `until ${formatDate(entry.superseded_at)}`)
     : h(
@@ -212,6 +214,7 @@ function renderEntry(me, entry, reload) {
       entry.confirmed ? tag("confirmed", "good") : tag("suggested"),
       details,
     ),
+    !entry.superseded && (from || until) && h("small", `Applies${from}${until}`),
     entry.origin === "form"
       ? h("small", joinParts("Entered by you", entry.reason && `Why: ${entry.reason}`))
       : renderQuote(me, entry.evidence),

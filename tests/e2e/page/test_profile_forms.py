@@ -145,9 +145,8 @@ def test_a_reason_becomes_a_value_that_can_be_rewritten(server: RunningServer, c
     tab.expect_text("Nothing yet. It grows")
 
     tab.change_entry("night trains", "Edit")
-    tab.page.get_by_label("Counts").select_option(label="Only for my next group decision")
-    save_entry(tab, {})
-    tab.expect_text("only this time")
+    save_entry(tab, {"Only for": "holidays"})
+    tab.expect_text("night trains (for holidays)")
 
 
 @pytest.fixture

@@ -168,3 +168,13 @@ def test_calendar_marks_its_period_as_free() -> None:
 def test_a_job_that_ended_ends_in_the_graph_too() -> None:
     (fact,) = project_personal(make_statement(PersonalFact(text="Baker at Pão"), valid_until="2026-06-01T00:00:00Z"))
     assert fact.invalid_at == datetime(2026, 6, 1, tzinfo=UTC)
+
+
+@pytest.mark.parametrize(
+    "fields",
+    [{"scope": {"project": "choir"}}, {"scope": {"occasion": "lunch"}}, {"valid_until": AT + timedelta(days=9)}],
+)
+def test_a_narrow_statement_leaves_the_slot_of_the_lasting_one_alone(fields: dict[str, Any]) -> None:
+    [fact] = project_personal(make_statement(TEA, supersedes=[TEA.key], **fields))
+    assert fact.slot != TEA.key
+    assert ("for lunch" in fact.text) == ("lunch" in str(fields))

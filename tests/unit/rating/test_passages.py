@@ -74,11 +74,13 @@ async def test_what_counts_for_each_use(metadata: dict[str, object], counts: lis
     [
         [retract(silenced=[fingerprint_sentence(KAYAK)])],
         [state(-1, quote=KAYAK, private=True)],
+        [state(-1, quote=KAYAK, scope={"project": "choir"})],
+        [state(-1, quote=KAYAK, valid_until=NOW.replace(year=2027))],
         [state(-1, quote="Between us, I hate kayaking.", private=True)],
         [state(-1, quote=KAYAK), state(1, stated_at=NOW.replace(hour=10), valid_from=NOW.replace(hour=10))],
     ],
 )
-async def test_forgotten_private_and_superseded_sentences_are_removed(events: list[Draft]) -> None:
+async def test_forgotten_private_narrow_and_superseded_sentences_are_removed(events: list[Draft]) -> None:
     [passage] = await retrieve([make_memory(f"{KAYAK}\n\n{POTTERY}")], *events)
     assert passage.evidence.quote == POTTERY
 
