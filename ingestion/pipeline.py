@@ -8,13 +8,14 @@ import asyncio
 import hashlib
 import logging
 import math
-from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import partial
 from itertools import batched
 from zoneinfo import ZoneInfo
 
+from ingestion.claims import PROFILE_KINDS, ClaimHistory
 from ingestion.events.authorship import adapt_upload, build_item_id
 from ingestion.events.chunking import ChunkBoundaries, Wordpieces
 from ingestion.events.contents import summarize_contents
@@ -95,7 +96,7 @@ class IngestionStores:
     """The stores, models and limits that the pipeline depends on.
 
     Attributes:
-        load_entries: Returns a person's current profile entries, which new statements may supersede.
+        fold_entries: Folds a person's events into their current entries, which new statements may supersede.
     """
 
     documents: DocumentStore
@@ -107,7 +108,7 @@ class IngestionStores:
     wordpieces: Wordpieces
     limit_bytes: int
     has_llm: bool
-    load_entries: Callable[[Author], Awaitable[Sequence[ProfileEntry]]]
+    fold_entries: Callable[[Author, Sequence[Episode]], Sequence[ProfileEntry]]
     tokens: Callable[[str], int] = count_tokens
     tries: int = MAX_ATTEMPTS
     retry_s: float = 1.0
@@ -203,6 +204,7 @@ class _FileImport:
     stores: IngestionStores
     job: FileJob
     statements: dict[SourceText, list[ExtractedStatement]] = field(default_factory=dict)
+    claims: ClaimHistory = field(init=False)
     last_version: int = 0
     done: int = 0
     total: int = 0
@@ -233,12 +235,11 @@ class _FileImport:
         is_new = await self.stores.journal.find(head[0].stream, head[0].key) is None
         await self._report_progress(0)
         if appointments := build_appointment_drafts(document, upload):  # They precede the claim that the rest is free.
-            await self._append_drafts(appointments)
+            for batch in batched(appointments, _DRAFTS_PER_COMMIT):
+                self._track_version(await self.stores.journal.append(batch, self.job.transaction_id))
             await self._report_progress(len(document.events))
-        if not self.stores.has_llm:
-            passages = sources if is_new else ()
-            messages = () if is_bulk else own.values()
-            await self._extract_offline([*passages, *messages], upload)
+        texts = [*(sources if is_new else ()), *own.values()]
+        await self._find_statements(texts, upload.person, is_deferred=is_bulk or self.stores.has_llm)
         imported = await self._append_document(head, sources, document, upload)
         for batch in batched(chunks, _CHUNKS_PER_COMMIT):
             await self._append_chunks(batch, imported, is_own=bool(sources))
@@ -247,24 +248,28 @@ class _FileImport:
         for batch in batched(new, _DRAFTS_PER_COMMIT if is_bulk else _ITEMS_PER_COMMIT):
             await self._append_items(batch, items, own, is_bulk=is_bulk)
         await self._pass_known(known, items)
-        await self._append_versions(list(build_fact_versions(document, upload)), len(document.stated))
+        facts = list(build_fact_versions(document, upload, self.claims))
+        await self._append_versions(facts, len(document.stated))
         store = ReplacementStore(self.stores.journal, self.job.person, ZoneInfo(upload.timezone), upload.uploaded_at)
         linked = await store.link_file(upload.sha256, self.job.transaction_id)
         self._track_version(each for each in linked if each.stream == twin_address(self.job.person))
         await self.stores.documents.mark_read(self.job, self.last_version)
 
-    async def _extract_offline(self, sources: Sequence[SourceText], upload: UploadContext) -> None:
-        if not sources:
-            return
+    async def _find_statements(self, sources: Sequence[SourceText], author: Author, *, is_deferred: bool) -> None:
+        """If extraction `is_deferred` to the queue, only the entries of corrected sentences are known now."""
+        events = await self.stores.journal.read_kinds(twin_address(author.uid), PROFILE_KINDS)
+        self.claims = ClaimHistory(author, events)
         distinct = sorted(dict.fromkeys(sources), key=lambda source: source.written_at)
-        is_ahead = await self._queue.has_waiting()
-        texts = [source.replace(ahead_of_history=is_ahead, project=upload.project) for source in distinct]
-        projects = await self.stores.registry.list_person_projects(self.job.person)
-        author = upload.person.replace(projects=[(each.id, each.title) for each in projects])
-        extraction = await build_extractor(None).extract(texts, author, await self.stores.load_entries(upload.person))
-        await self.stores.documents.report_cautions(self.job, extraction.cautions)
-        for each in extraction.statements:
-            self.statements.setdefault(distinct[each.source], []).append(each)
+        if distinct and not is_deferred:
+            is_ahead, texts = await self._queue.has_waiting(), list[SourceText]()
+            for source in distinct:
+                text = self.claims.blank_text(source.text, source.written_at, source.dated_by)
+                texts.append(source.replace(text=text, ahead_of_history=is_ahead))
+            extraction = await build_extractor(None).extract(texts, author, self.stores.fold_entries(author, events))
+            await self.stores.documents.report_cautions(self.job, extraction.cautions)
+            for each in extraction.statements:
+                self.statements.setdefault(distinct[each.source], []).append(each)
+        self.statements = {each: self.claims.settle(each, self.statements.get(each, ())) for each in distinct}
 
     async def _load_chunk_ends(self) -> list[int]:
         """Return the end offsets of the chunks journaled by an earlier import of this file."""
@@ -282,7 +287,7 @@ class _FileImport:
 
         The first attempt thus settles how the text is read. A second reading would bring back removed entries.
         """
-        first, *others = drafts
+        first, *others = *drafts, *self.claims.build_silencing_drafts()
         found: list[ExtractedStatement] = []
         for index, text in enumerate(sources):
             found += [each.replace(source=index) for each in self.statements.get(text, ())]
@@ -300,7 +305,7 @@ class _FileImport:
     ) -> None:
         """Journal chunks, and queue the new ones if the text `is_own`."""
         journal, stream = self.stores.journal, twin_address(self.job.person)
-        chunks = [mark_private(chunk, imported.private_quotes) for chunk in batch]
+        chunks = [mark_private(self.claims.blank_draft(chunk), imported.private_quotes) for chunk in batch]
         is_calendar = chunks[0].event.is_calendar  # Its notes are never shared, so it is not held back.
         is_held_back = is_own and imported.deferred and not is_calendar
         chunks = [chunk.replace(event=chunk.event.replace(deferred=is_held_back)) for chunk in chunks]
@@ -447,6 +452,7 @@ class _FileImport:
     ) -> None:
         if not count:
             return
+        versions = [ItemVersion(each.revision, [*map(self.claims.blank_draft, each.drafts)]) for each in versions]
         stream, scope = twin_address(self.job.person), list_item_ids(versions)
         decide = partial(reconcile_versions, versions)
         self._track_version(await self.stores.journal.reconcile(stream, scope, decide, self.job.transaction_id, after))
@@ -472,12 +478,8 @@ class _FileImport:
                 shareable.append(draft)
         await self._share(shareable)
 
-    async def _append_drafts(self, drafts: Sequence[Draft]) -> None:
-        for batch in batched(drafts, _DRAFTS_PER_COMMIT):
-            self._track_version(await self.stores.journal.append(batch, self.job.transaction_id))
-        await self._share(drafts)
-
     async def _share(self, drafts: Sequence[Draft]) -> None:
+        drafts = [self.claims.blank_draft(each, is_shared=True) for each in drafts]
         if self.job.project and (shared := build_shared_drafts(self.job.project, self.job.person, drafts)):
             await self.stores.journal.append(shared, self.job.transaction_id)
 

@@ -9,12 +9,10 @@ from ingestion.connectors.missing import MissingConnector
 from ingestion.pipeline import IngestionStores
 from memory.encoders.bpe import count_tokens
 from memory.encoders.tokenizer import WordPieceTokenizer
-from memory.journal.events import PostgresJournal
 from memory.text_queue.store import TextQueue
-from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
 from parley.extraction import Author
 from parley.extras import has_extra
-from parley.identity import twin_address
+from parley.journal import Episode
 from parley.profile.entries import ProfileEntry
 from parley.settings import Settings
 from serving.composition import Adapters
@@ -35,7 +33,7 @@ def build_ingestion_stores(adapters: Adapters, *, has_llm: bool = False) -> Inge
         wordpieces=_wordpieces().offsets,
         limit_bytes=limit,
         has_llm=has_llm,
-        load_entries=partial(_load_entries, adapters.journal),
+        fold_entries=_fold_entries,
         tokens=partial(count_tokens, cache=adapters.settings.tiktoken_cache_dir),
         tries=adapters.settings.ingestion.tries,
         retry_s=adapters.settings.ingestion.retry_s,
@@ -44,11 +42,10 @@ def build_ingestion_stores(adapters: Adapters, *, has_llm: bool = False) -> Inge
     )
 
 
-async def _load_entries(journal: PostgresJournal, author: Author) -> Sequence[ProfileEntry]:
+def _fold_entries(author: Author, events: Sequence[Episode]) -> Sequence[ProfileEntry]:
     """Fold the entries from the journal. The twin's own profile may lag behind a file that was just imported."""
-    kinds = (PreferenceStated, Corrected, Retracted, Forgotten)
     fold = ProfileFold(author.uid, author.name, author.timezone)
-    fold.read(await journal.read_kinds(twin_address(author.uid), kinds))
+    fold.read(events)
     return fold.profile.current
 
 

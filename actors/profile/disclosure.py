@@ -12,7 +12,7 @@ from actors.profile.selection import select_for_project, select_for_question
 from parley.events.project import CONVERSATION
 from parley.messages import Source
 from parley.profile.base import Audience
-from parley.profile.claims import identify_claim, list_outdated, list_standing
+from parley.profile.claims import list_outdated, list_standing
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.withheld import fingerprint_statements, remove_withheld
 from parley.proposals import Proposal
@@ -72,9 +72,8 @@ class DisclosurePolicy:
 
     @cached_property
     def unused(self) -> tuple[ProfileEntry, ...]:
-        """The entries of which the person said "do not use this", and their repetitions."""
-        claims = {identify_claim(entry) for entry in self.whole.entries if entry.unused}
-        return tuple(entry for entry in self.whole.entries if claims and identify_claim(entry) in claims)
+        """The entries of which the person said "do not use this"."""
+        return tuple(entry for entry in self.whole.entries if entry.unused)
 
     @cached_property
     def profile(self) -> Profile:

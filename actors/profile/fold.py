@@ -388,6 +388,8 @@ class ProfileFold:
     def _add_statement(self, episode: Episode, statement: Statement) -> None:
         state, entry_id = self.state, str(episode.id)
         state.statements[entry_id] = statement
+        if statement.correction:
+            state.corrected[entry_id] = statement.correction.change
         is_unmarked_secret = not statement.confidential and has_credentials(statement.quote)
         if is_unmarked_secret or episode.transaction_id in state.confidential_transactions:
             self._make_confidential(entry_id)
@@ -426,9 +428,7 @@ class ProfileFold:
                 state.decisions[entry_id] = correction.decision
         for entry_id in correction.statements.keys() & state.statements.keys():
             stays_confidential = correction.change == "not_any_more" and self._is_confidential(entry_id)
-            before, after = state.statements[entry_id], correction.statements[entry_id]
-            was_ended = after.valid_until is not None and (before.valid_until is None or before.was_ended)
-            state.statements[entry_id] = after.replace(was_ended=was_ended)
+            state.statements[entry_id] = state.statements[entry_id].revise(correction.statements[entry_id])
             if stays_confidential:
                 self._make_confidential(entry_id)
         self._advance_time(at)  # Message times run ahead of a frozen clock.

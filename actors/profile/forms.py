@@ -101,8 +101,8 @@ def _build_draft(fold: ProfileFold, statement: Statement, key: str) -> Draft:
 
 
 def _identify(statement: Statement) -> tuple[object, ...]:
-    period = _get_explicit_start(statement), statement.valid_until
-    return statement.value, statement.reason, statement.audience, statement.wording, statement.scope, period
+    reach = _get_explicit_start(statement), statement.valid_until, statement.scope, statement.unused
+    return statement.value, statement.reason, statement.audience, statement.wording, reach
 
 
 def _get_explicit_start(statement: Statement) -> datetime | None:

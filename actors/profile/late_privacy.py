@@ -5,17 +5,9 @@ from datetime import datetime
 
 from actors.profile.corrections import build_correction
 from actors.profile.fold import ProfileFold
-from actors.profile.validity import contradicts, is_repetition
+from actors.profile.validity import contradicts
 from parley.journal import Draft
 from parley.profile.entries import Statement
-
-
-def apply_private_marks(statement: Statement, fold: ProfileFold) -> Statement:
-    """Make a statement private if it repeats an entry that the person has made private."""
-    corrected = (fold.statements[id] for id in fold.state.corrected if id in fold.statements)
-    if any(each.private and each.confidential and is_repetition(each, statement) for each in corrected):
-        return statement.make_private(confidential=True)
-    return statement
 
 
 def hide_successors(found: Sequence[Statement], fold: ProfileFold, now: datetime) -> Iterator[Draft]:
@@ -31,6 +23,6 @@ def _reveals(later: Statement, secret: Statement) -> bool:
     """An LLM links a statement to its successor only by ending it then, which is too vague to hide a constraint."""
     if (secret.is_dated and later.stated_at < secret.stated_at) or not (secret.confidential or later.is_ending):
         return False
-    if secret.value.key in (later.value.key, *later.supersedes):
+    if secret.key in (later.key, *later.supersedes):
         return later.is_ending or contradicts(later, secret)
     return secret.valid_until == max(later.stated_at, later.valid_from) and not later.value.is_hard

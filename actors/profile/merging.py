@@ -1,47 +1,20 @@
 """Decide which of the LLM's statements to add, and which offline entries they replace."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 
 from actors.profile.citations import spans_overlap
-from actors.profile.fold import ProfileFold
-from parley.events.twin import PreferenceStated
-from parley.journal import Episode, select
 from parley.profile.entries import Statement
 
 
-class StatementMerger:
-    """Merges a second reading into a profile. What the person has decided always wins.
-
-    An entry that they corrected or removed blocks its subject everywhere. It also blocks its
-    quote, which the LLM might word differently, unless they only confirmed it.
-    """
-
-    def __init__(self, fold: ProfileFold, events: Sequence[Episode]) -> None:
-        stated = {str(each.id): each.event.statement for each in select(events, PreferenceStated)}
-        changed = {id for id, change in fold.state.corrected.items() if change != "confirm"}
-        changed.update(fold.forgotten)
-        decided = changed.union(fold.state.corrected, (id for id, each in stated.items() if each.origin == "form"))
-        self._keys = {each.key for id, each in stated.items() if id in decided}
-        self._settled = [each for id, each in stated.items() if id in changed]
-
-    def merge(self, old: Mapping[str, Statement], found: Iterable[Statement]) -> tuple[list[Statement], list[str]]:
-        """Return the statements to add for one text, and the IDs of its `old` ones to retract."""
-        unread = [id for id, each in old.items() if each.is_unread]
-        old = {id: each for id, each in old.items() if not each.is_unread}
-        new = [self._adapt(each, old.values()) for each in found if not self._is_blocked(each)]
-        added = [each for each in new if not any(_is_same(each, other) for other in old.values())]
-        retracted = [
-            id for id, each in old.items() if not self._is_blocked(each) and _is_replaced(each, old.values(), new)
-        ]
-        return added, [*retracted, *unread]
-
-    def _is_blocked(self, statement: Statement) -> bool:
-        return statement.key in self._keys or any(_share_words(statement, each) for each in self._settled)
-
-    def _adapt(self, statement: Statement, old: Iterable[Statement]) -> Statement:
-        """A private quote stays private, and a statement cannot end what the person has decided."""
-        adapted = statement.inherit_privacy(each for each in old if _share_words(each, statement))
-        return adapted.replace(supersedes=[key for key in statement.supersedes if key not in self._keys])
+def merge_readings(
+    old: Mapping[str, Statement], found: Iterable[Statement], corrected: Container[str]
+) -> tuple[list[Statement], list[str]]:
+    """Return the statements to add for one text, and the IDs of its `old` ones to retract, except `corrected` ones."""
+    entries = [each for each in old.values() if not each.is_unread]
+    new = [each.inherit_privacy(x for x in entries if _share_words(x, each)) for each in found]
+    added = [each for each in new if not any(_is_same(each, other) for other in entries)]
+    replaced = (id for id, each in old.items() if each.is_unread or _is_replaced(each, entries, new))
+    return added, [id for id in replaced if id not in corrected or old[id].is_unread]
 
 
 def _share_words(one: Statement, other: Statement) -> bool:
@@ -49,8 +22,9 @@ def _share_words(one: Statement, other: Statement) -> bool:
 
 
 def _is_same(one: Statement, other: Statement) -> bool:
-    fields = {"value", "valid_from", "valid_until", "supersedes", "private", "confidential"}
-    fields |= {"audience", "wording", "reason", "scope"}
+    fields = {"value", "valid_until", "supersedes", "private", "confidential", "audience", "wording", "reason", "scope"}
+    if one.begins_later or other.begins_later:
+        fields.add("valid_from")
     return _share_words(one, other) and one.model_dump(include=fields) == other.model_dump(include=fields)
 
 

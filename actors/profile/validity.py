@@ -174,7 +174,7 @@ def _share_text(one: Statement, other: Statement) -> bool:
 
 def _is_protected(earlier: Statement, later: Statement) -> bool:
     """Confirming an entry approves its value, but not the other keys that its extractor claimed to end."""
-    is_approved = later.status == "confirmed" and later.key == earlier.key
+    is_approved = (later.status == "confirmed" or earlier.unused) and later.key == earlier.key
     is_extracted = later.origin in ("llm", "offline") and not is_approved
     return is_extracted and earlier.value.is_hard and (earlier.status == "confirmed" or _outweighs_post(earlier, later))
 

@@ -27,8 +27,10 @@ from ingestion.parsers.chats.messages import SELF_LABELS, split_author
 from ingestion.voices.names import NUMBERED_SPEAKER, is_person_name
 from memory.journal.speakers import SELF, UNNAMED, FileVoice, FileVoices, NameMatch
 from parley.extraction import SourceText
+from parley.profile.withheld import fingerprint_texts
 
 _MAX_DICTATION_CHARS = 2_500  # About three minutes.
+_SKETCHED_CHARS, _SKETCH_SIZE = 20_000, 16
 _SAMPLE_CHARS = 60  # The first message of this length says enough to be recognised.
 
 
@@ -42,6 +44,9 @@ class DocumentAuthorship:
     def __init__(self, document: ParsedDocument, upload: UploadContext) -> None:
         self._document, self._upload = document, upload
         found = self._find_speakers() if document.items else self._find_writer()
+        if len(found.voices) == 1:
+            hashes = sorted(each[:4] for each in fingerprint_texts([document.text[:_SKETCHED_CHARS]]))
+            found = found.replace(sketch=hashes[:_SKETCH_SIZE])
         self.speakers = apply_answers(found, upload.sha256, upload.answers)
         self._own = {voice.name: voice for voice in self.speakers.voices if voice.is_own}
 

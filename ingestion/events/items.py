@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, date, datetime, timedelta
 from functools import cache, cached_property
 
+from ingestion.claims import ClaimHistory
 from ingestion.events.attribution import Provenance, attribute_passages, find_provenance
 from ingestion.events.authorship import DocumentAuthorship, build_item_id
 from ingestion.events.chunking import Wordpieces, split_passages
@@ -181,8 +182,10 @@ def _get_document_time(document: ParsedDocument, upload: UploadContext) -> datet
 # --- structured facts
 
 
-def build_fact_versions(document: ParsedDocument, upload: UploadContext) -> Iterator[ItemVersion]:
-    """Yield a version for each structured fact. A later import of the same field supersedes it."""
+def build_fact_versions(
+    document: ParsedDocument, upload: UploadContext, claims: ClaimHistory | None = None
+) -> Iterator[ItemVersion]:
+    """Yield a version for each structured fact, as corrected in `claims`. A later import of its field replaces it."""
     if not (document.stated and DocumentAuthorship(document, upload).owns_fields):
         return
     data = document.text.encode()
@@ -204,7 +207,8 @@ def build_fact_versions(document: ParsedDocument, upload: UploadContext) -> Iter
         )
         span = Span(document=upload.sha256, start=fact.start, end=fact.end)
         place = f"{shorten_key(name, 200)}:{revision.digest}"
-        yield ItemVersion(revision, [build_preference_draft(upload, statement, span, place, revision)])
+        if corrected := (claims.apply_corrections(statement) if claims else statement):
+            yield ItemVersion(revision, [build_preference_draft(upload, corrected, span, place, revision)])
 
 
 def _hash_fact(fact: StructuredFact) -> str:

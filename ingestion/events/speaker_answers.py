@@ -27,6 +27,8 @@ def _infer(speakers: FileVoices, answers: Sequence[AnsweredFile]) -> tuple[set[s
     unasked = {voice.name for voice in speakers.voices if voice.match != "excluded"}
     lasting, remembered = speakers.lasting_names, set[str]()
     for answer in answers:
+        if not answer.names and 2 * len({*answer.speakers.sketch} & {*speakers.sketch}) > len(answer.speakers.sketch):
+            return set(), bool(certain or likely)  # It repeats most of a document that they have disowned.
         is_sole_writer = len(answer.names) > 1 and answer.names == answer.speakers.names
         if is_sole_writer and not speakers.names <= answer.names:  # "Rose" and "Thorn" were the prompts of a journal.
             continue

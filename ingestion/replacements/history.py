@@ -41,7 +41,7 @@ class FileHistory:
         self.answers = {(each.sha256, each.earlier): each.replaces for each in select_events(rulings, FilesLinked)}
         self.edits: list[Retracted] = []
         self.hidden: dict[str, str] = {}
-        self._confirmed, self._adjusted, others = set[str](), set[str](), list[Episode]()
+        self._confirmed, others = set[str](), list[Episode]()
         for episode in rulings:
             match event := episode.event:
                 case Retracted(sha256=str(cause)):
@@ -50,8 +50,8 @@ class FileHistory:
                     self.hidden |= dict.fromkeys(event.ids, cause)
                     for id in event.restores:
                         self.hidden.pop(id, None)
-                case Corrected():
-                    (self._confirmed if event.change == "confirm" else self._adjusted).update(event.ids)
+                case Corrected(change="confirm"):
+                    self._confirmed.update(event.ids)
                 case _:
                     others.append(episode)
         self.gone = collect_retracted_ids(others)
@@ -133,17 +133,11 @@ class FileHistory:
         return losses
 
     def find_survivors(self, newer: ImportedFile, earlier: Iterable[ImportedFile]) -> set[str]:
-        """Find the entries that outlive their `earlier` file: confirmed ones, and those that `newer` repeats.
-
-        An entry with settings of its own also stays if its value has changed, because they apply to its successor.
-        """
-        stated = [each.statement for each in select_events(newer.events.values(), PreferenceStated)]
-        claims, keys = set(map(identify_claim, stated)), {each.value.key for each in stated}
+        """Find the entries that outlive their `earlier` file: confirmed ones, and those that `newer` repeats."""
+        claims = {identify_claim(each.statement) for each in select_events(newer.events.values(), PreferenceStated)}
         survivors = set(self._confirmed)
         for file in earlier:
             for entry in select(file.events.values(), PreferenceStated):
-                id, statement = str(entry.id), entry.event.statement
-                is_repeated = identify_claim(statement) in claims or statement.quote in newer.sentences
-                if is_repeated or (id in self._adjusted and statement.value.key in keys):
-                    survivors.add(id)
+                if identify_claim(entry.event.statement) in claims or entry.event.statement.quote in newer.sentences:
+                    survivors.add(str(entry.id))
         return survivors

@@ -38,6 +38,7 @@ class FileVoices(Value):
         is_received: The file shows that the uploader need not be among its authors.
         needs_answer: It is unclear which of them the uploader is.
         is_answered: An answer, about this file or another, has changed how it is read.
+        sketch: The smallest short hashes of its sentences (MinHash), by which a newer version is recognised.
     """
 
     voices: tuple[FileVoice, ...] = ()
@@ -45,6 +46,7 @@ class FileVoices(Value):
     is_received: bool = False
     needs_answer: bool = False
     is_answered: bool = False
+    sketch: tuple[str, ...] = ()
 
     @property
     def names(self) -> set[str]:

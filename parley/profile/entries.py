@@ -45,6 +45,13 @@ def _choose_default_audience(fields: dict[str, Any]) -> Audience:
     return "mediator" if "value" in fields and fields["value"].is_hard else "self"
 
 
+class Correction(Value):
+    """The last `change` that a person made to a claim, and when."""
+
+    change: Change
+    at: AwareDatetime
+
+
 class Statement(Value):
     """One thing that a person stated about themselves.
 
@@ -62,6 +69,8 @@ class Statement(Value):
         supersedes: The keys of earlier statements that it ends or, if it is narrower or temporary, stands in for.
         source_file: The name of the file that the quote is in.
         span: The position of the quote in that file.
+        sentences: The fingerprints of that file's whole sentences around the quote.
+        correction: Set if the person had corrected the claim before this copy of it was read.
         audience: Who may hear its `wording`. By default nobody, or the mediator if it is a hard limit.
         wording: What that audience gets, in the first person. If it is empty, a profile has code's wording instead.
         private: Its sentence is withheld even from a project with which its file is shared.
@@ -83,6 +92,8 @@ class Statement(Value):
     supersedes: tuple[str, ...] = ()
     source_file: str | None = None
     span: Span | None = None
+    sentences: tuple[str, ...] = ()
+    correction: Correction | None = None
     audience: Audience = Field(default_factory=_choose_default_audience)
     wording: str = ""
     private: bool = False
@@ -139,6 +150,11 @@ class Statement(Value):
         """Whether it is an unconfirmed hard limit on time or money that is over a year old."""
         is_changeable = self.value.is_hard and self.value.disclosure in ("time", "work", "money")
         return is_changeable and self.status == "suggested" and now - self.stated_at > MAX_UNCONFIRMED_AGE
+
+    def revise(self, corrected: "Statement") -> "Statement":
+        """Return its `corrected` form, which `was_ended` if only a correction has given it an end."""
+        was_lasting = self.valid_until is None or self.was_ended
+        return corrected.replace(was_ended=was_lasting and corrected.valid_until is not None)
 
     def limit_to(self, scope: Scope) -> Self:
         """Return a copy with this scope. Allergies and access needs hold everywhere, and diets in every project."""

@@ -3,10 +3,31 @@
 import re
 from collections.abc import Iterable, Set
 from hashlib import sha256
+from typing import NamedTuple
 
 from parley.profile.entries import Statement
 from parley.text.quotation import split_quotable
 from parley.text.words import split_words
+
+
+class LocatedSentence(NamedTuple):
+    """A sentence at the UTF-8 bytes [start, end) of a text, and the number of its `words`."""
+
+    fingerprint: str
+    start: int
+    end: int
+    words: int
+
+
+def locate_sentences(text: str, offset: int = 0) -> list[LocatedSentence]:
+    """Return the sentences of a text that begins at the byte `offset`."""
+    data, end, located = text.encode(), 0, list[LocatedSentence]()
+    for sentence in map(str.strip, split_quotable(text)):
+        start = data.index(sentence.encode(), end)
+        end = start + len(sentence.encode())
+        if words := split_words(sentence):
+            located.append(LocatedSentence(fingerprint_sentence(sentence), offset + start, offset + end, len(words)))
+    return located
 
 
 def fingerprint_sentence(sentence: str) -> str:
@@ -15,8 +36,8 @@ def fingerprint_sentence(sentence: str) -> str:
 
 
 def fingerprint_statements(statements: Iterable[Statement]) -> frozenset[str]:
-    """Return the hash of every sentence in the statements' quotes."""
-    return fingerprint_texts(each.quote for each in statements)
+    """Return the hash of every sentence that the statements quote, wholly or in part."""
+    return frozenset(key for each in statements for key in (*fingerprint_texts([each.quote]), *each.sentences))
 
 
 def fingerprint_texts(texts: Iterable[str]) -> frozenset[str]:

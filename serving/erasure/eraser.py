@@ -126,7 +126,7 @@ class Eraser:
         return await self.adapters.postgres.run(lambda connection: work(JournalRewrite(connection)))
 
     async def _begin(self, target: ErasureTarget, rewrite: JournalRewrite) -> None:
-        erasure = JournalErasure(rewrite, self.adapters.originals)
+        erasure = JournalErasure(rewrite, self.adapters.originals, self.adapters.clock.now())
         if (pending := await erasure.erase(target)) is not None:
             receipt = ErasureReceipt(
                 id=rewrite.transaction_id,

@@ -4,6 +4,7 @@ import asyncio
 import re
 from collections.abc import Iterable
 from contextlib import suppress
+from datetime import datetime
 
 from actors.profile.memories import build_memories
 from ingestion.events.versions import get_file_hash, get_item_id
@@ -25,8 +26,9 @@ from parley.events.twin import (
     WordsPosted,
 )
 from parley.identity import project_address, room_address, twin_address
-from parley.journal import Episode, select, select_events
+from parley.journal import Draft, Episode, select, select_events
 from parley.posts import derive_post_id
+from parley.profile.withheld import fingerprint_texts
 from serving.erasure.attribution import reattribute_files
 from serving.erasure.dependents import (
     blank_answer,
@@ -58,14 +60,15 @@ _KEPT_OF_PERSON = (
 )
 _KEPT_BY_TWINS = "Each participant's own votes and disclosure log, in their own twin."
 _KEPT_IN_OTHER_UPLOADS = "A file that you imported more than once, until its other imports are undone too."
+_KEPT_AS_HASH = "A hash of each sentence, so that it is left out if you import its file again."
 _DELIVERED = "Whatever people have read, and the decisions that webhooks, mailboxes and calendars have received."
 
 
 class JournalErasure:
     """One erasure within its transaction."""
 
-    def __init__(self, rewrite: JournalRewrite, originals: OriginalStore) -> None:
-        self._rewrite, self._originals = rewrite, originals
+    def __init__(self, rewrite: JournalRewrite, originals: OriginalStore, now: datetime) -> None:
+        self._rewrite, self._originals, self._now = rewrite, originals, now
         self._pending = PendingErasure()
         self._person = ""
         self._projects: list[str] = []  # addresses
@@ -267,6 +270,16 @@ class JournalErasure:
             for episode in await self._rewrite.fetch_events("containing", **owner, words=sentences.words):
                 await self._redact_event(episode, sentences, near=_is_near(episode, origin))
             await self._redact_files(sentences, get_file_hash(event))
+            if self._pending.holes:
+                around = event.statement.sentences if isinstance(event, PreferenceStated) else ()
+                await self._silence(fingerprint_texts(quotes).union(around))
+
+    async def _silence(self, sentences: Iterable[str]) -> None:
+        """Keep the sentences with these fingerprints out of later imports. Nothing is kept of what they claimed."""
+        stream, event = twin_address(self._person), Forgotten(silenced=tuple(sorted(sentences)))
+        key = f"silenced:{self._rewrite.transaction_id}"
+        await self._rewrite.append(Draft(stream=stream, key=key, occurred_at=self._now, event=event))
+        self.remains.append(_KEPT_AS_HASH)
 
     async def _redact_event(self, episode: Episode, sentences: SentenceRedactor, *, near: bool) -> None:
         rewrite, event = self._rewrite, episode.event

@@ -7,14 +7,15 @@ import's transaction ID, so that erasure treats them as part of the upload.
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
-from functools import cached_property, partial
+from functools import partial
 from zoneinfo import ZoneInfo
 
 from actors.profile.fold import ProfileFold
-from actors.profile.late_privacy import apply_private_marks, hide_successors
-from actors.profile.merging import StatementMerger
+from actors.profile.late_privacy import hide_successors
+from actors.profile.merging import merge_readings
+from ingestion.claims import PROFILE_KINDS, ClaimHistory
 from ingestion.events.drafts import UploadContext, build_draft, build_preference_draft
-from ingestion.events.versions import collect_retracted_ids, hash_parts
+from ingestion.events.versions import hash_parts
 from ingestion.extraction.job import build_extractor
 from ingestion.extraction.llm import trim_context
 from ingestion.replacements.store import ReplacementStore
@@ -22,8 +23,8 @@ from memory.journal.registry import Person
 from memory.text_queue.store import QueuedFile, QueuedText, TextQueue, TextState
 from parley.errors import SyncError
 from parley.events.project import SentencesWithheld
-from parley.events.twin import Forgotten, PreferenceStated, Retracted
-from parley.extraction import Author, Extraction, SourceText
+from parley.events.twin import PreferenceStated, Retracted
+from parley.extraction import Author, ExtractedStatement, Extraction, SourceText
 from parley.identity import project_address, twin_address
 from parley.journal import Draft, Episode, select
 from parley.log import bind_scope
@@ -31,7 +32,7 @@ from parley.ports import ChatModel
 from parley.profile.entries import Statement
 from parley.profile.withheld import fingerprint_statements
 from serving.composition import Adapters
-from serving.text_queue.texts import PROFILE_KINDS, StatementIndex, StoredText, rebuild_texts
+from serving.text_queue.texts import StatementIndex, StoredText, rebuild_texts
 
 
 def group_by_file(texts: Sequence[QueuedText]) -> list[list[QueuedText]]:
@@ -85,7 +86,7 @@ class FileReader:
             self._stream, PROFILE_KINDS, await self._queue.list_keys(ids)
         )
         fold = self._fold(events)
-        texts = rebuild_texts(events, ids, fold.silenced)
+        texts = rebuild_texts(events, ids, ClaimHistory(self._author, events))
         if gone := ids.difference(text.id for text in texts):
             await self._queue.mark(gone, "replaced")
         return fold, texts
@@ -106,11 +107,10 @@ class FileReader:
     ) -> None:
         """Journal one file's part of a result, merged with what the person has changed meanwhile."""
         adapters, uid, now = self._adapters, self._author.uid, self._adapters.clock.now()
-        found = {text: list[Statement]() for text in texts if text.sha256 == queued[0].sha256}
+        found = {text: list[ExtractedStatement]() for text in texts if text.sha256 == queued[0].sha256}
         for each in extraction.statements:
-            text = texts[each.source]
-            if text in found and text.may_state(each.statement):
-                found[text].append(text.locate(each))
+            if texts[each.source] in found:
+                found[texts[each.source]].append(each)
         ids = {text.id for text in found}
         file = await self._queue.find_file(min(ids)) if ids else None
         if file is None:
@@ -120,14 +120,15 @@ class FileReader:
         upload = UploadContext.model_validate(dict(file) | fields, extra="ignore")
 
         def plan(events: Sequence[Episode]) -> list[Draft]:
-            fold = self._fold(events)
-            current = rebuild_texts(events, ids, fold.silenced)
+            claims = ClaimHistory(self._author, events)
+            current = rebuild_texts(events, ids, claims)
             if [text.source.own_text for text in current] != [text.source.own_text for text in found]:
                 raise SyncError("part of the text was forgotten or erased while it was being read", retryable=True)
-            update = _ProfileUpdate(fold, events, file, upload, now)
+            stated = {text: text.list_statements(each, claims) for text, each in found.items()}
+            update = _ProfileUpdate(self._fold(events), claims, file, upload, now)
             if state == "failed":
-                return list(update.add_unread(found))
-            return list(update.merge(found, is_rereading=queued[0].state == "again"))
+                return list(update.add_unread(stated))
+            return [*update.merge(stated, is_rereading=queued[0].state == "again"), *claims.build_silencing_drafts()]
 
         keys, finish = await self._queue.list_keys(ids), partial(self._queue.finish, file, ids, state)
         await adapters.journal.revise(self._stream, PROFILE_KINDS, keys, plan, file.transaction_id, finish)
@@ -137,32 +138,27 @@ class FileReader:
 
 
 class _ProfileUpdate:
-    """Builds the events for what was found in one file. What the person has decided always wins."""
+    """Builds the events for what was found in one file."""
 
     def __init__(
-        self, fold: ProfileFold, events: Sequence[Episode], file: QueuedFile, upload: UploadContext, now: datetime
+        self, fold: ProfileFold, claims: ClaimHistory, file: QueuedFile, upload: UploadContext, now: datetime
     ) -> None:
-        self._fold, self._events, self._file, self._upload, self._now = fold, events, file, upload, now
+        self._fold, self._claims, self._file, self._upload, self._now = fold, claims, file, upload, now
         self._index = StatementIndex(fold.statements)
 
     def add_unread(self, found: Mapping[StoredText, Sequence[Statement]]) -> Iterator[Draft]:
         for text, statements in found.items():
-            known = {each.value.key for each in text.select_own(self._index).values()}
+            known = {each.key for each in text.select_own(self._index).values()}
             for statement in statements:
-                if statement.value.key not in known | self._removed_keys:
+                if statement.key not in known:
                     yield self._build_draft(statement, text)
 
     def merge(self, found: Mapping[StoredText, Sequence[Statement]], *, is_rereading: bool) -> Iterator[Draft]:
-        fold, merger = self._fold, StatementMerger(self._fold, self._events)
         for text, statements in found.items():
-            marked = [apply_private_marks(each, fold) for each in statements]
             old = text.select_own(self._index)
-            added = [each for each in marked if each.value.key not in self._removed_keys]
-            retracted: list[str] = []
-            if old or is_rereading:
-                added, retracted = merger.merge(old, added)
-            if any(each.private for each in marked):
-                yield from hide_successors(marked, fold, self._now)
+            added, retracted = merge_readings(old, statements, self._fold.state.corrected)
+            if any(each.private for each in statements):
+                yield from hide_successors(statements, self._fold, self._now)
             for statement in added:
                 draft = self._build_draft(statement, text)
                 yield draft
@@ -171,18 +167,10 @@ class _ProfileUpdate:
             if retracted:
                 key = f"retracted:reread:{hash_parts(*retracted)}"
                 yield build_draft(self._upload.person, key, self._now, Retracted(ids=tuple(retracted)))
-            stated = [*marked, *(each for each in old.values() if not each.is_unread)]
-            withheld = [each for each in stated if each.private or each.value.key in self._removed_keys]
+            stated = [*statements, *(each for each in old.values() if not each.is_unread)]
             if not is_rereading:
-                yield from text.build_project_copies(self._upload, withheld)
-
-    @cached_property
-    def _removed_keys(self) -> set[str]:
-        """What the person has removed since the upload must not come back from an older message."""
-        requests = [each for each in select(self._events, Forgotten) if each.recorded_at >= self._file.uploaded_at]
-        ids = collect_retracted_ids(requests)
-        stated = select(self._events, PreferenceStated) if ids else ()
-        return {each.event.statement.value.key for each in stated if str(each.id) in ids}
+                withheld = [each for each in stated if each.private]
+                yield from text.build_project_copies(self._upload, withheld, self._claims)
 
     def _build_draft(self, statement: Statement, text: StoredText) -> Draft[PreferenceStated]:
         assert statement.span is not None

@@ -5,6 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass
 
+from ingestion.claims import ClaimHistory
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import add_origin
 from ingestion.events.normalise import mark_private
@@ -13,15 +14,10 @@ from ingestion.events.shared_context import build_shared_drafts
 from ingestion.events.statements import build_note_source, outlasts_event
 from ingestion.events.versions import collect_retracted_ids, get_revision
 from parley.events.imports import ChunkImported, ItemImported, Revision, TextImported
-from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
 from parley.extraction import ExtractedStatement, SourceText
 from parley.journal import Draft, Episode, select
 from parley.profile.entries import Statement
-from parley.profile.withheld import remove_withheld
 from parley.records import Span
-from parley.text.quotation import split_quotable
-
-PROFILE_KINDS = (PreferenceStated, Corrected, Retracted, Forgotten)
 
 
 @dataclass(frozen=True, eq=False)
@@ -58,9 +54,10 @@ class StoredText:
         stored = self.episode.event
         return isinstance(stored, ChunkImported) and stored.is_calendar
 
-    def may_state(self, statement: Statement) -> bool:
-        """Return whether a statement from this text belongs in the profile."""
-        return not self.is_calendar_note or outlasts_event(statement)
+    def list_statements(self, found: Sequence[ExtractedStatement], claims: ClaimHistory) -> list[Statement]:
+        """Return what this text adds to the profile, given what was `found` in it."""
+        lasting = [each for each in found if not self.is_calendar_note or outlasts_event(each.statement)]
+        return [self._locate(each) for each in claims.settle(self.source, lasting)]
 
     def select_own(self, index: "StatementIndex") -> dict[str, Statement]:
         """Return the statements, by ID, that come from a part of this text that is still there."""
@@ -68,20 +65,21 @@ class StoredText:
         quotes = index.list_between(self.sha256, start, start + len(data))
         return {id: each for span, id, each in quotes if data[span.start - start : span.end - start].strip()}
 
-    def build_project_copies(self, upload: UploadContext, withheld: Sequence[Statement]) -> list[Draft]:
-        """Share what was held back until it was read. A message is shared whole or not at all."""
-        stored, text = self.episode.event, self.source.own_text
-        if not (upload.project and stored.deferred):
+    def build_project_copies(
+        self, upload: UploadContext, withheld: Sequence[Statement], claims: ClaimHistory
+    ) -> list[Draft]:
+        """Share what was held back until it was read. A message with anything `withheld` is not shared."""
+        if not (upload.project and self.episode.event.deferred):
             return []
-        if isinstance(stored, ChunkImported):
+        text = claims.blank_draft(self.episode, is_shared=True)
+        if isinstance(text.event, ChunkImported):
             quotes = [(each.span.start, each.span.end) for each in withheld if each.span]
-            chunk = self.episode.narrow(ChunkImported).replace(event=stored.replace(text=text))
-            return build_shared_drafts(upload.project, upload.person.uid, [mark_private(chunk, quotes)])
-        if withheld or stored.text != text:
+            text = mark_private(text.narrow(ChunkImported), quotes)
+        elif withheld:
             return []
-        return build_shared_drafts(upload.project, upload.person.uid, [self.episode])
+        return build_shared_drafts(upload.project, upload.person.uid, [text])
 
-    def locate(self, extracted: ExtractedStatement) -> Statement:
+    def _locate(self, extracted: ExtractedStatement) -> Statement:
         """Give a statement its place in the file, and the privacy of its item."""
         start, end = self.start + extracted.start, self.start + extracted.end
         stored = self.episode.event
@@ -107,21 +105,17 @@ class StatementIndex:
         return self._located[bisect_left(self._places, (sha256, start)) : bisect_left(self._places, (sha256, end))]
 
 
-def rebuild_texts(events: Sequence[Episode], ids: Set[str], silenced: Set[str]) -> list[StoredText]:
-    """Rebuild the texts with these IDs from journal `events`, file by file and oldest first, unless they are retracted.
-
-    Args:
-        silenced: The fingerprints of forgotten sentences.
-    """
+def rebuild_texts(events: Sequence[Episode], ids: Set[str], claims: ClaimHistory) -> list[StoredText]:
+    """Rebuild the texts with these IDs that are not retracted, file by file and oldest first."""
     retracted = collect_retracted_ids(events)
-    active = [each for each in events if not (retracted and str(each.id) in retracted)]
+    active = [claims.blank_draft(each) for each in events if not (retracted and str(each.id) in retracted)]
     items = [each for each in select(active, ItemImported) if not each.event.revision.arrived_late]
-    texts = list(_rebuild_items(items, ids, silenced))
+    texts = list(_rebuild_items(items, ids, claims))
     documents = defaultdict[str, list[Episode[ChunkImported]]](list)
     for chunk in select(active, ChunkImported):
         documents[chunk.event.sha256].append(chunk)
     for chunks in documents.values():
-        texts += _rebuild_document(chunks, ids, silenced)
+        texts += _rebuild_document(chunks, ids, claims)
     files = defaultdict[str, list[StoredText]](list)
     for text in sorted(texts, key=lambda text: (text.source.written_at, text.episode.event.name)):
         files[text.sha256].append(text)
@@ -129,7 +123,7 @@ def rebuild_texts(events: Sequence[Episode], ids: Set[str], silenced: Set[str]) 
 
 
 def _rebuild_document(
-    chunks: Sequence[Episode[ChunkImported]], ids: Set[str], silenced: Set[str]
+    chunks: Sequence[Episode[ChunkImported]], ids: Set[str], claims: ClaimHistory
 ) -> Iterator[StoredText]:
     """Each chunk is read as a part of the whole, which tells whose words it holds."""
     data = bytearray(b"\n" * max(chunk.event.end for chunk in chunks))
@@ -137,12 +131,11 @@ def _rebuild_document(
         data[chunk.event.start : chunk.event.end] = chunk.event.text.encode()
     wanted = [chunk for chunk in chunks if str(chunk.id) in ids]
     if chunks[0].event.is_calendar:
-        yield from _rebuild_notes(bytes(data), wanted, silenced)
+        yield from _rebuild_notes(bytes(data), wanted, claims)
         return
-    text = _blank_silenced(data.decode(), silenced)
-    blanked = text.encode()
+    text = data.decode()
     for chunk in wanted:
-        part = len(blanked[: chunk.event.start].decode()), len(blanked[: chunk.event.end].decode())
+        part = len(data[: chunk.event.start].decode()), len(data[: chunk.event.end].decode())
         kind = f"a document, such as a diary, note or letter, in the file {chunk.event.name}"
         source = SourceText(
             text=text, kind=kind, part=part, written_at=chunk.occurred_at, dated_by=chunk.event.dated_by
@@ -150,18 +143,20 @@ def _rebuild_document(
         yield StoredText(source, 0, chunk)
 
 
-def _rebuild_notes(data: bytes, chunks: Sequence[Episode[ChunkImported]], silenced: Set[str]) -> Iterator[StoredText]:
+def _rebuild_notes(data: bytes, chunks: Sequence[Episode[ChunkImported]], claims: ClaimHistory) -> Iterator[StoredText]:
     notes = {note: chunk for chunk in chunks for note in chunk.event.notes}
     for note in sorted(notes, key=lambda note: note.written_at):
-        text = _blank_silenced(data[note.start : note.end].decode(errors="ignore"), silenced)
+        text = claims.blank_text(data[note.start : note.end].decode(errors="ignore"), note.written_at, "header")
         yield StoredText(build_note_source(text, note.written_at), note.start, notes[note])
 
 
-def _rebuild_items(events: Sequence[Episode[ItemImported]], ids: Set[str], silenced: Set[str]) -> Iterator[StoredText]:
+def _rebuild_items(
+    events: Sequence[Episode[ItemImported]], ids: Set[str], claims: ClaimHistory
+) -> Iterator[StoredText]:
     messages: dict[str, EarlierMessage] = {}
     for episode in events:
         item = episode.event
-        messages[item.revision.item] = EarlierMessage(item.author, _blank_silenced(item.text, silenced), item.own)
+        messages[item.revision.item] = EarlierMessage(item.author, item.text, item.own)
     for episode in events:
         item = episode.event
         if str(episode.id) in ids:
@@ -169,7 +164,7 @@ def _rebuild_items(events: Sequence[Episode[ItemImported]], ids: Set[str], silen
             source = SourceText(text=text, written_at=episode.occurred_at, dated_by=item.dated_by, hearsay=not item.own)
             place = item.revision.item if item.revision.item.startswith("page:") else f"in the file {item.name}"
             source = add_origin(source, item.source, item.thread).replace(kind=f"{_describe_kind(item)}, {place}")
-            links = item.links.replace(quote=_blank_silenced(item.links.quote, silenced))
+            links = item.links.replace(quote=claims.blank_text(item.links.quote, episode.occurred_at, "upload"))
             yield StoredText(add_context(source, links, messages), item.start, episode)
 
 
@@ -183,11 +178,3 @@ def _describe_kind(item: ItemImported) -> str:
     if item.listeners == 0:
         return f"a {item.item_kind} whose readers are unknown"
     return "a one-to-one chat" if item.listeners == 1 else f"a group chat with at least {item.listeners} others"
-
-
-def _blank_silenced(text: str, silenced: Set[str]) -> str:
-    """Overwrite forgotten sentences with spaces, so that byte offsets stay valid."""
-    for sentence in split_quotable(text) if silenced else ():
-        if remove_withheld(sentence, silenced) != sentence:
-            text = text.replace(sentence, " " * len(sentence.encode()))
-    return text

@@ -161,7 +161,7 @@ async def test_deleting_the_room_or_leaving_its_project_cancels_the_event(group:
     [invitation] = await group.deliver()
     if is_deleted:
         target = ErasureTarget(what="room", name=group.id)
-        await group.postgres.run(lambda connection: JournalErasure(JournalRewrite(connection), None).erase(target))
+        await group.postgres.run(lambda each: JournalErasure(JournalRewrite(each), None, None).erase(target))
     else:
         await MembershipStore(group.postgres).leave(group.id, group.ana)
     [message] = await group.deliver()

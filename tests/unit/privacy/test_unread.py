@@ -3,7 +3,7 @@
 import pytest
 
 from actors.profile.fold import ProfileFold
-from actors.profile.merging import StatementMerger
+from actors.profile.merging import merge_readings
 from parley.identity import twin_address
 from parley.rooms.submissions import ProfileChanged
 from serving.projection.recounts import has_changed
@@ -153,5 +153,5 @@ async def test_a_limit_beside_a_request_to_forget_stays_listed_without_it() -> N
 async def test_an_llm_that_reads_the_text_again_takes_it_off_the_list() -> None:
     group = await Group.create(ana=SENTENCE)
     fold = ProfileFold("ana", "Ana", "UTC")
-    fold.read(events := await group.world.journal.read(twin_address("ana")))
-    assert StatementMerger(fold, events).merge(fold.statements, []) == ([], [fold.profile.unread[0].id])
+    fold.read(await group.world.journal.read(twin_address("ana")))
+    assert merge_readings(fold.statements, [], ()) == ([], [fold.profile.unread[0].id])

@@ -1,0 +1,265 @@
+"""Corrections outlast a second reading of their source, on real stores. All LLM answers here are scripted."""
+
+import json
+from collections.abc import AsyncIterator, Sequence
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Any
+
+import pytest
+import pytest_asyncio
+
+from actors.chat.project_context import search_shared_documents
+from actors.profile.forms import Form
+from actors.twin import Twin
+from ingestion.pipeline import IngestionPipeline
+from memory.journal.uploads import NewFile
+from parley.identity import new_transaction, person_group, project_address, twin_address
+from parley.ports import ChatMessage
+from parley.profile.entries import Change, ProfileEntry, Statement
+from parley.profile.food import Diet
+from serving.erasure.receipts import ErasureTarget
+from serving.ingestion_composition import build_ingestion_stores
+from tests.fakes.extraction import ScriptedClaim, ScriptedExtraction, answer_extraction, claim
+from tests.integration.test_eraser import make_eraser
+from tests.integration.test_items import message, telegram
+from tests.integration.test_llm_import import drain, receive
+from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.unit.actors.world import ManualClock
+
+DIET, SAILING, CHESS, NUTS = "I am vegetarian.", "I love sailing.", "I love chess.", "I am allergic to peanuts."
+REST = ["Loves chess", "Loves sailing"]
+REMOVALS = ["not_me", "forget", "erase"]
+CHANGES = [*REMOVALS, "not_any_more", "ended in chat", "do_not_use"]
+both_forms = pytest.mark.parametrize("form", ["note", "page"])
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def harness(
+    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
+) -> AsyncIterator[TwinHarness]:
+    async with open_harness(tmp_path_factory.mktemp("claims"), fresh_database, falkordb_socket) as harness:
+        yield harness
+
+
+class Reader(ScriptedExtraction):
+    """Finds those of its claims whose quotes it is shown."""
+
+    def __init__(self, *claims: ScriptedClaim) -> None:
+        super().__init__()
+        self._claims = [*claims, claim("like", SAILING, "sailing"), claim("like", CHESS, "chess")]
+
+    async def complete(self, messages: Sequence[ChatMessage], **_: Any) -> str:
+        return json.dumps(answer_extraction(messages[-1].content, self._claims))
+
+
+@dataclass
+class Member:
+    """Somebody who does one thing a day."""
+
+    harness: TwinHarness
+    uid: str
+
+    @property
+    def twin(self) -> Twin:
+        return self.harness.twins[self.uid]
+
+    def wait(self):
+        return ManualClock.advance(self.harness.adapters.clock, timedelta(days=1))
+
+    async def upload(self, form: str, *lines: str, model: Reader | None = None, project: str | None = None) -> None:
+        now, name, data = self.wait(), "me.md", "\n\n".join(lines).encode()
+        if form == "page":
+            body = "".join(f"<p>{line}</p>" for line in (*lines, "The boatyard is quiet in winter. " * 9))
+            name, data = "https://me.example/", f"<!doctype html><html><body><main>{body}</main></body></html>".encode()
+        elif form == "dated":
+            name = f"{now:%Y-%m-%d} renamed.txt"
+        elif form == "message":
+            sent = {"date": f"{now:%Y-%m-%dT%H:%M:%S}", "date_unixtime": str(int(now.timestamp()))}
+            name, data = "result.json", telegram(message(now.toordinal(), self.uid.title(), lines[0]) | sent)
+        elif form.endswith(".csv"):
+            name, data = form, "\n".join(lines).encode()
+        file = NewFile(name=name, media_type="text/plain", data=data, own=form == "page" or None)
+        place = await receive(self.harness, self.uid, file, project)
+        stores = build_ingestion_stores(self.harness.adapters, has_llm=model is not None)
+        assert not (await IngestionPipeline(stores).import_file(place)).again
+        await drain(self.harness, self.uid, model)
+
+    async def say(self, text: str) -> str:
+        id = f"{self.wait():%Y%m%d}"
+        await self.harness.say(self.uid, text, "s", id)
+        return (await self.twin.reply("s", id)).text
+
+    async def enter(self, value: Diet, replaces: str | None = None) -> None:
+        now = self.wait()
+        entered = Statement(value=value, quote="", origin="form", status="confirmed", stated_at=now, valid_from=now)
+        form = Form(statements=(entered.restate(),), transaction=new_transaction(), replaces=replaces)
+        await self.twin.editor.save_form(form)
+
+    async def find(self, word: str) -> ProfileEntry:
+        [entry] = [each for each in (await self.twin.memory.profile()).current if word in each.describe().lower()]
+        return entry
+
+    async def change(self, word: str, change: Any) -> None:
+        self.wait()
+        entry = await self.find(word)
+        if change == "forget":
+            await self.twin.memory.observe([])
+            if "I've forgotten" not in await self.say(f"Forget what I said about {word}."):
+                assert "I've forgotten" in await self.say("1")
+        elif change == "erase":
+            target = ErasureTarget(what="memory", of=self.uid, name=entry.id)
+            await make_eraser(self.harness, rewrite_after_s=3600).erase(target)
+            await self.harness.activate(self.uid)
+        elif change == "ended in chat":
+            await self.say(f"I am no longer {word}.")
+        else:
+            await self.twin.editor.correct(entry.id, change, new_transaction())
+
+    async def list_used(self) -> list[str]:
+        await self.twin.memory.refresh()
+        policy = await self.twin.editor.load_policy("any")
+        return sorted(each.describe().replace("Likes", "Loves") for each in policy.profile.current)
+
+
+@pytest.fixture
+async def ana(harness: TwinHarness) -> Member:
+    uid = await harness.person(f"p{new_transaction()[-12:]}")
+    await harness.activate(uid)
+    return Member(harness, uid)
+
+
+@pytest.mark.parametrize("change", CHANGES)
+@pytest.mark.parametrize(("first", "second"), [("note", "note"), ("note", "dated"), ("page", "page")])
+async def test_a_source_with_one_more_line_undoes_nothing(ana: Member, first: str, second: str, change: str) -> None:
+    await ana.upload(first, DIET, SAILING)
+    await ana.change("vegetarian", change)
+    await ana.upload(second, CHESS, SAILING, DIET)
+    assert await ana.list_used() == REST
+    otherwise = claim("diet", "I am vegetarian", "vegan")
+    await ana.upload(second, f"{DIET} {SAILING}", CHESS, model=Reader(otherwise))
+    assert await ana.list_used() == REST
+
+
+@pytest.mark.parametrize("change", [each for each in CHANGES if each != "erase"])
+@pytest.mark.parametrize("has_llm", [False, True])
+async def test_other_words_undo_nothing(ana: Member, change: str, has_llm: bool) -> None:
+    await ana.upload("page", DIET, SAILING)
+    await ana.change("vegetarian", change)
+    words = "I'm a vegetarian."
+    await ana.upload(
+        "page", words, SAILING, CHESS, model=Reader(claim("diet", words, "vegetarian")) if has_llm else None
+    )
+    assert await ana.list_used() == REST
+
+
+@pytest.mark.parametrize("change", CHANGES)
+@pytest.mark.parametrize("way", ["chat", "form", "message"])
+async def test_saying_it_anew_brings_it_back_for_good(ana: Member, change: str, way: str) -> None:
+    await ana.upload("note", DIET, SAILING)
+    if change != "ended in chat":
+        await ana.change("vegetarian", "confirm")
+    await ana.change("vegetarian", change)
+    if way == "form":
+        await ana.enter(Diet(name="vegetarian"))
+    else:
+        await (ana.say(DIET) if way == "chat" else ana.upload("message", DIET))
+    assert "Vegetarian" in await ana.list_used()
+    await ana.upload("note", DIET, SAILING, CHESS)
+    assert await ana.list_used() == [*REST, "Vegetarian"]
+
+
+@both_forms
+@pytest.mark.parametrize("change", ["confirm", "weaker", "group", "private"])
+async def test_an_unchanged_sentence_keeps_its_settings_and_its_date(ana: Member, form: str, change: Change) -> None:
+    await ana.upload(form, SAILING, DIET)
+    await ana.change("sailing", change)
+    before, fields = await ana.find("sailing"), {"value", "status", "audience", "private", "wording"}
+    await ana.upload(form, CHESS, SAILING, DIET)
+    after = await ana.find("sailing")
+    assert after.model_dump(include=fields) == before.model_dump(include=fields)
+    assert after.stated_at.date() == (await ana.find("vegetarian")).stated_at.date() == before.stated_at.date()
+
+
+@both_forms
+async def test_an_edit_and_a_changed_budget_stay(ana: Member, form: str) -> None:
+    budget = "My budget is 20 euros."
+    await ana.upload(form, DIET, budget)
+    await ana.enter(Diet(name="halal"), replaces=(await ana.find("vegetarian")).id)
+    await ana.say("My budget is 50 euros.")
+    before = await ana.list_used()
+    await ana.upload(form, DIET, budget, CHESS)
+    assert len(before) == 2 and await ana.list_used() == sorted([*before, "Loves chess"])
+
+
+@both_forms
+@pytest.mark.parametrize("model", [None, Reader()])
+@pytest.mark.parametrize("change", [*REMOVALS, "not_any_more"])
+async def test_the_words_do_not_return(ana: Member, form: str, change: str, model: Reader | None) -> None:
+    journal, project = ana.harness.adapters.journal, await ana.harness.project(ana.uid, ana.uid)
+    await ana.upload(form, "I love olives.", SAILING)
+    await ana.change("olives", change)
+    position = 0 if change == "erase" else await journal.head(twin_address(ana.uid))
+    await ana.upload(form, "I love olives.", SAILING, CHESS, model=model, project=project)
+    shared = str(search_shared_documents(await journal.read(project_address(project)), "olives", 5))
+    assert "chess" in shared and "olive" not in shared
+    if change in REMOVALS:
+        assert "olive" not in str(await journal.read(twin_address(ana.uid), after=position))
+
+
+async def test_the_graph_does_not_get_an_ended_fact_back(ana: Member) -> None:
+    await ana.upload("page", DIET, SAILING)
+    await ana.change("vegetarian", "not_any_more")
+    await ana.upload("page", DIET, SAILING, CHESS)
+    await ana.twin.memory.observe([])
+    facts = await ana.harness.graph.list_facts(person_group(ana.uid), ana.wait())
+    assert any(CHESS in each.text for each in facts) and not [each for each in facts if DIET in each.text]
+
+
+@pytest.mark.parametrize("model", [None, Reader()])
+@pytest.mark.parametrize("change", ["not_me", "forget", "not_any_more"])
+async def test_the_rest_of_a_sentence_stays(ana: Member, change: str, model: Reader | None) -> None:
+    both = "I'm allergic to lupins and mustard."
+    await ana.upload("page", both)
+    await ana.change("mustard", change)
+    await ana.upload("page", both, CHESS, model=model)
+    await ana.upload("page", both, CHESS, SAILING, model=model)
+    assert await ana.list_used() == ["Allergic to lupin", *REST]
+
+
+@pytest.mark.parametrize("change", ["not_me", "not_any_more"])
+async def test_an_allergy_in_other_words_is_added_or_asked_about(ana: Member, change: str) -> None:
+    await ana.upload("note", NUTS)
+    await ana.change("peanut", change)
+    await ana.upload("note", NUTS, CHESS)
+    assert not (await ana.twin.memory.profile()).unread
+    await ana.upload("note", longer := "I am allergic to peanuts, sesame and kiwi.")
+    assert await ana.list_used() == ["Allergic to kiwi", "Allergic to sesame", "Loves chess"]
+    assert [each.quote for each in (await ana.twin.memory.profile()).unread] == [longer]
+
+
+async def test_an_undo_lifts_the_correction(ana: Member) -> None:
+    await ana.upload("page", DIET, SAILING)
+    await ana.change("vegetarian", "forget")
+    assert "Undone" in await ana.say("Undo")
+    await ana.upload("page", DIET, SAILING, CHESS)
+    assert await ana.list_used() == [*REST, "Vegetarian"]
+
+
+@pytest.mark.parametrize("change", ["not_me", "erase", "not_any_more", "do_not_use"])
+@pytest.mark.parametrize(
+    ("name", "lines"),
+    [
+        ("Skills.csv", ["Name", "Welding", "Baking"]),
+        (
+            "ratings.csv",
+            ["Date,Name,Year,Letterboxd URI,Rating", "2020-01-01,Welding,1999,u,5", "2020-01-02,Up,2009,v,5"],
+        ),
+    ],
+)
+async def test_a_newer_export_undoes_nothing(ana: Member, name: str, lines: list[str], change: str) -> None:
+    await ana.upload(name, *lines[:2])
+    await ana.change("welding", change)
+    await ana.upload(name, *lines)
+    [other] = await ana.list_used()
+    assert "welding" not in other.lower()
