@@ -165,16 +165,9 @@ class GraphitiGraph:
             ),
         )
 
-    async def search_entities(self, group: str, text: str, *, by_name: bool = False, limit: int = 10) -> list[Entity]:
-        """Search the named entities that texts mention, such as people and places, best first.
-
-        Args:
-            group: The graph partition of a person or project, such as "person-ana".
-            by_name: Match the words of `text` against the entities' names. If False, search by similarity of meaning.
-        """
-        return await self._read(
-            group, lambda graphiti: search_entities(graphiti, group, text, by_name=by_name, limit=limit)
-        )
+    async def search_entities(self, group: str, text: str, *, limit: int = 10) -> list[Entity]:
+        """Search the named entities of a group, such as people and places, by meaning, best first."""
+        return await self._read(group, lambda graphiti: search_entities(graphiti, group, text, limit=limit))
 
     async def cypher(self, group: str, query: str, **params: Any) -> list[dict[str, Any]]:
         """Run a read-only Cypher query and return its rows, with times as ISO strings in UTC.

@@ -71,18 +71,11 @@ async def search_facts(
     ]
 
 
-async def search_entities(graphiti: Graphiti, group: str, text: str, *, by_name: bool, limit: int) -> list[Entity]:
-    """Search the named entities that texts mention, such as people and places, best first.
-
-    Args:
-        group: The graph partition of a person or project, such as "person-ana".
-        by_name: Match the words of `text` against the entities' names (BM25). If False, search by embedding, with a
-            cosine above 0.2.
-    """
-    method = NodeSearchMethod.bm25 if by_name else NodeSearchMethod.cosine_similarity
+async def search_entities(graphiti: Graphiti, group: str, text: str, *, limit: int) -> list[Entity]:
+    """Search the named entities of a group whose cosine with the text is above 0.2, best first."""
     results = await graphiti.search_(
-        _extract_keywords(text) if by_name else text,
-        SearchConfig(node_config=NodeSearchConfig(search_methods=[method]), limit=limit),
+        text,
+        SearchConfig(node_config=NodeSearchConfig(search_methods=[NodeSearchMethod.cosine_similarity]), limit=limit),
         group_ids=_select_groups(graphiti, group),
         search_filter=SearchFilters(node_labels=[Label.NAMED_ENTITY.value]),
     )

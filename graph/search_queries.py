@@ -30,10 +30,6 @@ _EDGE_INDEX = {
     GraphProvider.FALKORDB: "db.idx.fulltext.queryRelationships('RELATES_TO', word)",
     GraphProvider.NEO4J: "db.index.fulltext.queryRelationships('edge_name_and_fact', word)",
 }
-_NODE_INDEX = {
-    GraphProvider.FALKORDB: "db.idx.fulltext.queryNodes('Entity', word)",
-    GraphProvider.NEO4J: "db.index.fulltext.queryNodes('node_name_and_summary', word)",
-}
 _COSINE = {  # both scaled from 0 to 1
     GraphProvider.FALKORDB: "1 - vec.cosineDistance({embedding}, vecf32($vector)) / 2",
     GraphProvider.NEO4J: "vector.similarity.cosine({embedding}, $vector)",
@@ -96,17 +92,6 @@ class SearchQueries(SearchInterface):
             f"MATCH (n:Entity)-[e:RELATES_TO]->(m:Entity) WHERE {where}"
             + _RANK_BY_COSINE.format(item="e", cosine=cosine),
             params | {"vector": _scale_to_integers(search_vector), "limit": limit, "min_score": min_score},
-        )
-
-    @override
-    async def node_fulltext_search(
-        self, driver: Any, query: str, search_filter: Any, group_ids: list[str] | None = None, limit: int = 100
-    ) -> list[EntityNode]:
-        where, params = _filter_nodes(driver, search_filter, group_ids)
-        return await self._fetch_nodes(
-            f"UNWIND $words AS word CALL {_NODE_INDEX[driver.provider]} YIELD node AS n "
-            f"WITH word, n WHERE {where}{_RANK_BY_WORDS.format(item='n', text='name')}",
-            params | {"words": _build_word_queries(driver, query, group_ids), "limit": limit},
         )
 
     @override

@@ -266,13 +266,8 @@ class FactGraph(Protocol):
         """
         ...
 
-    async def search_entities(self, group: str, text: str, *, by_name: bool = False, limit: int = 10) -> list[Entity]:
-        """Search the named entities that texts mention, such as people and places, best first.
-
-        Args:
-            group: The graph partition of a person or project, such as "person-ana".
-            by_name: Match the words of `text` against the entities' names. If False, search by similarity of meaning.
-        """
+    async def search_entities(self, group: str, text: str, *, limit: int = 10) -> list[Entity]:
+        """Search the named entities of a group, such as people and places, by meaning, best first."""
         ...
 
     async def clear(self, group: str) -> int:

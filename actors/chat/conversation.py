@@ -29,7 +29,7 @@ from actors.chat.retrieval import Retrieval, RetrievalRequest, Retrieved
 from actors.chat.standing import report_standing
 from actors.chat.tool_calls import parse_call
 from actors.chat.toolbox import Toolbox
-from actors.chat.visibility import build_request, redact_memory
+from actors.chat.visibility import build_request
 from actors.dependencies import Principal, TwinDependencies
 from actors.profile.citations import cite_entries, describe_entry
 from actors.profile.corrections import plan_dismissal
@@ -111,7 +111,7 @@ class TwinChat:
         )
         was_importing = await self._dependencies.is_importing(self._principal.uid)  # It may end while the LLM writes.
         search, fresh = await self._plan_search(message), self._build_memories(unprojected, message.version)
-        found = await self._retrieve(search, fresh, fold)
+        found = await self._retrieve(search, fresh)
         turns = found.turns = [turn for turn in found.turns if _precedes(turn, message)]
         search_again = partial(self._search_again, search, fresh, fold)
         search_log = partial(self._retrieval.search_decisions, search)
@@ -185,7 +185,7 @@ class TwinChat:
         search = RetrievalRequest(
             fact.question, new_transaction(), "", self._principal.uid, wide=self._dependencies.model is not None
         )
-        found = await self._retrieval.gather(search, partial(redact_memory, fold))
+        found = await self._retrieval.gather(search)
         request = build_request(search, found, fold, self._dependencies.clock.now())
         reply = await self._dependencies.answerer.answer(request, discard_text)
         if reply.kind == "unanswered":
@@ -204,7 +204,7 @@ class TwinChat:
         self, search: RetrievalRequest, fresh: Sequence[Memory], fold: ProfileFold, sink: TextSink
     ) -> Answer:
         """Answer a question that came with a command, from what the command left."""
-        found = await self._retrieve(search, fresh, fold)
+        found = await self._retrieve(search, fresh)
         request = replace(build_request(search, found, fold, self._dependencies.clock.now()), history=())
         await sink(" ")
         return _convert_reply(await self._dependencies.answerer.answer(request, sink), found)
@@ -213,7 +213,7 @@ class TwinChat:
         self, search: RetrievalRequest, fresh: Sequence[Memory], fold: ProfileFold, query: str
     ) -> AnswerRequest:
         search = replace(search, text=query)
-        return build_request(search, await self._retrieve(search, fresh, fold), fold, self._dependencies.clock.now())
+        return build_request(search, await self._retrieve(search, fresh), fold, self._dependencies.clock.now())
 
     async def _plan_search(self, message: Episode[MessageSent]) -> RetrievalRequest:
         event, people = message.event, self._dependencies.people
@@ -225,8 +225,8 @@ class TwinChat:
         wide = self._dependencies.model is not None
         return RetrievalRequest(event.content, event.session_id, str(message.id), sender, projects, wide)
 
-    async def _retrieve(self, search: RetrievalRequest, fresh: Sequence[Memory], fold: ProfileFold) -> Retrieved:
-        found = await self._retrieval.gather(search, partial(redact_memory, fold))
+    async def _retrieve(self, search: RetrievalRequest, fresh: Sequence[Memory]) -> Retrieved:
+        found = await self._retrieval.gather(search)
         found.add(map(cite_memory, filter(search.allows, fresh[-_MAX_FRESH:])))
         return found
 

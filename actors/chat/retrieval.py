@@ -11,13 +11,12 @@ from itertools import accumulate, batched, islice
 from math import sumprod
 
 from actors.chat.decisions import FoundDecision, search_logs
-from actors.chat.entities import EntitySearch, Redactor
 from actors.chat.project_context import SharedContext
 from actors.dependencies import Principal, TwinDependencies
 from actors.profile.memories import as_stored, build_memories, cite_memory, list_retracted_ids
 from graph.ontology import twin
 from memory.retrieval.namespace import MemoryQuery, Namespace
-from memory.retrieval.query import RewrittenQuery, rewrite_query
+from memory.retrieval.query import strip_names, to_first_person
 from memory.retrieval.surroundings import find_surrounding
 from parley.errors import RetrievalError
 from parley.events.chat import ChatTurn, MessageSent
@@ -115,6 +114,7 @@ class Retrieval:
 
     def __init__(self, principal: Principal, dependencies: TwinDependencies) -> None:
         self._principal, self._dependencies = principal, dependencies
+        self._names = [principal.name, *principal.aliases]
         self.shared = SharedContext(principal.uid, dependencies)
         self._namespace: Namespace | None = None
         self._indexing = asyncio.Lock()
@@ -179,15 +179,14 @@ class Retrieval:
         stored = self._namespace.known.get(as_stored(self._principal.uid, new).id) if self._namespace else None
         return stored is not None and stored.text == new.text
 
-    async def gather(self, request: RetrievalRequest, redact: Redactor) -> Retrieved:
+    async def gather(self, request: RetrievalRequest) -> Retrieved:
         """Query all sources at once. One that is unavailable is named in `missing`."""
-        query = rewrite_query(request.text, [self._principal.name, *self._principal.aliases])
         found, started = Retrieved(), time.perf_counter()
         own, shared = Retrieved(), Retrieved()  # separate results keep the order independent of timing
-        searches = [self._load_turns(request, found), self._search_memories(request, redact, found)]
+        searches = [self._load_turns(request, found), self._search_memories(request, found)]
         if request.projects is None:
-            searches.append(self._search_facts(person_group(self._principal.uid), query, own))
-        await asyncio.gather(*searches, self._search_projects(request, query, shared))
+            searches.append(self._search_facts(person_group(self._principal.uid), request.text, own))
+        await asyncio.gather(*searches, self._search_projects(request, shared))
         found.add(shared.evidence)
         found.surrounding += shared.surrounding
         found.decisions = shared.decisions
@@ -218,21 +217,16 @@ class Retrieval:
         sent = {each.message_id for each in select_events(turns, MessageSent) if each.sender == request.asker}
         found.turns = [turn for turn in turns if str(turn.id) != request.event_id and turn.event.message_id in sent]
 
-    async def _search_memories(self, request: RetrievalRequest, redact: Redactor, found: Retrieved) -> None:
+    async def _search_memories(self, request: RetrievalRequest, found: Retrieved) -> None:
         def is_ranked(memory: Memory) -> bool:
             return request.allows(memory) and not _is_question(memory)
 
-        search = MemoryQuery(
-            request.text, [self._principal.name, *self._principal.aliases], self._dependencies.clock.now(), is_ranked
-        )
         try:
             namespace = await self.load_namespace()
-            if request.projects is None:
-                best = await EntitySearch(
-                    self._dependencies.graph, person_group(self._principal.uid), namespace, redact
-                ).run(search)
-            else:  # the personal graph also holds names from private files, so it is never read for a guest
-                best = await namespace.search(search)
+            # The personal graph also holds names from private files, so it is never read for a guest.
+            entities = await self._find_entities(request.text) if request.projects is None else []
+            now = self._dependencies.clock.now()
+            best = await namespace.search(MemoryQuery(request.text, self._names, now, is_ranked, entities))
         except RetrievalError:
             found.missing.append("memories")
             return
@@ -248,14 +242,20 @@ class Retrieval:
                 found.register(each) for each in (*nearby, *questions) if not has_credentials(each.text)
             ]
 
-    async def _search_facts(
-        self, group: str, query: RewrittenQuery, found: Retrieved, *, anchored: bool = True
-    ) -> None:
+    async def _find_entities(self, question: str) -> list[str]:
+        """Return the names in the person's graph that resemble a question: "Which cities?" finds Porto."""
+        group, query = person_group(self._principal.uid), to_first_person(question, self._names)
+        try:
+            return [each.name for each in await self._dependencies.graph.search_entities(group, query)]
+        except RetrievalError:
+            return []
+
+    async def _search_facts(self, group: str, question: str, found: Retrieved, *, anchored: bool = True) -> None:
         anchor = twin(self._principal.uid, self._principal.name) if anchored else None
         try:
             found.facts += await self._dependencies.graph.search(
                 group,
-                query.dense,
+                to_first_person(question, self._names),
                 anchor=anchor,
                 at=self._dependencies.clock.now(),
                 grace_days=_GRACE_DAYS,
@@ -264,17 +264,18 @@ class Retrieval:
         except RetrievalError:
             found.missing.append("facts" if group.startswith("person-") else f"facts of {group}")
 
-    async def _search_projects(self, request: RetrievalRequest, query: RewrittenQuery, found: Retrieved) -> None:
+    async def _search_projects(self, request: RetrievalRequest, found: Retrieved) -> None:
         try:
             found.decisions = await self.search_decisions(request, request.text, self._dependencies.clock.now())
         except RetrievalError:
             found.missing.append("the decision log")
+        words = strip_names(request.text, self._names)
         for project in await self._list_projects(request):
-            await self._search_facts(project_group(project), query, found, anchored=request.projects is None)
+            await self._search_facts(project_group(project), request.text, found, anchored=request.projects is None)
             try:
-                found.add(await self.shared.search(project, query.keywords, _MAX_SHARED))
+                found.add(await self.shared.search(project, words, _MAX_SHARED))
                 if request.wide:
-                    found.surrounding += await self.shared.search(project, query.keywords, _MAX_SURROUNDING)
+                    found.surrounding += await self.shared.search(project, words, _MAX_SURROUNDING)
             except RetrievalError:
                 found.missing.append(f"project {project}")
 

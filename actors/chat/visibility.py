@@ -12,7 +12,7 @@ from actors.profile.attribution import PROJECT
 from actors.profile.citations import contains_words, is_source, normalise_text, spans_overlap
 from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.fold import ProfileFold
-from actors.profile.memories import cite_memory, make_account_memory_id
+from actors.profile.memories import make_account_memory_id
 from graph.ontology import Relation
 from parley.events.chat import ChatTurn
 from parley.journal import Episode
@@ -20,7 +20,7 @@ from parley.ports import ChatMessage
 from parley.profile.claims import list_outdated
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.withheld import fingerprint_statements, remove_withheld
-from parley.records import Evidence, Memory
+from parley.records import Evidence
 from parley.text.quotation import split_quotable
 from parley.text.words import split_words
 
@@ -48,13 +48,6 @@ def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold,
         history=view.build_history(found.turns),
         style=fold.style,
     )
-
-
-def redact_memory(fold: ProfileFold, memory: Memory) -> str:
-    """Return a memory's text without what its owner has forgotten or corrected."""
-    if memory.metadata["journal_id"] in fold.forgotten:
-        return ""
-    return _View(fold, None).redact(cite_memory(memory))
 
 
 class _View:
@@ -134,7 +127,7 @@ class _View:
             return entry
         return entry.hide_words(timezone)
 
-    def redact(self, evidence: Evidence) -> str:
+    def _redact(self, evidence: Evidence) -> str:
         """Return a quote without the sentences that the sender may not see."""
         text = remove_withheld(evidence.quote, self._withheld)
         for entry in (entry for entry in self._hidden if is_source(evidence, entry)):
@@ -151,7 +144,7 @@ class _View:
             yield Evidence(
                 id=text.id,
                 source=text.source,
-                quote=self.redact(text),
+                quote=self._redact(text),
                 whose="other" if is_common else text.whose,
                 speaker=PROJECT if is_common else text.speaker,
                 source_file=text.source_file,

@@ -33,7 +33,6 @@ from ingestion.parsers.base import Item, ParsedDocument
 from memory import embedded_postgres
 from memory.retrieval.keyword_index import KeywordIndex, extract_terms
 from memory.retrieval.mem0_recall import Mem0Recall
-from memory.retrieval.ranking import normalise_scores
 from parley.clock import SystemClock
 from parley.events.imports import ItemImported
 from parley.journal import select
@@ -151,7 +150,7 @@ class _Baselines:
         vectors = await self._embedder.embed_matrix([question, *self._texts.values()])
         cosines = dict(zip(self._texts, (vectors[1:] @ vectors[0]).tolist(), strict=True))
         bm25 = self._index.search(question)
-        dense, keyword = normalise_scores(cosines), normalise_scores(bm25, floor=0.0)
+        dense, keyword = _normalise(cosines, min(cosines.values())), _normalise(bm25, 0.0)
         scores = {
             "cosine": dense,
             "BM25": keyword,
@@ -159,6 +158,11 @@ class _Baselines:
             "cosine + sigmoid BM25": _fuse_with_sigmoid(question, cosines, bm25),
         }
         return {name: sorted(each, key=each.__getitem__, reverse=True)[: _DEPTHS[-1]] for name, each in scores.items()}
+
+
+def _normalise(scores: Mapping[str, float], low: float) -> dict[str, float]:
+    spread = max(scores.values(), default=low) - low or 1.0
+    return {key: (score - low) / spread for key, score in scores.items()}
 
 
 def _fuse_with_sigmoid(question: str, cosines: Mapping[str, float], bm25: Mapping[str, float]) -> dict[str, float]:

@@ -229,7 +229,7 @@ class VolatileTwin:
     async def recall(self, question: str) -> list[Evidence]:
         """Return the evidence for an answer, best first. The first call freezes the keyword index."""
         request = RetrievalRequest(question, "asking", "", self.author.uid)
-        return (await self._retrieval.gather(request, redact=lambda memory: memory.text)).evidence
+        return (await self._retrieval.gather(request)).evidence
 
     async def abstains(self, question: str) -> bool:
         """Return whether the twin gives no answer that rests on its person's own words."""

@@ -123,7 +123,7 @@ async def _time_searches(
 
 
 async def _search_parley(twins: Mapping[str, Retrieval], person: str, question: str) -> None:
-    found = await twins[person].gather(RetrievalRequest(question, "bench", "", person), lambda memory: memory.text)
+    found = await twins[person].gather(RetrievalRequest(question, "bench", "", person))
     if not (found.evidence and found.facts):
         raise ValueError(f"Parley found no memories or no facts for {question!r}")
 

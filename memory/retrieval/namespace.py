@@ -1,27 +1,33 @@
-"""Hybrid search over one person's memories: Mem0's vector search and an in-memory keyword index."""
+"""Search one person's memories: Mem0's cosine, and the stages that docs/decisions/retrieval.md shows to gain on it."""
 
-import asyncio
+import heapq
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from itertools import islice
 from typing import NamedTuple
 
 from memory.retrieval.conversations import (
-    SearchScores,
     Session,
     find_session,
-    match_dates,
-    score_messages,
+    measure_coverage,
+    read_day,
+    score_in_context,
+    select_by_date,
     sort_messages,
 )
-from memory.retrieval.keyword_index import KeywordIndex
-from memory.retrieval.query import RewrittenQuery, rewrite_for_speakers, rewrite_query
-from memory.retrieval.ranking import deduplicate, is_expired, merge_hits, normalise_scores, rank_hits
+from memory.retrieval.keyword_index import KeywordIndex, tokenize
+from memory.retrieval.query import find_names, find_subjects, strip_names, to_first_person
 from parley.ports import Recall
 from parley.records import Memory
+from parley.text.temporal.dates import TIME_WORD
 
 _MAX_CANDIDATES = 60  # from each of vector and keyword search
-_MAX_SESSIONS = 15  # whose messages are ranked in context
+_MAX_SESSIONS = 12  # whose messages are ranked in context
+
+# Weights, in units of cosine: for all memories, and for imported messages among themselves.
+_WORDS_WEIGHT, _ENTITY_WEIGHT = 0.8, 0.15
+_BM25_WEIGHT, _SPEAKER_WEIGHT, _DATE_WEIGHT = 0.25, 0.2, 0.5
 
 
 class MemoryQuery(NamedTuple):
@@ -40,6 +46,10 @@ class MemoryQuery(NamedTuple):
     at: datetime
     allowed: Callable[[Memory], bool]
     entities: Sequence[str] = ()
+
+    def admits(self, memory: Memory) -> bool:
+        """Whether a memory is allowed and has not expired."""
+        return self.allowed(memory) and not is_expired(memory, self.at)
 
 
 class Namespace:
@@ -109,76 +119,104 @@ class Namespace:
             return few
         return list(islice(filter(allowed, (self.known[id] for id in self._index.search(words))), _MAX_CANDIDATES))
 
-    def score_entities(self, search: MemoryQuery) -> dict[str, float]:
-        """Score the allowed memories that name one of `search.entities`, by memory ID.
-
-        A name that n memories contain gives each 1 / sqrt(n), and one that more than 60 contain is ignored. Names are
-        looked up in the current texts, so they also lead to chat turns, and never to a deleted memory.
-        """
-        scores: dict[str, float] = {}
-        for name in search.entities:
-            if len(ids := list(islice(self._index.find_containing(name), _MAX_CANDIDATES + 1))) <= _MAX_CANDIDATES:
-                ids = [id for id in ids if search.allowed(self.known[id]) and not is_expired(self.known[id], search.at)]
-                scores |= {id: max(scores.get(id, 0.0), len(ids) ** -0.5) for id in ids}
-        return scores
-
-    def rewrite(self, search: MemoryQuery) -> RewrittenQuery:
-        """Rewrite the question from the viewpoint of the chat participant that it is about."""
-        return rewrite_for_speakers(search.text, search.names, sorted(self._speakers))
-
     async def search(self, search: MemoryQuery) -> list[Memory]:
-        """Return the matching memories, best first and without near duplicates.
+        """Return the matching memories, best first, and each wording once.
+
+        Imported messages are ordered by context within the places that messages get, so they crowd out no note.
 
         Raises:
             RetrievalError: The store is unavailable.
         """
-        return self.rank(search, await self.search_vectors(search))
-
-    async def search_vectors(self, search: MemoryQuery) -> dict[str, list[Memory]]:
-        """Return the nearest memories for each wording of the question that `rank` needs. Raises `RetrievalError`."""
-        texts = list({rewrite_query(search.text, search.names).dense, self.rewrite(search).dense})
-        found = await asyncio.gather(
-            *(self._recall.search(self._person, text, limit=_MAX_CANDIDATES) for text in texts)
-        )
-        return dict(zip(texts, found, strict=True))
-
-    def rank(self, search: MemoryQuery, nearest: Mapping[str, Sequence[Memory]]) -> list[Memory]:
-        """Combine the result of `search_vectors` with keyword and entity matches, best first.
-
-        All memories are ranked by hybrid score. The ranks that chat messages get are then filled with the best messages
-        in context, so the two scores, which have different scales, are never compared.
-        """
-        question = rewrite_query(search.text, search.names)
-        dense = nearest[question.dense]
-        keyword, entities = self._index.search(question.keywords, limit=_MAX_CANDIDATES), self.score_entities(search)
-        found = merge_hits(dense, keyword, self.known, entities=entities, at=search.at)
-        ranked = rank_hits([each for each in found if search.allowed(each.memory)], question)
-        message_flags = [find_session(each.memory) is not None for each in ranked]
-        in_chat = self.rewrite(search)
-        dense = nearest.get(in_chat.dense, dense)  # missing if a new speaker was indexed during the search
-        messages = iter(self._rank_messages(search, in_chat, dense, entities) if any(message_flags) else ())
+        question = to_first_person(search.text, search.names)
+        nearest = await self._recall.search(self._person, question, limit=_MAX_CANDIDATES)
+        ranked = self._rank_memories(search, nearest)
+        messages = iter(self._rank_messages(search, nearest))
         return deduplicate(
-            (next(messages, each.memory) if is_message else each.memory).with_score(each.score)
-            for each, is_message in zip(ranked, message_flags, strict=True)
+            next(messages, each).with_score(each.score) if find_session(each) else each for each in ranked
         )
 
-    def _rank_messages(
-        self, search: MemoryQuery, question: RewrittenQuery, dense: Sequence[Memory], entities: Mapping[str, float]
-    ) -> list[Memory]:
-        scores = SearchScores(
-            normalise_scores({each.id: each.score for each in dense}),
-            normalise_scores(self._index.search(question.keywords, limit=3 * _MAX_CANDIDATES), floor=0.0),
-            self._index.weigh_terms(question.keywords),
-            entities,
-        )
-        date_matches = match_dates(question, {day for _, day in self._sessions}, search.at.date())
-        session_scores = {each: 2 * date_matches[each[1]] for each in self._sessions if each[1] in date_matches}
-        for id in (scores.dense.keys() | scores.keyword.keys() | entities.keys()) & self.known.keys():
-            if (session := find_session(self.known[id])) is not None and search.allowed(self.known[id]):
-                score = scores.match(id) + entities.get(id, 0.0) / 2 + 2 * date_matches.get(session[1], 0.0)
-                session_scores[session] = max(session_scores.get(session, 0.0), score)
-        ranked: list[tuple[float, Memory]] = []
-        for session in sorted(session_scores, key=lambda each: (session_scores[each], each))[-_MAX_SESSIONS:]:
-            messages = sort_messages(filter(search.allowed, self._sessions[session].values()))
-            ranked += score_messages(messages, scores, question, date_matches.get(session[1], 0.0))
-        return [message for _, message in sorted(ranked, key=lambda each: (-each[0], each[1].id))]
+    def _rank_memories(self, search: MemoryQuery, nearest: Sequence[Memory]) -> list[Memory]:
+        """Coverage is squared: one word in common is chance, but all of them are a lookup of a name or a code."""
+        words = strip_names(search.text, search.names)
+        cosines, terms, entities = _read_cosines(nearest), self._index.weigh_terms(words), self._score_entities(search)
+        candidates = {id: self.known[id] for id in (*self._index.search(words, limit=_MAX_CANDIDATES), *entities)}
+        candidates |= {each.id: each for each in nearest}
+        scored = []
+        for id, memory in candidates.items():
+            if search.admits(memory):
+                score = cosines[id] + _WORDS_WEIGHT * measure_coverage(terms, [id]) ** 2 + entities.get(id, 0.0)
+                scored.append(memory.with_score(score))
+        return sorted(scored, key=lambda each: (-each.score, each.id))
+
+    def _rank_messages(self, search: MemoryQuery, nearest: Sequence[Memory]) -> list[Memory]:
+        """Rank the messages of the best sessions. A speaker's name says who wrote the answer, not what is in it."""
+        speakers = find_names(search.text, self._speakers)
+        words = strip_names(search.text, [*search.names, *speakers])
+        matches, terms, entities = _read_cosines(nearest), self._index.weigh_terms(words), self._score_entities(search)
+        bm25 = self._index.search(words, limit=3 * _MAX_CANDIDATES)
+        best_bm25 = max(bm25.values(), default=1.0)
+        for id, score in bm25.items():
+            matches[id] += _BM25_WEIGHT * score / best_bm25
+        dated = select_by_date(search.text, self._sessions, search.at.date())
+        subjects = find_subjects(search.text, search.names, speakers)
+        hits = {id: matches[id] + entities.get(id, 0.0) for id in (*matches, *entities)}
+        scores: dict[str, float] = {}
+        for session in self._select_sessions(search, hits, dated):
+            messages = sort_messages(filter(search.admits, self._sessions[session].values()))
+            in_context = score_in_context(messages, [matches[each.id] for each in messages], terms, search.text)
+            for message, score in zip(messages, in_context, strict=True):
+                scores[message.id] = score + entities.get(message.id, 0.0) + _DATE_WEIGHT * (session in dated)
+                data = message.metadata
+                writers = search.names if data.get("sender") == self._person else [data.get("speaker")]
+                if subjects.intersection(writers):
+                    scores[message.id] += _SPEAKER_WEIGHT
+        return [self.known[id] for id in sorted(scores, key=lambda id: (-scores[id], id))]
+
+    def _select_sessions(self, search: MemoryQuery, hits: Mapping[str, float], dated: set[Session]) -> list[Session]:
+        """Return the sessions with the best hits, preferring those of the time that was asked about."""
+        best = dict.fromkeys(dated, 0.0)
+        for id, score in hits.items():
+            memory = self.known.get(id)
+            if memory and (session := find_session(memory)) and search.admits(memory):
+                best[session] = max(best.get(session, 0.0), score)
+        return heapq.nlargest(_MAX_SESSIONS, best, key=lambda each: (best[each] + _DATE_WEIGHT * (each in dated), each))
+
+    def _score_entities(self, search: MemoryQuery) -> dict[str, float]:
+        """Return a bonus by memory ID for naming one of `search.entities`. It is smaller for a frequent name.
+
+        Names are looked up in the current texts, so they also lead to chat turns, and never to a deleted memory.
+        """
+        scores: dict[str, float] = {}
+        for name in search.entities:
+            if len(ids := list(islice(self._index.find_containing(name), _MAX_CANDIDATES + 1))) <= _MAX_CANDIDATES:
+                scores |= {id: max(scores.get(id, 0.0), _ENTITY_WEIGHT / len(ids) ** 0.5) for id in ids}
+        return scores
+
+
+def _read_cosines(nearest: Sequence[Memory]) -> defaultdict[str, float]:
+    """A memory that the store did not return counts as much as the last one that it did."""
+    lowest = min((each.score for each in nearest), default=0.0)
+    return defaultdict(lambda: lowest, {each.id: each.score for each in nearest})
+
+
+def is_expired(memory: Memory, at: datetime) -> bool:
+    """Return whether the memory's `expiration_date`, a UTC day, has ended by `at`."""
+    last_day = memory.metadata.get("expiration_date")
+    return last_day is not None and date.fromisoformat(last_day) < at.date()
+
+
+def deduplicate(ranked: Iterable[Memory]) -> list[Memory]:
+    """Merge memories with the same author and words, keeping the latest at the best rank.
+
+    A message is preferred to the preference that was extracted from it. "I ran today" is kept once for each day.
+    """
+    copies = defaultdict[tuple[object, ...], list[Memory]](list)
+    for memory in ranked:
+        data, text = memory.metadata, memory.text
+        day = read_day(memory) if TIME_WORD.search(text) else None
+        copies[data.get("whose"), data.get("speaker"), day, "?" in text, *tokenize(text)].append(memory)
+    return [max(each, key=_recency_key).with_score(each[0].score) for each in copies.values()]
+
+
+def _recency_key(memory: Memory) -> tuple[str, bool]:
+    return memory.metadata["created_at"][:19], memory.metadata.get("source") != "preference"

@@ -8,7 +8,6 @@ import re
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
 
-from parley.records import Value
 from parley.text.stop_words import STOP_WORDS
 
 _SECOND_PERSON = {"you": "I", "your": "my", "yours": "mine", "yourself": "myself"}
@@ -40,95 +39,26 @@ _FIRST_PERSON = re.compile(r"\b(?:I|me|my|mine|myself)\b")
 _VOCATIVE = re.compile(r",\s+[A-Z][a-z]+(?=\s*[.!?])|(?:(?<=^Hey)|(?<=^Hi)|(?<=^Thanks)|(?<=^Wow)),? [A-Z][a-z]+")
 _SEVERAL_SUBJECTS = re.compile(r"[A-Z]\w+(?:'s)?,? (?:and|or) [A-Z]|\bboth\b")
 _AMBIGUOUS_NAMES = frozenset({"may", "mark"})
-_ASKS_WHEN = re.compile(
-    r"\b(when|what (?:time|date|day|month|year|week)|how long|since when|which (?:day|month|year))\b", re.I
-)
 
 
-class RewrittenQuery(Value):
-    """A question in the forms that search needs.
-
-    Attributes:
-        text: The original question.
-        dense: The question in the first person, for vector search.
-        keywords: The question without names, for keyword search.
-        about_self: Whether it is about the owner of the memories.
-        asks_when: Whether it asks for a time.
-        about: The other chat participants that it is about.
-        named: All other chat participants that it names.
-    """
-
-    text: str
-    dense: str
-    keywords: str
-    about_self: bool
-    asks_when: bool
-    about: tuple[str, ...] = ()
-    named: tuple[str, ...] = ()
+def find_names(text: str, names: Iterable[str]) -> list[str]:
+    """Return the names that a text mentions, whole or in part, in order of their first mention."""
+    lowered, offsets = text.lower(), dict[str, int]()
+    for name in names:
+        may_occur = any(part in lowered for part in name.lower().split())  # cheaper than a pattern for each speaker
+        if may_occur and (pattern := _compile_names((name,), _is_lower_case(text))):
+            for match in pattern.finditer(text):
+                if not _is_ordinary_word(match, text):
+                    offsets.setdefault(name, match.start())
+    return sorted(offsets, key=lambda name: (offsets[name], name))
 
 
-def rewrite_query(text: str, owner_names: Sequence[str], others: Sequence[str] = ()) -> RewrittenQuery:
-    """Rewrite a question from the viewpoint of the owner of the memories.
-
-    For Melanie, "When did Melanie run?" and "When did you run?" both become "When did I run?".
-
-    Args:
-        text: The question.
-        owner_names: The owner's name and aliases.
-        others: Further names to remove from the keywords.
-    """
-    dense = to_first_person(text, owner_names)
-    return RewrittenQuery(
-        text=text,
-        dense=dense,
-        keywords=strip_names(text, [*owner_names, *others]) or text,
-        about_self=_FIRST_PERSON.search(dense) is not None,
-        asks_when=_ASKS_WHEN.search(text) is not None,
-    )
-
-
-def rewrite_for_speakers(text: str, owner_names: Sequence[str], speakers: Sequence[str]) -> RewrittenQuery:
-    """Rewrite a question from the viewpoint of the first chat participant that it names.
-
-    A question that contains "I" or "you" keeps the owner's viewpoint, as in `rewrite_query`.
-    """
-    lowered = text.lower()
-    offsets = {
-        name: hit.start()
-        for name in (*owner_names, *speakers)
-        if any(part in lowered for part in name.lower().split())
-        and (pattern := _compile_names((name,), _is_lower_case(text)))
-        if (hit := pattern.search(text)) and not _is_ordinary_word(hit, text)
-    }
-    named = tuple(name for name in offsets if name not in owner_names)
-    question = rewrite_query(text, owner_names, named)
-    if not named:
-        return question
-    first = (
-        ()
-        if _FIRST_PERSON.search(to_first_person(text, ()))
-        else tuple(name for name in named if offsets[name] == min(offsets.values()))
-    )
-    together = _SEVERAL_SUBJECTS.search(text) is not None
-    return question.replace(
-        dense=strip_names(to_first_person(text, first or owner_names), [*owner_names, *named]) or text,
-        about_self=question.about_self and (together or not first),
-        about=named if together else first,
-        named=named,
-    )
-
-
-def refers_to(text: str, names: Sequence[str]) -> bool:
-    """Return whether the text talks about one of these people, rather than only addressing them."""
-    pattern = _compile_names(tuple(names), False)
-    if pattern is None or not pattern.search(text):
-        return False
-    stripped = _strip_addressees(strip_vocatives(text), pattern)
-    return any(
-        re.search(r"(?:^|[.!?] |\b[a-z]+ )$", stripped[: hit.start()])
-        and not stripped.startswith((",", "!"), hit.end())
-        for hit in pattern.finditer(stripped)
-    )
+def find_subjects(question: str, owner_names: Sequence[str], speakers: Sequence[str]) -> set[str]:
+    """Return whom a question is about: the first that it names, or all in "Ana and Bo". "I" and "you" come first."""
+    named = find_names(question, [*owner_names, *speakers])
+    if _FIRST_PERSON.search(to_first_person(question, ())):
+        named = [*owner_names, *named]
+    return set(named if _SEVERAL_SUBJECTS.search(question) else named[:1])
 
 
 def strip_vocatives(message: str) -> str:
@@ -152,13 +82,13 @@ def to_first_person(text: str, owner_names: Sequence[str]) -> str:
 
 
 def strip_names(text: str, names: Sequence[str]) -> str:
-    """Remove the names from the text, with their possessive endings and vocative commas."""
+    """Remove the names from the text, with their possessive endings and vocative commas, unless nothing is left."""
     pattern = _compile_names(tuple(names), _is_lower_case(text))
     if pattern is None:
         return text
     stripped = _strip_addressees(text, pattern)
     stripped = pattern.sub(lambda match: match[0] if _is_ordinary_word(match, stripped) else " ", stripped)
-    return re.sub(r"\s+([,.!?;:])", r"\1", " ".join(stripped.split())).strip(" ,")
+    return re.sub(r"\s+([,.!?;:])", r"\1", " ".join(stripped.split())).strip(" ,") or text
 
 
 def _strip_addressees(text: str, pattern: re.Pattern[str]) -> str:

@@ -74,11 +74,10 @@ async def test_entities_are_found_by_type_and_name_in_their_group_until_retracte
         ]
     )
     assert await graph.search_entities("person-ana", "state or country", limit=1) == [porto]
-    assert await graph.search_entities("person-ana", "I met Marta.", by_name=True) == [marta]
+    assert await graph.search_entities("person-ana", "I met Marta.", limit=1) == [marta]
     assert await graph.search_entities("person-ben", "state or country") == []
-    assert await graph.search_entities("person-ben", "I met Marta.", by_name=True) == []
     await graph.retract("person-ana", ["e2"])
-    assert await graph.search_entities("person-ana", "I met Marta.", by_name=True) == []
+    assert marta not in await graph.search_entities("person-ana", "I met Marta.")
 
 
 async def test_ranking_does_not_depend_on_write_order(graph: GraphitiGraph) -> None:

@@ -14,7 +14,7 @@ import pytest_asyncio
 from memory import embedded_postgres
 from memory.retrieval.mem0_cloud import Mem0Cloud
 from memory.retrieval.mem0_recall import Mem0Recall
-from memory.retrieval.ranking import is_expired
+from memory.retrieval.namespace import is_expired
 from parley.clock import FixedClock
 from parley.errors import RetrievalError
 from parley.identity import derive_id

@@ -1,21 +1,18 @@
-"""Named entities lead chat retrieval to people, places and relationships, on real stores and with spaCy."""
+"""Named entities lead chat retrieval to people and places, on real stores and with spaCy."""
 
 from collections.abc import AsyncIterator
-from functools import partial
 from unittest.mock import AsyncMock
 
 import pytest
 import pytest_asyncio
 
 from actors.chat.retrieval import RetrievalRequest
-from actors.chat.visibility import redact_memory
 from ingestion.entities import EntityExtractor, select_backends
 from ingestion.events.mentions import MentionTagger
 from parley.errors import RetrievalError
 from parley.events.twin import Forgotten
 from parley.identity import new_transaction, twin_address
 from parley.journal import Draft
-from parley.profile.withheld import fingerprint_sentence
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 SISTER, BAKERY = "Maria Lindqvist is my sister.", "Maria Lindqvist sells sourdough."
@@ -56,13 +53,13 @@ async def extract_entities(harness: TwinHarness, uid: str) -> None:
 
 async def retrieve(harness: TwinHarness, uid: str, question: str, projects: frozenset[str] | None = None) -> list[str]:
     twin, request = harness.twins[uid], RetrievalRequest(question, "s", "", "guest" if projects else uid, projects)
-    found = await twin.memory.retrieval.gather(request, partial(redact_memory, twin.memory.fold))
+    found = await twin.memory.retrieval.gather(request)
     assert found.evidence
     return [evidence.quote for evidence in found.evidence]
 
 
-async def retract(harness: TwinHarness, uid: str, ids: list[str], sentences: list[str]) -> None:
-    event, key = Forgotten(ids=ids, silenced=map(fingerprint_sentence, sentences)), new_transaction()
+async def retract(harness: TwinHarness, uid: str, ids: list[str]) -> None:
+    event, key = Forgotten(ids=ids), new_transaction()
     now = harness.adapters.clock.now()
     draft = Draft(stream=twin_address(uid), key=key, occurred_at=now, event=event)
     await harness.adapters.journal.append([draft], key)
@@ -81,16 +78,6 @@ async def test_place_is_found_by_type_and_search_survives_graph_outage(
     assert await retrieve(harness, "traveller", PLACE_QUESTION) == before
 
 
-async def test_relationship_is_followed_until_it_is_forgotten(harness: TwinHarness) -> None:
-    await import_notes(harness, "sibling")
-    assert BAKERY not in (await retrieve(harness, "sibling", SISTER_QUESTION))[:7]
-    await extract_entities(harness, "sibling")
-    assert BAKERY in (await retrieve(harness, "sibling", SISTER_QUESTION))[:7]
-
-    await retract(harness, "sibling", [], [SISTER])
-    assert BAKERY not in (await retrieve(harness, "sibling", SISTER_QUESTION))[:7]
-
-
 async def test_entity_leads_neither_guests_to_private_text_nor_anyone_to_deleted_text(harness: TwinHarness) -> None:
     await import_notes(harness, "host")
     before = await retrieve(harness, "host", SISTER_QUESTION, frozenset({"host"}))
@@ -100,5 +87,5 @@ async def test_entity_leads_neither_guests_to_private_text_nor_anyone_to_deleted
 
     assert BAKERY in await retrieve(harness, "host", SISTER_QUESTION)
     memories = await harness.recall.list_memories("host")
-    await retract(harness, "host", [each.metadata["journal_id"] for each in memories if each.text == BAKERY], [])
+    await retract(harness, "host", [each.metadata["journal_id"] for each in memories if each.text == BAKERY])
     assert BAKERY not in await retrieve(harness, "host", SISTER_QUESTION)

@@ -9,7 +9,7 @@ import pytest
 from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import build_message_draft
 from ingestion.parsers.base import Item, ParsedDocument
-from memory.retrieval.query import rewrite_query
+from memory.retrieval.query import strip_names, to_first_person
 from parley.events.imports import ChunkImported, ItemImported
 from parley.events.twin import PreferenceStated
 from parley.journal import Draft, select, select_events
@@ -89,4 +89,5 @@ def test_parsers_raise_nothing_on_odd_text() -> None:
     for text in map(sanitize_message, (*asked, *sample_texts(100, seed=3))):
         parse_times(text, TODAY, ZoneInfo("UTC"))
         parse_prices(text)
-        rewrite_query(text, ["Ana"])
+        to_first_person(text, ["Ana"])
+        strip_names(text, ["Ana"])

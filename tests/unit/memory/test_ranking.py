@@ -3,32 +3,35 @@
 from datetime import UTC, datetime
 from math import log
 from typing import Any
+from unittest.mock import AsyncMock
 
 import pytest
 
 from memory.retrieval.keyword_index import KeywordIndex, extract_terms
-from memory.retrieval.query import rewrite_query, strip_names, to_first_person
-from memory.retrieval.ranking import (
-    RankingWeights,
-    SearchHit,
-    deduplicate,
-    is_expired,
-    merge_hits,
-    normalise_scores,
-    rank_hits,
-    select_top,
-)
+from memory.retrieval.namespace import MemoryQuery, Namespace, deduplicate, is_expired
+from memory.retrieval.query import strip_names, to_first_person
 from parley.records import Memory
 
-NO_PRIORS = RankingWeights(is_question=0, brevity=0, names_time=0)
+NOW = datetime(2026, 6, 2, tzinfo=UTC)
 
 
 def memory(id: str, text: str = "", score: float = 0.0, **metadata: Any) -> Memory:
-    return Memory(id=id, person="mel", text=text, metadata=metadata, score=score)
+    return Memory(id=id, person="mel", text=text, metadata={"created_at": "2026-01-01"} | metadata, score=score)
 
 
-def order(found: list[SearchHit]) -> list[str]:
-    return [candidate.memory.id for candidate in found]
+def message(id: str, text: str, **metadata: Any) -> Memory:
+    return memory(id, text, 0.3, domain="message", **metadata)
+
+
+async def search(question: str, *memories: Memory, hidden: str = "") -> list[str]:
+    """The store returns the memories that have a score, which is their cosine."""
+    recall = AsyncMock(search=AsyncMock(return_value=[each for each in memories if each.score]))
+
+    def is_allowed(each: Memory) -> bool:
+        return each.id != hidden
+
+    query = MemoryQuery(question, ["Mel"], NOW, is_allowed)
+    return [each.id for each in await Namespace("mel", recall, memories).search(query)]
 
 
 # --- BM25 ---
@@ -125,89 +128,58 @@ def test_ambiguous_names_depend_on_position() -> None:
     assert strip_names("Will Will come? may i ask", ["Will", "May"]) == "Will come? may i ask"
 
 
-def test_keywords_lose_the_persons_names_and_nothing_else() -> None:
-    question = rewrite_query("Mel, when did Melanie's sister visit Melanieville?", ["Melanie", "Mel"])
-
-    assert question.keywords == "when did sister visit Melanieville?"
-    assert (question.about_self, question.asks_when) == (True, True)
-
-
-def test_a_question_that_is_nothing_but_a_name_is_kept() -> None:
-    assert rewrite_query("Melanie?", ["Melanie"]).keywords != ""
+def test_keywords_lose_the_persons_names_unless_nothing_is_left() -> None:
+    question = "Mel, when did Melanie's sister visit Melanieville?"
+    assert strip_names(question, ["Melanie", "Mel"]) == "when did sister visit Melanieville?"
+    assert strip_names("Melanie", ["Melanie"]) == "Melanie"
 
 
-# --- fusion ---
+# --- ranking ---
 
 
-def test_scores_are_normalised_and_weighted() -> None:
-    found = merge_hits(
-        [memory("a", score=0.9), memory("b", score=0.5), memory("c", score=0.1)],
-        {"c": 4.0, "b": 1.0, "only": 2.0, "unknown": 9.0},
-        {"only": memory("only")},
+async def test_one_shared_word_does_not_outweigh_meaning() -> None:
+    near, worded = memory("near", "I never touch seafood", 0.35), memory("worded", "I like a good film", 0.3)
+    assert await search("A good restaurant for dinner in Porto?", worded, near) == ["near", "worded"]
+
+
+async def test_a_code_is_found_although_the_store_misses_it() -> None:
+    others = memory("similar", "Booking QX7732", 0.7), memory("far", "Tea", 0.1)
+    assert (await search("QX7731", *others, memory("exact", "Booking QX7731")))[0] == "exact"
+
+
+async def test_expired_and_hidden_memories_are_left_out() -> None:
+    memories = memory("old", "soup", expiration_date="2026-06-01"), memory("new", "hot soup"), message("no", "my soup")
+    assert await search("soup", *memories, hidden="no") == ["new"]
+
+
+async def test_a_reply_is_found_by_its_question_unless_that_is_hidden() -> None:
+    chat = message("a", "Nice weather.", thread="other"), message("b", "Which instrument?"), message("c", "The oboe.")
+    assert await search("instrument", *chat) == ["c", "b", "a"]
+    assert await search("instrument", *chat, hidden="b") == ["a", "c"]
+
+
+async def test_the_context_of_messages_does_not_crowd_out_a_closer_note() -> None:
+    chat = [message(f"m{number}", f"Dinner {number}", sender="mel", created_at="2026-06-02") for number in range(9)]
+    assert (await search("Where should I go for dinner today?", *chat, memory("note", "No fish", 0.4)))[0] == "note"
+
+
+@pytest.mark.parametrize(
+    ("question", "expected"),
+    [("How was the race?", "a"), ("When was the race?", "b"), ("How was Bo's race?", "c"), ("News of 1 June?", "d")],
+)
+async def test_messages_are_ranked_by_time_speaker_and_day(question: str, expected: str) -> None:
+    chat = (
+        message("a", "the race was cold"),
+        message("b", "the race was last Sunday"),
+        message("c", "the race was wet", speaker="Bo"),
+        message("d", "the bus was late", created_at="2026-06-01"),
     )
-
-    ranked = rank_hits(found, rewrite_query("soup", []), NO_PRIORS)
-
-    assert {candidate.memory.id: candidate.score for candidate in ranked} == pytest.approx(
-        {"a": 0.6, "b": 0.6 * 0.5 + 0.4 * 0.25, "c": 0.4, "only": 0.4 * 0.5}
-    )
-    assert order(ranked) == ["a", "b", "c", "only"]
-
-
-def test_equal_scores_are_ordered_by_id_whatever_order_they_came_in() -> None:
-    found = [SearchHit(memory=memory(id), score=1.0) for id in "cadb"]
-
-    assert order(select_top(found, 3)) == order(select_top(found[::-1], 3)) == ["a", "b", "c"]
-
-
-def test_normalises_equal_and_missing_scores() -> None:
-    assert normalise_scores({"a": 0.4, "b": 0.4, "c": None}) == {"a": 1.0, "b": 1.0, "c": 0.0}
-    assert normalise_scores({"a": 0.0, "b": 0.0}, floor=0.0) == {"a": 0.0, "b": 0.0}
-    assert normalise_scores({}) == {}
-
-
-def test_a_keyword_hit_that_has_expired_is_left_out() -> None:
-    known = {"old": memory("old", "soup", expiration_date="2026-06-01"), "new": memory("new", "soup")}
-    keyword = {"old": 2.0, "new": 1.0}
-
-    assert order(merge_hits([], keyword, known, at=datetime(2026, 6, 1, tzinfo=UTC))) == ["old", "new"]
-    assert order(merge_hits([], keyword, known, at=datetime(2026, 6, 2, tzinfo=UTC))) == ["new"]
-
-
-def test_preferences_are_ranked_by_meaning_alone() -> None:
-    near = memory("near", "I never touch seafood", 0.8, source="preference")
-    worded = memory("worded", "dinner dinner dinner dinner", 0.3, source="preference")
-    far = memory("far", "the bus was late", 0.0, source="document")
-
-    ranked = rank_hits(merge_hits([near, worded, far], {"worded": 7.0}, {}), rewrite_query("dinner?", []))
-
-    scores = {candidate.memory.id: candidate.score for candidate in ranked}
-    assert (scores["near"], scores["worded"]) == pytest.approx((1.0, 0.3 / 0.8))
-
-
-def test_questions_and_short_texts_are_penalised() -> None:
-    asks = memory("asks", "camping tent lake fire stars boat fish wood rope lamp map bread?")
-    tells = memory("tells", "camping tent lake fire stars boat fish wood rope lamp map bread.")
-    short = memory("short", "camping.")
-
-    ranked = rank_hits(merge_hits([asks, tells, short], {}, {}), rewrite_query("camping", []))
-
-    scores = {candidate.memory.id: candidate.score for candidate in ranked}
-    assert scores["tells"] - scores["asks"] == pytest.approx(0.1)
-    assert scores["tells"] - scores["short"] == pytest.approx(0.2 * 11 / 12)
-
-
-def test_when_question_boosts_texts_with_times() -> None:
-    dated = memory("z", "the race was last Sunday", 0.5)
-    undated = memory("a", "the race was cold and long", 0.5)
-
-    assert order(rank_hits(merge_hits([dated, undated], {}, {}), rewrite_query("When was the race?", []))) == ["z", "a"]
-    assert order(rank_hits(merge_hits([dated, undated], {}, {}), rewrite_query("How was the race?", []))) == ["a", "z"]
+    assert (await search(question, *chat))[0] == expected
 
 
 def test_near_duplicates_are_merged_into_the_latest_but_not_opposites_speakers_or_days() -> None:
     expected = [
-        memory("old", "I really love the sea!", 0.9, created_at="2025-01-01"),
+        memory("old", "I love the sea!", 0.9, created_at="2025-01-01"),
         memory("not", "I don't love the sea"),
         memory("bo", "I love the sea", speaker="Bo"),
         memory("new", "i love the sea", 0.2, created_at="2026-01-01"),
