@@ -43,7 +43,8 @@ from parley.options import Candidate, Option
 from parley.posts import make_withdrawal_key
 from parley.profile.entries import ProfileEntry
 from parley.proposals import Proposal
-from parley.recommendations import RecommendationRecord, RecommendationRequest
+from parley.questions import Issue
+from parley.recommendations import RecommendationRecord, RecommendationRequest, Suggestions
 from parley.rooms.debate import Opening
 from parley.schedule import Period
 from parley.text.quotation import sanitise_name
@@ -64,7 +65,8 @@ class Twin:
         self._similarity = SimilarityService(dependencies.embedder)
         self._conversation = TwinChat(principal, dependencies, self.memory.retrieval)
         evaluator = Evaluator(dependencies.matcher, self._fold, self.memory.retrieval.load_namespace, uses_choices=True)
-        self._evaluator, self._adviser, self._conflicts = evaluator, Adviser(evaluator), ConflictChecker(evaluator)
+        self._adviser = Adviser(evaluator, dependencies.model)
+        self._evaluator, self._conflicts = evaluator, ConflictChecker(evaluator)
         self._session_locks: dict[tuple[str, str], asyncio.Lock] = {}  # by session and sender
 
     async def activate(self, owner: str) -> Self:
@@ -144,9 +146,9 @@ class Twin:
         stored = await self._dependencies.journal.append([draft], new_transaction(), fence=self.memory.fence)
         return select_events(stored, Recommended)[0].recommendation
 
-    async def score_reply(self, request: RecommendationRequest, reply: str) -> dict[str, float]:
-        """Score the request's options by label, from 0 to 5, from a reply such as "not the tacos"."""
-        return await self._adviser.score_reply(request, reply)
+    async def suggest(self, request: RecommendationRequest, issues: Sequence[Issue] = ()) -> Suggestions:
+        """Propose options for `recommend`. Without an LLM, `issues` say what the question asks for."""
+        return await self._adviser.suggest(drop_credential_entries(await self.memory.profile()), request, issues)
 
     # --- briefs
 

@@ -33,6 +33,7 @@ class Relation(StrEnum):
     MENTIONS = "MENTIONS"
     REVISES = "REVISES"
     CHATTED = "CHATTED"
+    CHOSE = "CHOSE"
     LIKES = "LIKES"
     DISLIKES = "DISLIKES"
     DEALBREAKER = "DEALBREAKER"
@@ -60,6 +61,7 @@ ALLOWED_ENDPOINTS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] 
     Relation.MENTIONS: (frozenset({Label.DOCUMENT, Label.PROPOSAL}), _ANY_TOPIC),
     Relation.REVISES: (frozenset({Label.PROPOSAL}), frozenset({Label.PROPOSAL})),
     Relation.CHATTED: (frozenset({Label.USER, Label.DIGITAL_TWIN}), _TWIN),
+    Relation.CHOSE: (_TWIN, frozenset({Label.POLICY_TOPIC})),
     Relation.LIKES: (_TWIN, _ANY_TOPIC),
     Relation.DISLIKES: (_TWIN, _ANY_TOPIC),
     Relation.DEALBREAKER: (_TWIN, _ANY_TOPIC),

@@ -1,7 +1,7 @@
 """Project journal events to graph facts. The result does not depend on how events are batched.
 
-A person's group holds their statements, documents and availability. A project's group holds its proposals, votes,
-outcomes and shared documents, with journal IDs as evidence and never quotes.
+A person's group holds their statements, choices, documents and availability. A project's group holds its proposals,
+votes, outcomes and shared documents, with journal IDs as evidence and never quotes.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -17,6 +17,7 @@ from parley.events.imports import AppointmentImported, CalendarCovered, Document
 from parley.events.project import DocumentShared
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened
 from parley.events.twin import (
+    ChoiceMade,
     Corrected,
     Disclosed,
     Explained,
@@ -30,6 +31,7 @@ from parley.journal import Episode, select
 from parley.profile.base import Edge, EdgeKind
 from parley.profile.calendars import Busy
 from parley.profile.conditions import TextConstraint
+from parley.profile.decisions import Decision
 from parley.profile.entries import Statement
 from parley.profile.tastes import Preference
 from parley.proposals import Proposal
@@ -80,6 +82,10 @@ def build_personal_facts(person: str, name: str, episodes: Iterable[Episode]) ->
         match event:
             case PreferenceStated(statement=statement) if not statement.is_unread:
                 facts += _build_preference_facts(owner, episode, statement)
+            case ChoiceMade(decision=decision) if decision.follows_advice:
+                facts.append(_build_choice_fact(owner, str(episode.id), decision))
+            case Corrected(decision=Decision(follows_advice=True) as decision):
+                facts.append(_build_choice_fact(owner, event.ids[0], decision))
             case Corrected(statements=corrected):
                 facts += [_build_statement_fact(owner, id, x) for id, x in corrected.items() if not x.is_unread]
             case AppointmentImported(busy=busy):
@@ -195,6 +201,23 @@ def _build_preference_facts(owner: Entity, episode: Episode, statement: Statemen
         evidence_id=str(episode.id),
     )
     return [*facts, mention]
+
+
+def _build_choice_fact(owner: Entity, evidence_id: str, decision: Decision) -> Fact:
+    """The reason stays out: it can be forgotten apart from the choice."""
+    quote = decision.replace(why="").description
+    return Fact(
+        group=person_group(owner.key),
+        source=owner,
+        relation=Relation.CHOSE,
+        target=topic(decision.best.label),
+        text=f"{owner.name}: {quote}",
+        slot=decision.subject,
+        valid_at=decision.at,
+        invalid_at=decision.valid_until,
+        evidence_id=evidence_id,
+        attributes={"quote": quote, "polarity": decision.polarity},
+    )
 
 
 def _build_busy_fact(owner: Entity, episode: Episode, busy: Busy) -> Fact:

@@ -24,11 +24,11 @@ AnswerKind = Literal["generated", "profile", "search", "unknown", "recorded", "c
 - `search`: passages that resemble the question. They may not answer it.
 - `unknown`: the twin does not know.
 - `recorded`: the message asked nothing, and the answer says what was recorded from it.
-- `command`: the result of a request to forget, to keep private, to share, not to use, or to undo.
+- `command`: the result of a request to forget, to keep private, to share, not to use, to undo, or to choose.
 - `unanswered`: the LLM failed. The text says so, and has any search results.
 """
 
-Action = Literal["forget", "keep_private", "share", "do_not_use", "undo"]
+Action = Literal["forget", "keep_private", "share", "do_not_use", "undo", "choose"]
 
 
 class RecordedEntry(Value):
@@ -43,10 +43,10 @@ class RecordedEntry(Value):
 
 
 class PickList(Value):
-    """What a command may have meant. The next message can pick from it by number.
+    """What a command may have meant, or what was recommended. The next message can pick from it by number.
 
     Attributes:
-        keys: The ID of each entry, or the fingerprint of each sentence.
+        keys: The ID of each entry, the fingerprint of each sentence, or `<recommendation>:<label>`.
         lines: The numbered line of the answer's text that describes each.
     """
 

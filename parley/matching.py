@@ -101,18 +101,6 @@ class MatchResult(Value):
     llm_failure: LlmFailure | None = None
 
 
-class Suggestions(Value):
-    """Options that the person would like, best first.
-
-    Attributes:
-        candidates: The text of a proposal in full is its only fact, so it is judged and checked with the label.
-        notes: The project notes that each such proposal builds on, by candidate ID.
-    """
-
-    candidates: tuple[Candidate, ...]
-    notes: dict[str, tuple[str, ...]] = Field(default_factory=dict)
-
-
 class Screening(Value):
     """What the tables say about one option. It limits what an LLM may decide.
 
@@ -129,18 +117,10 @@ type Screen = Callable[[MatchRequest, MatchOption, Sequence[ProfileEntry]], Scre
 
 
 class OptionMatcher(Protocol):
-    """Judges options against one person's profile, with an LLM or offline. Its methods raise LlmError."""
+    """Judges options against one person's profile, with an LLM or offline. It raises LlmError."""
 
     async def match(self, request: MatchRequest) -> MatchResult:
         """Assess each option. A veto that code finds never depends on the other options."""
-        ...
-
-    async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
-        """Propose at most `limit` options to the person, other than those in the request.
-
-        Args:
-            issue: The name of the issue to propose candidates for.
-        """
         ...
 
 

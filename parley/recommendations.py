@@ -9,17 +9,32 @@ from parley.options import Candidate, Goal
 from parley.records import Value
 
 
+class Suggestions(Value):
+    """A twin's own proposals, best first.
+
+    Attributes:
+        candidates: A proposal's text is in its facts, so it is judged and checked with the label.
+        notes: The project notes that each builds on, by label.
+        lacking: What the twin would need to know, as noun phrases.
+    """
+
+    candidates: tuple[Candidate, ...] = ()
+    notes: dict[str, tuple[str, ...]] = Field(default_factory=dict)
+    lacking: tuple[str, ...] = ()
+
+
 class RecommendationRequest(Value):
     """A person's question to their own twin.
 
     Attributes:
-        options: The labels to choose among. None asks the twin to suggest some.
+        options: The labels to choose among. None if the twin has `suggested` its own.
         candidates: The same options with their times, prices and attributes, if they were parsed.
         goal: Whether the best option is taken or given up. None leaves it to the parser.
         is_offline: No LLM was connected.
         plan: What "yes" means, if the options are yes and no.
         project_context: What the project has settled. Only the checks against it are stored.
-        notes: The project's documents, decisions and entries, the most important last. They are not stored.
+        notes: The project's texts and its members' words, the most important last. They are not stored.
+        members: Whose names and words are in `notes`. An erasure by any of them takes the advice along.
     """
 
     id: str
@@ -28,6 +43,8 @@ class RecommendationRequest(Value):
     project: str | None
     asked_at: AwareDatetime
     candidates: tuple[Candidate, ...] = ()
+    suggested: Suggestions = Suggestions()
+    members: tuple[str, ...] = ()
     goal: Goal | None = None
     is_offline: bool = False
     plan: Candidate | None = None
@@ -39,7 +56,7 @@ class Advice(Value):
     """One option, the twin's rating on it, and its check against each hard constraint.
 
     Attributes:
-        proposal: What the twin proposes under this label, if an LLM worked that out.
+        proposal: What the twin proposes under this label.
         notes: The project context that the proposal builds on.
     """
 
@@ -71,6 +88,8 @@ class RecommendationRecord(Value):
         if not possible:
             return None
         first, *others = possible
+        if self.request.options is None:  # Among equals, the twin has put its best proposal first.
+            return first
         if all(each.rating.basis == "unknown" for each in self.advice[:2]):
             return None
         if others and others[0].rating.score == first.rating.score:

@@ -9,7 +9,7 @@ from negotiation.people.counted import apply_own_vote
 from negotiation.people.own_vote import OwnVote
 from negotiation.record import state_result
 from negotiation.state import RoomHistory
-from parley.answers import PageLink
+from parley.answers import Answer, PageLink, PickList
 from parley.ballots import Rating
 from parley.errors import RequestError
 from parley.identity import derive_id, parse_owner, twin_address
@@ -22,13 +22,13 @@ from serving.replica import Replica
 from serving.room_index import ListedRoom, load_listed_room, load_recent_rooms
 from serving.schemas.notifications import NotificationOut
 from serving.schemas.people import ProjectSummary
-from serving.schemas.recommendations import Recommendation, RecommendationIn
+from serving.schemas.recommendations import ChoiceIn, Recommendation, RecommendationIn
 from serving.schemas.rooms import RoomState
 from serving.services.conflicts import report_conflicts
 from serving.services.notifications import list_notifications
 from serving.services.projects import list_projects
 from serving.services.questions import list_questions
-from serving.services.recommendations import recommend
+from serving.services.recommendations import choose, recommend
 from serving.services.room_views import view_own_room
 from serving.views.room_view import RoomView
 
@@ -97,8 +97,24 @@ class ChatWorkspace:
         event_id = derive_id("episode", twin_address(person), f"recommendation:{ranking.id}")
         stored = Evidence(id=str(event_id), source="profile", quote=f"Advice: {tool.question}", whose="record")
         link = PageLink(label="Rate or choose", fragment=f"#/advice/{ranking.id}") if ranking.recommendations else None
-        summary = ToolResult(f"{ranking.summary} {ranking.assumption}".strip(), (stored,), link)
-        return [summary, *(_describe_advice(each, stored) for each in ranking.recommendations)]
+        labels = [each.option for each in ranking.recommendations if each.status != "violated"]
+        lines = tuple(f"{number}. {label}" for number, label in enumerate(labels, 1))
+        picks = PickList(action="choose", keys=tuple(f"{ranking.id}:{label}" for label in labels), lines=lines)
+        results = [ToolResult(f"{ranking.summary} {ranking.assumption}".strip(), (stored,), link)]
+        results += [_describe_advice(each, stored) for each in ranking.recommendations]
+        if labels:
+            results.append(ToolResult("\n".join(["\nWhich do you take?", *lines]), pick_list=picks))
+        return results
+
+    async def choose(self, person: str, key: str) -> Answer:
+        """Record that the person takes an option from the pick list of `recommend`, and say so, or why not."""
+        id, _, label = key.partition(":")
+        try:
+            choice = await choose(self._replica, self._act_as(person), id, ChoiceIn.model_construct(option=label))
+        except RequestError:
+            return Answer(text="I no longer have that advice. Please ask me again.")
+        cited = Evidence(id=choice.id, source="preference", quote=label, whose="record")
+        return Answer(text=f"You chose “{label}”. I'll remember that for my next advice.", evidence=(cited,))
 
     def _act_as(self, person: str) -> Access:
         """A twin has its person's rights and no others, also on a server without sign-in."""

@@ -1,4 +1,4 @@
-"""Carry out "forget", "keep private", "share", "do not use" and "undo".
+"""Carry out "forget", "keep private", "share", "do not use", "undo" and "choose".
 
 The generator selects targets; nothing here interprets language.
 """
@@ -6,6 +6,7 @@ The generator selects targets; nothing here interprets language.
 import asyncio
 from collections import defaultdict
 from collections.abc import Iterable, Sequence, Set
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from itertools import islice
 from textwrap import shorten
@@ -94,7 +95,7 @@ class _Source(NamedTuple):
 
 @dataclass(frozen=True)
 class CommandRunner:
-    """Runs one command. It writes nothing: the twin commits the result.
+    """Runs one command. The twin commits the result. Only a choice, which is safe to repeat, is written here.
 
     Attributes:
         message: The owner's message.
@@ -120,6 +121,8 @@ class CommandRunner:
         """
         if self.command.action == "undo":
             return await self._undo()
+        if self.command.action == "choose":
+            return await self._choose()
         try:
             sources, similar = await self._load_sources(), await self._find_similar()
         except RetrievalError:
@@ -141,6 +144,8 @@ class CommandRunner:
 
     async def apply_picked(self, keys: Sequence[str]) -> CommandResult:
         """Apply the command to exactly the targets that the owner has picked from a list."""
+        if self.command.action == "choose":
+            return await self._choose(keys)
         try:
             sources = await self._load_sources() if self.command.action == "forget" else []
         except RetrievalError:
@@ -407,6 +412,23 @@ class CommandRunner:
         """Return the IDs of the unread sentences, also dismissed ones, that quote any with these fingerprints."""
         unread = {id: each for id, each in self.fold.statements.items() if each.is_unread}
         return [id for id, each in unread.items() if not sentences.isdisjoint(_split_sentences(each.quote))]
+
+    async def _choose(self, keys: Sequence[str] = ()) -> CommandResult:
+        """Record which option of the session's latest advice was picked or, without `keys`, is meant."""
+        for turn in reversed(select_events(self.turns, MessageAnswered)):
+            if (offered := turn.answer.pick_list) and offered.action == "choose":
+                break
+        else:
+            return CommandResult(Answer(text="I have recommended nothing here yet. Ask me for advice first."))
+        if not keys:
+            options = [CommandTarget(*each, frozenset()) for each in zip(offered.keys, offered.lines, strict=True)]
+            with suppress(LlmError):
+                selection = await self.dependencies.answerer.select_targets(self.request, self.command, options)
+                keys = [each.key for each in selection.targets if selection.certain]
+        if len(keys) != 1:
+            text = "\n".join(["Which one do you take?", *offered.lines])
+            return CommandResult(Answer(text=text, evidence=turn.answer.evidence, pick_list=offered))
+        return CommandResult(await (await self.dependencies.open_workspace()).choose(self.request.asker, keys[0]))
 
     async def _undo(self) -> CommandResult:
         buffer = self.fold.undo_buffer

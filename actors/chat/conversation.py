@@ -345,6 +345,7 @@ def _convert_reply(reply: Reply, found: Retrieved) -> Answer:
         read=tuple(dict.fromkeys([*earlier, *reply.read])) if reply.text else (),
         missing_sources=tuple(dict.fromkeys(found.missing)),
         links=reply.links,
+        pick_list=reply.pick_list,
     )
 
 

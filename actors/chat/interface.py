@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 from actors.chat.decisions import FoundDecision
 from actors.chat.workspace import ToolResult
 from actors.profile.citations import describe_entry
-from parley.answers import AnswerKind, PageLink
+from parley.answers import AnswerKind, PageLink, PickList
 from parley.commands import Command
 from parley.ports import ChatMessage, Tool
 from parley.profile.entries import Profile, ProfileEntry
@@ -138,6 +138,7 @@ class Reply(Value):
     states_nothing: bool = False
     command: Command | None = None
     links: tuple[PageLink, ...] = ()
+    pick_list: PickList | None = None
 
 
 @dataclass(frozen=True)

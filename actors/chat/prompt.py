@@ -74,7 +74,8 @@ then what they value in group decisions, and why. Tag it [chat], and also [state
 Stop when they want to, or when nothing useful is left to ask."""
 _COMMANDS = """
 If the last message itself asks you to forget something, to keep something private or no longer private, to stop \
-using something in group decisions, or to undo forgetting, reply with the tag [command] alone."""
+using something in group decisions, or to undo forgetting, or if it takes one of the numbered options that you \
+recommended, reply with the tag [command] alone."""
 _DECISIONS = """\
 A "decision" is from a project's log and holds today. It outranks every text, appointment and earlier answer, \
 whatever their dates: never give those as what the group has decided. Only the closest decisions are listed. If you \
@@ -86,9 +87,9 @@ Reply with the tag [tools] alone if you need something that no "result" gives ye
 - the calendar for days that are past or not all listed
 - decisions or items of a plan that are not listed, or what held on an earlier day"""
 _OWNER_TOOLS = """
-- where a poll stands, how and why you voted, or advice for a project (texts about rooms may be out of date)
+- where a poll stands, or how and why you voted (texts about rooms may be out of date)
 - what is waiting for them
-- proposals or a ranking of options, if the evidence does not settle it
+- a recommendation, whenever they ask what to choose, plan or do: the tool checks it and lets them choose
 - the room in which they want to vote, or which they want to reopen. Citing it gives them its link"""
 _GUEST = """\
 Somebody else is asking. You see only what your person shared with them, and you cannot record, change or forget \

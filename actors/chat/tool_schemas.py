@@ -39,7 +39,7 @@ class CheckCalendar(Tool):
 class Recommend(Tool):
     """Rank or propose options, with reasons, by the person's constraints, values and earlier choices."""
 
-    question: str = Field(min_length=1, max_length=2_000)
+    question: str = Field(min_length=1, max_length=2_000, description="All its parts, with any wish or limit stated.")
     options: tuple[str, ...] = Field(default=(), max_length=32, description="Leave it empty to get suggestions.")
     project: str | None = Field(default=None, description="The ID of a project whose budget and notes apply.")
 

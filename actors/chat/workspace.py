@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import Protocol
 
 from actors.chat.tool_schemas import Recommend
-from parley.answers import Answer, AnswerKind, PageLink
+from parley.answers import Answer, AnswerKind, PageLink, PickList
 from parley.ballots import Rating
 from parley.records import Evidence
 
@@ -17,6 +17,7 @@ class ToolResult:
     text: str
     evidence: tuple[Evidence, ...] = ()
     link: PageLink | None = None
+    pick_list: PickList | None = None
 
 
 @dataclass(frozen=True)
@@ -37,7 +38,7 @@ class ParticipantReport:
 
 
 class Workspace(Protocol):
-    """Reads with the rights of `person`. Methods raise `RequestError` if that is refused or the input is invalid."""
+    """Acts with the rights of `person`. Methods raise `RequestError` if that is refused or the input is invalid."""
 
     async def list_targets(self, person: str) -> Sequence[Mapping[str, object]]:
         """Describe the person's projects and latest rooms, with the IDs that tools take."""
@@ -59,6 +60,10 @@ class Workspace(Protocol):
         """Say what the twin recommends, then describe each option, best first."""
         ...
 
+    async def choose(self, person: str, key: str) -> Answer:
+        """Record that the person takes an option from the pick list of `recommend`, and say so, or why not."""
+        ...
+
 
 def join_results(kind: AnswerKind, results: Sequence[ToolResult]) -> Answer:
     """Build an answer with one line for each tool result."""
@@ -67,4 +72,5 @@ def join_results(kind: AnswerKind, results: Sequence[ToolResult]) -> Answer:
         kind=kind,
         evidence=tuple({each.id: each for result in results for each in result.evidence}.values()),
         links=tuple(dict.fromkeys(result.link for result in results if result.link)),
+        pick_list=next((result.pick_list for result in results if result.pick_list), None),
     )

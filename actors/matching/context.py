@@ -93,11 +93,11 @@ def present_request(request: MatchRequest, evidence: Mapping[int, PromptEvidence
     return {name: value for name, value in data.items() if value}
 
 
-def select_project_notes(request: MatchRequest) -> list[str]:
-    """Return the project's notes that fit the budget."""
+def select_project_notes(request: MatchRequest, budget: int = PROJECT_CHARS) -> list[str]:
+    """Return the project's notes that fit a `budget` of characters."""
     texts = dict.fromkeys(request.project_notes)
     notes = [PromptEvidence((), {"note": text[:MAX_TEXT_CHARS]}) for text in texts]
-    return [str(each.fields["note"]) for each in _take_within(notes, PROJECT_CHARS)]
+    return [str(each.fields["note"]) for each in _take_within(notes, budget)]
 
 
 def present_option(option: MatchOption, request: MatchRequest) -> dict[str, object]:

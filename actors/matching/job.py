@@ -1,19 +1,14 @@
-"""The `match` jobs: assess options for a person, and suggest new ones."""
+"""The `match` job: assess options for a person."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 
-from actors.matching.context import build_messages, number_items, select_evidence, select_project_notes
 from actors.matching.judgement import judge_options
-from actors.matching.offline import OfflineMatcher, select_candidates
-from actors.matching.prompts import PROPOSE_PROMPT, Idea, Ideas
-from parley.attributes import OptionAttributes
-from parley.candidates import build_candidate
+from actors.matching.offline import OfflineMatcher
 from parley.estimates import NOTHING_KNOWN
-from parley.llm.answers import ask_and_read, require_numbers
 from parley.llm.job import Job
-from parley.matching import MatchOption, MatchRequest, MatchResult, OptionMatcher, Passage, Screening, Suggestions
+from parley.matching import MatchOption, MatchRequest, MatchResult, OptionMatcher, Passage, Screening
 from parley.options import NO_OPINION, Candidate
 from parley.ports import ChatModel
 from parley.profile.assessment import build_check
@@ -23,8 +18,6 @@ from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
 from parley.records import Evidence
-
-_MAX_PROPOSAL_CHARS, _MAX_CONTENTS, _MAX_CONTENT_CHARS = 800, 10, 80
 
 
 def build_matcher(model: ChatModel | None) -> OptionMatcher:
@@ -38,38 +31,6 @@ class _LlmMatcher:
 
     async def match(self, request: MatchRequest) -> MatchResult:
         return await MATCH.run(self.model, request)
-
-    async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
-        return await SUGGEST.run(self.model, request, issue, limit)
-
-
-async def _write_proposals(model: ChatModel, request: MatchRequest, issue: str, limit: int) -> Suggestions:
-    """They rest on private evidence, and are for the person alone."""
-    notes = number_items(select_project_notes(request))
-    data = {
-        "evidence": number_items([source.fields for source in select_evidence(request, request.options)]),
-        "project_notes": notes,
-        "question": request.question,
-        "limit": limit,
-    }
-
-    def read(answer: Ideas) -> Suggestions:
-        candidates, cited = [], {}
-        for idea in answer.ideas:
-            require_numbers(idea.builds_on, notes, "project note")
-            candidates.append(_read_idea(idea))
-            cited.setdefault(candidates[-1].id, tuple(notes[number] for number in idea.builds_on))
-        return Suggestions(candidates=select_candidates(request, issue, candidates, limit), notes=cited)
-
-    return await ask_and_read(model, build_messages(PROPOSE_PROMPT, request, data), Ideas, read)
-
-
-def _read_idea(idea: Idea) -> Candidate:
-    if not idea.label.strip():
-        raise ValueError("each idea needs a `label`")
-    contains = [each for each in idea.contains if 0 < len(each.strip()) <= _MAX_CONTENT_CHARS]
-    attributes = OptionAttributes(categories=idea.categories, contains=tuple(contains[:_MAX_CONTENTS]))
-    return build_candidate(idea.label, attributes).replace(facts=(idea.text.strip()[:_MAX_PROPOSAL_CHARS],))
 
 
 # --- the ability test
@@ -125,4 +86,3 @@ def _skip_screening(_: MatchRequest, option: MatchOption, entries: Sequence[Prof
 
 
 MATCH = Job("match", llm=judge_options, test=check_ability)
-SUGGEST = Job("match", llm=_write_proposals)

@@ -11,12 +11,11 @@ from actors.matching.tables import check_limits, screen_option
 from parley.attributes import MAX_AMOUNT
 from parley.candidates import build_candidate, derive_candidate_id
 from parley.estimates import Estimate, add_up, cite, quote_person
-from parley.matching import MatchOption, MatchRequest, MatchResult, Suggestions, is_only_a_time
+from parley.matching import MatchOption, MatchRequest, MatchResult, is_only_a_time
 from parley.options import EVEN_ODDS, Candidate
 from parley.profile.assessment import Assessment, is_in_force
 from parley.profile.base import CheckContext
 from parley.profile.entries import ProfileEntry
-from parley.profile.food import Diet
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Leaning, Opinion, Preference
 from parley.profile.values import ProfileValue
@@ -57,16 +56,6 @@ class OfflineMatcher:
     async def match(self, request: MatchRequest) -> MatchResult:
         """Assess each option, in order. It reads no debate and strikes no line."""
         return MatchResult(assessments=await run_scoring(lambda: tuple(_assess(request, x) for x in request.options)))
-
-    async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
-        """Propose at most `limit` things that the person likes, of the kind that the `issue` asks for."""
-        asked, values = find_issue_categories(issue, request.question), [x.value for x in request.profile.current]
-        liked = find_likes([(each, each.quote) for each in request.profile.current], issue, request.question)
-        candidates = select_candidates(request, issue, liked, limit)
-        if not candidates and "food" in asked:
-            diets = [each.name.replace("_", "-") for each in values if isinstance(each, Diet) and each.name]
-            candidates = select_candidates(request, issue, (build_candidate(f"Something {x}") for x in diets), limit)
-        return Suggestions(candidates=candidates)
 
 
 def _assess(request: MatchRequest, option: MatchOption) -> Assessment:

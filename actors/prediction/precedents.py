@@ -7,7 +7,10 @@ from parley.options import EVEN_ODDS, NO_OPINION
 from parley.profile.base import quote_briefly
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, USUAL_STRENGTH, Decision, score_to_polarity
 from parley.profile.entries import Profile
-from parley.text.words import list_content_words, split_words
+from parley.schedule import load_zone
+from parley.text.labels import find_categories
+from parley.text.times import parse_times
+from parley.text.words import collect_stems, list_content_words, split_words
 
 _MAX_EARLIER_CHOICES = 3
 _RATED_CONFIDENCE, _PASSED_OVER_CONFIDENCE = 0.95, 0.7
@@ -22,13 +25,19 @@ def list_precedents(profile: Profile) -> dict[str, Decision]:
 
 
 def list_earlier_choices(profile: Profile, question: str) -> list[str]:
-    """Return the labels that the person last chose for this very question."""
-    labels = list[str]()
-    for decision in list_precedents(profile).values():
-        is_chosen = decision.goal == "take" and decision.polarity > 0 and is_descriptive(decision.best.label)
-        if is_chosen and split_words(decision.question) == split_words(question):
-            labels.append(decision.best.label)
-    return labels[-_MAX_EARLIER_CHOICES:]
+    """Return what the person chose for this question, or after advice on the same kind of thing, newest first.
+
+    A choice with a date is left out, since it would come back unchecked.
+    """
+    labels, kinds = list[str](), find_categories(question) - {"place"}  # "where" names no kind
+    for decision in reversed(list_precedents(profile).values()):
+        label = decision.best.label
+        is_chosen = decision.goal == "take" and decision.polarity > 0 and is_descriptive(label)
+        is_alike = decision.follows_advice and kinds and kinds == find_categories(decision.question) - {"place"}
+        is_relevant = is_alike or collect_stems(decision.question) == collect_stems(question)
+        if is_chosen and is_relevant and not parse_times(label, decision.at.date(), load_zone("UTC")).intervals:
+            labels.append(label)
+    return labels[:_MAX_EARLIER_CHOICES]
 
 
 def is_descriptive(label: str) -> bool:

@@ -1,31 +1,30 @@
 """A twin's advice to its own person: recommendations, and private notes about a room."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 from itertools import chain
 
-from actors.prediction.precedents import list_earlier_choices
 from actors.profile.disclosure import DisclosurePolicy
+from actors.profile.selection import select_profile
 from actors.rating.evaluation import Evaluation, Evaluator
-from actors.rating.scores import RatingBuilder
+from actors.rating.suggestions import SUGGEST, suggest_offline
 from parley.ballots import BaseRating
 from parley.context import describe_checks
 from parley.context_checks import add_facts, check_choices
 from parley.identity import derive_id
-from parley.matching import MatchOption, MatchRequest, Passage, Suggestions
 from parley.options import EVEN_ODDS, Candidate, Choice, Option
+from parley.ports import ChatModel
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, Decision, RatedOption
 from parley.profile.entries import Profile, ProfileEntry
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.choice import ChoiceIssue
 from parley.questions.yes_no import YesNoIssue, type_standard_answers
-from parley.recommendations import Advice, RecommendationRecord, RecommendationRequest
-from parley.records import Evidence
+from parley.recommendations import Advice, RecommendationRecord, RecommendationRequest, Suggestions
+from parley.threads import run_scoring
 
 ISSUE_NAME = "choice"
-MAX_SUGGESTIONS = 5
 
 
 def build_proposal(request: RecommendationRequest, person: str, timezone: str) -> Proposal:
@@ -45,7 +44,7 @@ def build_proposal(request: RecommendationRequest, person: str, timezone: str) -
 
 
 def _build_issue(request: RecommendationRequest) -> Issue:
-    candidates = request.candidates or build_candidates(request.options or ())
+    candidates = request.suggested.candidates or request.candidates or build_candidates(request.options or ())
     if request.plan:
         return YesNoIssue(name=ISSUE_NAME, candidates=candidates, subject=request.plan)
     return type_standard_answers(ChoiceIssue(name=ISSUE_NAME, candidates=candidates), request.context)
@@ -102,50 +101,29 @@ def rate_option(label: str, score: float, rating: BaseRating | None) -> RatedOpt
 class Adviser:
     """Ranks options for the twin's own person, without writing anything. Rating raises LlmError."""
 
-    def __init__(self, evaluator: Evaluator) -> None:
-        self._evaluator = replace(evaluator, for_owner=True)
+    def __init__(self, evaluator: Evaluator, model: ChatModel | None) -> None:
+        self._evaluator, self._model = replace(evaluator, for_owner=True), model
+
+    async def suggest(self, profile: Profile, request: RecommendationRequest, issues: Sequence[Issue]) -> Suggestions:
+        """Propose answers to the request's question. Without an LLM, its `issues` say what it asks for."""
+        proposal = build_proposal(request, profile.person, profile.timezone)
+        profile = await select_profile(profile, proposal, self._model)
+        profile = profile.replace(busy=[each for each in profile.busy if each.busy.end > request.asked_at])
+        known = await self._evaluator.build_request(profile, proposal, ())
+        if self._model:
+            return await SUGGEST.run(self._model, known)
+        return await run_scoring(lambda: suggest_offline(known, issues))
 
     async def recommend(self, profile: Profile, request: RecommendationRequest) -> RecommendationRecord:
-        """Rank the request's options, or suggested ones if it has none."""
+        """Rank the request's options, or those of the twin's suggestions that nothing rules out."""
         proposal = build_proposal(request, profile.person, profile.timezone)
-        (issue,) = proposal.issues
-        options = (
-            await self._suggest(profile, proposal)
-            if request.options is None
-            else Suggestions(candidates=issue.candidates)
-        )
-        proposal = add_facts(proposal.close([issue.with_candidates(options.candidates)]))
-        evaluation = await self._evaluator.evaluate(profile, proposal)
+        proposal = add_facts(proposal.close(proposal.issues))
+        evaluation = await self._evaluator.evaluate(await select_profile(profile, proposal, self._model), proposal)
         advice = [_build_advice(evaluation, candidate) for each in proposal.issues for candidate in each.candidates]
-        advice = [_add_proposal(each, options, request) for each in advice]
-        advice.sort(key=lambda each: (each.is_ruled_out, -each.rating.score, -each.rating.confidence, each.label))
-        return RecommendationRecord(
-            request=request,
-            advice=tuple(each for each in advice if request.options is not None or not each.is_ruled_out),
-        )
-
-    async def score_reply(self, request: RecommendationRequest, reply: str) -> dict[str, float]:
-        """Score the request's options by label, from 0 to 5, by nothing but a reply such as "not the tacos"."""
-        profile = Profile(person=self._evaluator.fold.person, name=self._evaluator.fold.name)
-        candidates = build_candidates(request.options or ())
-        passage = Passage(
-            evidence=Evidence(id="reply", source="chat", quote=reply, whose="own"), question="Which would you like?"
-        )
-        options = tuple(MatchOption(issue=ISSUE_NAME, candidate=each) for each in candidates)
-        result = await self._evaluator.matcher.match(
-            MatchRequest(
-                profile=profile,
-                question=request.context,
-                options=options,
-                passages=(passage,),
-                asked_at=request.asked_at,
-            )
-        )
-        builder = RatingBuilder(profile)
-        return {
-            each.label: builder.build(each.id, found).score
-            for each, found in zip(candidates, result.assessments, strict=True)
-        }
+        if request.options is None:
+            advice = [_add_proposal(each, request) for each in advice if not each.is_ruled_out]
+        advice.sort(key=lambda each: (each.is_ruled_out, -each.rating.score, -each.rating.confidence))
+        return RecommendationRecord(request=request, advice=tuple(advice))
 
     async def check_unused(self, policy: DisclosurePolicy, proposal: Proposal, winner: Option) -> list[ProfileEntry]:
         """Return the hard constraints that were withheld from the room and that its winner may violate."""
@@ -163,16 +141,6 @@ class Adviser:
         assessments = chain(*(each.values() for each in evaluation.checks.values()))
         checks = (check for each in assessments for check in each.checks if check.status != "met")
         return [unused[id] for id in dict.fromkeys(check.evidence_id for check in checks) if id in unused]
-
-    async def _suggest(self, profile: Profile, proposal: Proposal) -> Suggestions:
-        """Add what the person chose for the same question to the matcher's suggestions."""
-        request = await self._evaluator.build_request(profile, proposal, ())
-        found = await self._evaluator.matcher.suggest(request, ISSUE_NAME, MAX_SUGGESTIONS)
-        if found.notes:  # The LLM has seen the earlier choices.
-            return found
-        chosen = list_earlier_choices(profile, proposal.question)
-        distinct = {each.label.casefold(): each for each in (*build_candidates(chosen), *found.candidates)}
-        return Suggestions(candidates=tuple(distinct.values()))
 
 
 def _build_advice(evaluation: Evaluation, candidate: Candidate) -> Advice:
@@ -193,10 +161,8 @@ def _build_advice(evaluation: Evaluation, candidate: Candidate) -> Advice:
     )
 
 
-def _add_proposal(advice: Advice, suggestions: Suggestions, request: RecommendationRequest) -> Advice:
-    for candidate in suggestions.candidates:
-        if candidate.label == advice.label and candidate.id in suggestions.notes:
-            quotes = suggestions.notes[candidate.id]
-            notes = [note for note in request.notes if any(quote in note.quote for quote in quotes)]
-            return advice.replace(proposal=candidate.facts[0], notes=notes)
-    return advice
+def _add_proposal(advice: Advice, request: RecommendationRequest) -> Advice:
+    facts = [fact for each in request.suggested.candidates if each.label == advice.label for fact in each.facts]
+    quotes = request.suggested.notes.get(advice.label, ())
+    notes = [note for note in request.notes if any(note.quote.startswith(quote) for quote in quotes)]
+    return advice.replace(proposal=" ".join(facts), notes=notes)

@@ -93,7 +93,7 @@ SELECT id FROM event WHERE stream = %(stream)s AND kind = 'preference_stated';
 -- name: reasoned_events
 SELECT stream, id::text FROM event
 WHERE kind IN ('recommended', 'explained', 'values_written')
-  AND (stream = %(stream)s
+  AND (stream = %(stream)s OR payload #> '{recommendation,request,members}' ? split_part(%(stream)s, '/', 2)
    OR 'project/' || coalesce(payload ->> 'project', payload #>> '{recommendation,request,project}') = ANY(%(projects)s));
 
 -- name: file_events

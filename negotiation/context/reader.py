@@ -15,9 +15,7 @@ from negotiation.parsing.context_draft import (
     DraftRule,
     write_sources,
 )
-from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.llm import check_citations
-from negotiation.parsing.offline.parser import parse_question
 from parley.context import (
     UNCHECKED_DECISIONS,
     ContextCitation,
@@ -32,7 +30,7 @@ from parley.context import (
     ProjectExclusion,
     ProjectFact,
 )
-from parley.errors import LlmError, LlmTooLarge, RequestError
+from parley.errors import LlmError, LlmTooLarge
 from parley.identity import derive_id
 from parley.llm.answers import ask_and_read
 from parley.llm.job import Job
@@ -281,12 +279,3 @@ def _find_issues(value: ContextValue, proposal: Proposal) -> tuple[str, ...]:
     if not found and not isinstance(value, ProjectDecision) and {value.type, *topic} <= question:
         found = [issue for issue in issues if issue.subject_kind != "time"][:1]
     return tuple(issue.name for issue in found if issue.judges_candidates)
-
-
-def name_issue(proposal: Proposal) -> Proposal:
-    """Name a proposal's only issue as a room would, so that the same topics match it."""
-    try:
-        name = parse_question(ParseRequest(question=proposal.question, asked_at=proposal.asked_at)).issues[0].name
-    except RequestError:
-        return proposal
-    return proposal.with_issues((proposal.issues[0].replace(name=name),))

@@ -1931,7 +1931,7 @@ class Recommendation(Model):
 
     option: str
     proposal: str
-    """What to do, in up to three sentences. Empty unless an LLM proposed the option."""
+    """What to do, if the twin proposed the option and its label does not say all."""
     explanation: str
     """Why, in the LLM's words or the person's own. Empty if nothing is known."""
     basis: Literal["stated", "inferred", "unknown"]

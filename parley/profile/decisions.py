@@ -76,6 +76,11 @@ class Decision(Value):
         return score_to_polarity(self.best.score)
 
     @property
+    def follows_advice(self) -> bool:
+        """Whether it responds to a recommendation, and not to a room."""
+        return self.subject.startswith("recommendation:")
+
+    @property
     def shows_values(self) -> bool:
         """Whether it is a standing choice with a reason, and neither private nor secret."""
         return bool(self.why) and not (self.private or self.is_secret or self.valid_until or self.answer)

@@ -38,7 +38,7 @@ class Recommendation(Schema):
     """One option, with its score and the evidence for it."""
 
     option: str
-    proposal: str = Field(description="What to do, in up to three sentences. Empty unless an LLM proposed the option.")
+    proposal: str = Field(description="What to do, if the twin proposed the option and its label does not say all.")
     explanation: str = Field(description="Why, in the LLM's words or the person's own. Empty if nothing is known.")
     basis: Basis
     certainty: str = Field(description="`basis` and `confidence` in plain words.")

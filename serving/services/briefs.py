@@ -34,7 +34,7 @@ async def get_brief(replica: Replica, access: Access, id: Uid, body: BriefIn) ->
     project, model = await replica.adapters.registry.get_project(id), replica.adapters.model
     description = await replica.context.store.get_description(id)
     topic = body.topic.strip() or f"{project.title}. {description}"
-    members = await _ask_each(
+    members = await ask_each(
         project.members, lambda uid: replica.twin(uid).call(Twin.brief, id, topic, body.period), MemberBrief, replica
     )
     decisions, left_out = await _select_decisions(id, topic, replica)
@@ -69,11 +69,11 @@ async def ask_twins(replica: Replica, access: Access, id: Uid, body: InquiryIn) 
     async def ask(uid: str) -> TwinAnswer:
         return await replica.twin(uid).call(Twin.answer_inquiry, id, body.question, access.caller.person)
 
-    answers = await _ask_each(people, ask, TwinAnswer, replica)
+    answers = await ask_each(people, ask, TwinAnswer, replica)
     return InquiryOut(answers=answers, items=list(map(word_answer, answers)))
 
 
-async def _ask_each[R: (MemberBrief, TwinAnswer)](
+async def ask_each[R: (MemberBrief, TwinAnswer)](
     uids: Sequence[str], ask: Callable[[str], Awaitable[R]], kind: type[R], replica: Replica
 ) -> list[R]:
     """Return each twin's reply under a distinct name. One that cannot answer gets an empty reply of this `kind`."""

@@ -4,13 +4,17 @@ from collections.abc import Sequence
 from contextlib import suppress
 from uuid import uuid4
 
+from actors.brief import MemberBrief
+from actors.profile.citations import contains_words
 from actors.rating.recommendation import ISSUE_NAME, build_candidates, build_proposal, record_choice, record_scores
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from memory.journal.registry import Person
 from negotiation.config import describe_assumption
-from negotiation.context.reader import name_issue
-from parley.context import ContextCitation, ContextRule, describe_checks
+from negotiation.context.reader import build_context
+from negotiation.parsing.interface import ParseRequest
+from negotiation.parsing.offline.parser import parse_question
+from parley.context import ContextCitation, ContextRule, ContextSource, describe_checks
 from parley.context_checks import fill_shortlists
 from parley.errors import LlmError, LlmUnavailable, RequestError, RetrievalError
 from parley.identity import new_transaction, parse_owner
@@ -18,15 +22,18 @@ from parley.log import bind_scope
 from parley.options import NO_OPINION
 from parley.profile.answers import record_answer
 from parley.profile.decisions import Decision
+from parley.proposals import Proposal
+from parley.questions import Issue
 from parley.questions.yes_no import YesNoIssue
 from parley.recommendations import Advice, RecommendationRecord, RecommendationRequest
 from parley.records import Evidence
 from parley.text.quotation import FIRST_PERSON
-from parley.text.words import collect_stems, split_words
+from parley.text.words import split_words
 from serving.auth.access import Access
 from serving.auth.rules import if_present, is_member, is_self, owns_recommendation
 from serving.replica import Replica
 from serving.schemas.base import Uid
+from serving.schemas.briefs import MAX_ASKED
 from serving.schemas.recommendations import (
     ChoiceIn,
     ChoiceOut,
@@ -37,6 +44,7 @@ from serving.schemas.recommendations import (
     RecommendationsOut,
     StoredRecommendationsOut,
 )
+from serving.services.briefs import ask_each
 from serving.services.choices import build_decision_drafts, next_event_time
 from serving.services.decisions import list_decisions
 from serving.services.operation import operation
@@ -44,7 +52,7 @@ from serving.services.projects import require_member
 from serving.views.advice import describe_certainty, summarise_advice
 from serving.views.profile_view import load_evidence
 
-_RECENT_DECISIONS = 3
+_RECENT_DECISIONS, _MEMBER_QUOTES = 3, 5
 
 
 @operation(is_self("body.person") & if_present(is_member, "body.project"))
@@ -63,10 +71,14 @@ async def recommend(replica: Replica, access: Access, body: RecommendationIn) ->
         asked_at=replica.adapters.clock.now(),
     )
     with bind_scope(twin=person.uid):
-        request = await _parse_options(request, person.timezone, replica)
-        request = await _add_project_context(request, person, replica)
+        sources = await replica.context.load_sources(body.project, body.context) if body.project else []
+        request = request.replace(notes=[each.to_citation() for each in sources])
         if body.project and not request.is_offline:
             request = request.replace(notes=[*request.notes, *await _describe_project(body.project, replica, access)])
+        if request.options is None:
+            request = await _add_suggestions(request, sources, person, replica)
+        request = await _parse_options(request, person.timezone, replica)
+        request = await _add_project_context(request, sources, person, replica)
     return await _present(await replica.twin(person.uid).call(Twin.recommend, request), person.uid, replica)
 
 
@@ -97,23 +109,13 @@ async def choose(replica: Replica, access: Access, id: Uid, body: ChoiceIn) -> C
         rated = record_scores(record, body.ratings, body.why or "", await next_event_time(replica, uid))
         return await _save_choice(rated, "", record, uid, replica)
     text = " ".join((body.option or body.words or "").split())
-    matched_label, refused = _find_label(text, labels), {}
-    if matched_label is None and record.request.goal == "give_up":
-        raise RequestError("It is not clear which option was dropped.", 422, f"Give one of {labels}.")
-    if body.words and matched_label is None:
-        matched_label, refused = await _interpret_words(text, record, uid, replica)
-    if body.option and matched_label is None:
+    label = _find_label(text, labels)
+    if label is None and (body.option or record.request.goal == "give_up"):
         raise RequestError("That option was not shown.", 422, f"Give one of {labels}, or your own choice as `words`.")
-    why = " ".join(
-        filter(
-            None,
-            [text if body.words and matched_label and matched_label.casefold() != text.casefold() else "", body.why],
-        )
-    )
-    at = await next_event_time(replica, uid)
-    refusal = record_scores(record, refused, why, at) if refused else None
-    decision = refusal or record_choice(record, matched_label or text, why, at)
-    own_words = text if matched_label is None and FIRST_PERSON.search(text) and text not in decision.why else ""
+    if label is None and any(contains_words(text, each) for each in labels):  # such as "anything but pizza"
+        raise RequestError("It is not clear which option was chosen.", 422, "Pick it from the list, and give a reason.")
+    decision = record_choice(record, label or text, body.why or "", await next_event_time(replica, uid))
+    own_words = text if label is None and FIRST_PERSON.search(text) and text not in decision.why else ""
     return await _save_choice(decision, own_words, record, uid, replica)
 
 
@@ -163,27 +165,70 @@ async def _parse_options(request: RecommendationRequest, timezone: str, replica:
     )
 
 
-async def _add_project_context(
-    request: RecommendationRequest, person: Person, replica: Replica
+async def _add_suggestions(
+    request: RecommendationRequest, sources: Sequence[ContextSource], person: Person, replica: Replica
 ) -> RecommendationRequest:
-    """Read the project's context for the request. Without options, a shortlist supplies them."""
-    if not request.project or not (sources := await replica.context.load_sources(request.project, request.context)):
+    """Have the twin propose options. Offline, a shortlist supplies them."""
+    twin = replica.twin(person.uid)
+    if not request.is_offline:
+        request = await _add_members(request, person, replica)
+        return request.replace(suggested=await twin.call(Twin.suggest, request))
+    proposal = _build_named_proposal(request, person)
+    (listed,) = fill_shortlists(proposal.with_context(build_context(proposal, sources, None))).issues
+    if listed.candidates:
+        return request.replace(options=[each.label for each in listed.candidates])
+    return request.replace(suggested=await twin.call(Twin.suggest, request, _find_issues(request, person)))
+
+
+def _find_issues(request: RecommendationRequest, person: Person) -> Sequence[Issue]:
+    asked = ParseRequest(question=request.context, asked_at=request.asked_at, timezone=person.timezone)
+    try:
+        return parse_question(asked).issues
+    except RequestError:
+        return ()
+
+
+def _build_named_proposal(request: RecommendationRequest, person: Person) -> Proposal:
+    """Name the only issue as a room would, so that the same topics of the project's context match it."""
+    proposal = build_proposal(request, person.uid, person.timezone)
+    name = " and ".join(each.name for each in _find_issues(request, person))[:80] or ISSUE_NAME
+    return proposal.with_issues((proposal.issues[0].replace(name=name),))
+
+
+async def _add_members(request: RecommendationRequest, person: Person, replica: Replica) -> RecommendationRequest:
+    """Add who else is in the project, and what a brief would tell of them."""
+    if request.project is None:
+        return request
+    project = await replica.adapters.registry.get_project(request.project)
+    others = [uid for uid in project.members if uid != person.uid][:MAX_ASKED]
+    briefs = await ask_each(
+        others, lambda uid: replica.twin(uid).call(Twin.brief, project.id, request.context), MemberBrief, replica
+    )
+    notes = []
+    for brief in briefs:
+        said = brief.replace(wants=brief.wants[:_MEMBER_QUOTES], posts=brief.posts[:_MEMBER_QUOTES]).list_sources()
+        notes += [ContextCitation(source=each.id, quote=f"{brief.name}: {each.text}") for each in said]
+    names = ", ".join(each.name for each in (person, *briefs))
+    roster = ContextCitation(source=project.id, quote=f"Members of “{project.title}”: {names}")
+    return request.replace(notes=[*notes, *request.notes, roster], members=others)
+
+
+async def _add_project_context(
+    request: RecommendationRequest, sources: Sequence[ContextSource], person: Person, replica: Replica
+) -> RecommendationRequest:
+    """Add what the project's context means for each option."""
+    if not (request.project and sources and (request.options or request.suggested.candidates)):
         return request
     members = (await replica.adapters.registry.get_project(request.project)).members
-    proposal = name_issue(build_proposal(request, person.uid, person.timezone))
-    context = await replica.context.reader.read(proposal.replace(participants=members), sources)
-    proposal = fill_shortlists(proposal.with_context(context))
-    if request.options is None and (listed := tuple(each.label for each in proposal.issues[0].candidates)):
-        request = await _parse_options(request.replace(options=listed), person.timezone, replica)
-        context = await replica.context.reader.judge_new_options(proposal)
+    proposal = _build_named_proposal(request, person).replace(participants=members)
+    context = await replica.context.reader.read(proposal, sources)
     if context.llm_failure:
         kind = LlmUnavailable if context.llm_failure == "unavailable" else LlmError
         raise kind("The LLM could not read the project's context.")
     contradicted = [each for each in context.precedents if each.judgements]  # Advice overturns nothing.
     decided = [ContextRule(**dict(x.to_citation()), issues=x.issues, judgements=x.judgements) for x in contradicted]
     rules = (rule.replace(issues=(ISSUE_NAME,) if rule.issues else ()) for rule in (*context.rules, *decided))
-    notes = [each.to_citation() for each in sources]
-    return request.replace(project_context=context.replace(rules=tuple(rules), precedents=(), checked=()), notes=notes)
+    return request.replace(project_context=context.replace(rules=tuple(rules), precedents=(), checked=()))
 
 
 async def _describe_project(project: str, replica: Replica, access: Access) -> list[ContextCitation]:
@@ -200,7 +245,7 @@ async def _describe_project(project: str, replica: Replica, access: Access) -> l
 
 async def _present(record: RecommendationRecord, uid: str, replica: Replica) -> RecommendationsOut:
     (issue,) = build_proposal(record.request, uid, "UTC").issues
-    is_offline = record.request.is_offline
+    is_guessed = bool(record.request.is_offline and record.request.options and record.recommended)
     return RecommendationsOut(
         id=record.request.id,
         person=uid,
@@ -208,7 +253,7 @@ async def _present(record: RecommendationRecord, uid: str, replica: Replica) -> 
         recommended=record.recommended.label if record.recommended else None,
         needs_rating=record.needs_rating,
         goal=issue.goal,
-        assumption=describe_assumption([issue], is_guessed=is_offline and record.recommended is not None),
+        assumption=describe_assumption([issue], is_guessed=is_guessed),
         recommendations=[await _present_advice(item, uid, replica) for item in record.advice],
         importing=record.importing,
     )
@@ -222,7 +267,8 @@ async def _present_advice(advice: Advice, uid: str, replica: Replica) -> Recomme
     evidence = await load_evidence(replica.adapters, uid, ids)
     evidence = await replica.twin(uid).call(TwinMemory.remove_forgotten, evidence)
     breaks_context = any(each.status == "violated" for each in advice.context)
-    cited = {each.source: each for each in (*advice.notes, *advice.context)}
+    applied = [each for each in advice.context if each.status != "not_applied"]
+    cited = {each.source: each for each in (*advice.notes, *applied)}
     return Recommendation(
         option=advice.label,
         proposal=advice.proposal,
@@ -253,30 +299,6 @@ def _find_label(text: str, labels: Sequence[str]) -> str | None:
         label for label in labels if split_words(text) and set(split_words(text)) <= set(split_words(label))
     ]
     return found[0] if len(found) == 1 else None
-
-
-async def _interpret_words(
-    text: str, record: RecommendationRecord, uid: str, replica: Replica
-) -> tuple[str | None, dict[str, float]]:
-    """Return the option that the text chooses, or else a score of 0 for each that it turns down.
-
-    Raises:
-        RequestError: The text names an option, but it is not clear whether the person wants it.
-    """
-    mentioned = tuple(item.label for item in record.advice if collect_stems(item.label) & collect_stems(text))
-    if not mentioned:
-        return None, {}
-    scores = await replica.twin(uid).call(Twin.score_reply, record.request.replace(options=mentioned), text)
-    wanted = [label for label, score in scores.items() if score > NO_OPINION]
-    if len(wanted) == 1:
-        return wanted[0], {}
-    if max(scores.values()) < NO_OPINION:
-        return None, dict.fromkeys(scores, 0.0)
-    if any(collect_stems(label) <= collect_stems(text) for label in mentioned):
-        raise RequestError(
-            "It is not clear which option was chosen.", 422, "Pick it from the list, or give its label as `option`."
-        )
-    return None, {}
 
 
 async def _load_record(id: str, replica: Replica) -> tuple[str, RecommendationRecord]:

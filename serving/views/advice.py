@@ -23,10 +23,17 @@ def describe_certainty(rating: BaseRating) -> str:
 
 
 def summarise_advice(record: RecommendationRecord) -> str:
-    """Say, as the twin, what it recommends, or why it recommends nothing."""
+    """Say, as the twin, what it recommends or why it recommends nothing, and what it lacks."""
+    lacking = "; ".join(record.request.suggested.lacking)
+    return f"{_state_result(record)} What I lack: {lacking}." if lacking else _state_result(record)
+
+
+def _state_result(record: RecommendationRecord) -> str:
     best = record.recommended
+    if not record.advice and record.request.suggested.candidates:
+        return "Your limits, your calendar or the project rule out all my ideas. Name some options, and I'll rank them."
     if not record.advice:
-        return "I have no idea of my own for that. Name some options, and I'll rank them."
+        return "I have nothing to propose yet, but I can rank options that you name."
     if record.needs_rating:
         return "I don't know which you would prefer. Please rate the options, and I'll learn from it."
     if best is None:
@@ -35,9 +42,9 @@ def summarise_advice(record: RecommendationRecord) -> str:
     name = best.label if drops else f"“{best.label}”"  # What is dropped is quoted within its label.
     if best.rating.unknown_constraints:
         return f"I would choose {name}, but please check first that it works for you."
-    if best.rating.score <= NO_OPINION or best.rating.basis == "unknown":
+    if record.request.options and (best.rating.score <= NO_OPINION or best.rating.basis == "unknown"):
         wish = "like to drop" if drops else "like"
         return f"I know of nothing here that you would {wish}. {capitalise(name)} has the least against it."
-    if not best.rating.is_clear:
+    if not best.rating.is_clear or best.rating.score <= NO_OPINION:
         return f"My best guess is {name}."
     return f"I recommend {name}."

@@ -7,9 +7,10 @@ from typing import Any
 from actors.brief import ANSWER_INQUIRY, COMPARE_VIEWS, ComparisonRequest
 from actors.chat.interface import AnswerRequest, CommandTarget
 from actors.chat.job import ANSWER, SELECT_TARGETS
-from actors.matching.job import MATCH, SUGGEST, build_matcher
+from actors.matching.job import MATCH
 from actors.profile.occasions import JUDGE_OCCASIONS
 from actors.profile.summaries import SUMMARISE, TurnSentence
+from actors.rating.suggestions import SUGGEST
 from actors.speaking import POSITION_PROMPT, REPLY_PROMPT, WRITE_POSITION, WRITE_REPLY
 from actors.values.llm import WRITE_VALUES, OwnWords, ValuesMaterial
 from evals.local_endpoint import find_schema_name
@@ -97,7 +98,7 @@ async def prepare_runs() -> dict[Job[..., Any], JobRun]:
     }
     return {
         **{job: _bind(job, each) for job, each in arguments.items()},
-        SUGGEST: lambda model: build_matcher(model).suggest(match, "dinner", 2),
+        SUGGEST: lambda model: SUGGEST.run(model, match),
         EDIT_PLAN: lambda model: advise_planner(model, plan, count),
     }
 

@@ -24,7 +24,7 @@ from parley.text.quotation import split_quotable
 from parley.text.words import collect_stems
 
 DONT_KNOW = "I don't know: I found nothing about that."
-_USE_THE_PAGE = "To ask a group, vote, get advice or change your profile, use the page."
+_USE_THE_PAGE = "For advice, press “Recommend”. To ask a group, vote or change your profile, use the page."
 ONLY_SEARCHED = f"Without an LLM I can only search. {_USE_THE_PAGE}"
 ABILITIES = (
     "Without an LLM I answer plain questions, such as “What do you know about me?”, “Am I free on 16 May?”, "

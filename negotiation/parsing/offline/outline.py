@@ -128,7 +128,9 @@ def _split_lists(text: str) -> list[str]:
 
 def name_topic(phrase: str) -> IssueOutline:
     """Classify a noun phrase: "evening" is a time, and "two games" is a set with two seats."""
-    phrase = remove(r"^(?:(?:is|are|the|an?|our|best|top|good|kind|of|these|them|following|one)\b ?)+", phrase.lower())
+    phrase = remove(
+        r"^(?:(?:is|are|would be|the|an?|our|best|top|good|kinds?|of|these|them|following|one)\b ?)+", phrase.lower()
+    )
     seats = parse_count(phrase.partition(" ")[0])
     name = remove(_NOUN_END, phrase.partition(" ")[2] if seats else phrase)[:80] or UNNAMED
     if search(_TIME_NOUN, name):

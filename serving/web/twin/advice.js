@@ -2,10 +2,10 @@
 
 import { Problem, get, post } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
-import { actions, bar, button, field, form, input, section, select, submitButton, tag } from "../lib/widgets.js";
+import { actions, bar, button, field, form, input, section, select, tag } from "../lib/widgets.js";
 import { formatList, formatNumber, splitItems } from "../lib/format.js";
 import { renderReasoning } from "./evidence.js";
-import { listProjects, projectField } from "./tools.js";
+import { renderAdviceFields } from "./tools.js";
 
 const RATINGS = [
   ["", "Not rated"],
@@ -18,7 +18,6 @@ const RATINGS = [
 
 /** @param {ViewContext} context */
 export async function adviceView({ me, id }) {
-  const projects = await listProjects(me);
   const result = h("div", { tabindex: -1 });
   /** @param {Omit<Api.RecommendationIn, "person">} body @returns {Promise<void>} */
   const rank = async (body) =>
@@ -35,47 +34,22 @@ export async function adviceView({ me, id }) {
   const recommend = (data) => {
     const options = splitItems(data.get("options"));
     return rank({
-      context: data.get("context"),
+      context: data.get("question"),
       options: options.length ? options : null,
       project: data.get("project") || null,
     });
   };
   if (id) {
     const stored = await get("/recommendations/{id}", { id });
-    const { context, project, recommendations } = stored;
-    const options = stored.options ?? recommendations.map(({ option }) => option);
+    const { context, project, options } = stored;
     /** @param {Api.RecommendationIn["goal"]} goal */
     const refresh = (goal) => rank({ context, project, options, goal });
     return [h("h1", context), fill(result, renderRanking(me, stored, result, refresh))];
   }
   return [
     h("h1", "What would I choose?"),
-    h("p.lead", "Your twin ranks the options and says why. Tell it what you then chose, and it does better next time."),
-    h(
-      ".card",
-      form(
-        recommend,
-        field(
-          "What are you choosing?",
-          input("context", { required: true, maxlength: 4000, placeholder: "Dinner on Friday" }),
-        ),
-        field(
-          "Options",
-          h("textarea", { name: "options", rows: 3 }),
-          "One per line. Leave empty to get suggestions from your profile.",
-        ),
-        projectField(projects),
-        submitButton("Ask for advice"),
-        h("small.thinking", "Your twin is thinking…"),
-      ),
-    ),
-    projects.length > 0 &&
-      h(
-        "p",
-        "For advice on what a project is deciding, choose “Explain a decision” in the ",
-        h("a", { href: "#/chat" }, "conversation with your twin"),
-        ".",
-      ),
+    h("p.lead", "Your twin proposes or ranks options, and says why. Tell it what you chose, and it learns."),
+    h(".card", form(recommend, await renderAdviceFields(me), h("small.thinking", "Your twin is thinking…"))),
     result,
   ];
 }

@@ -25,17 +25,18 @@ export function renderTools(me, run) {
   );
 }
 
-/** @param {Session} me */
-export const listProjects = (me) => get("/people/{uid}/projects", { uid: me.uid });
-
-/** @param {Api.ProjectSummary[]} projects */
-export const projectField = (projects) =>
-  projects.length > 0 &&
-  field(
-    "Project",
-    select("project", [["", "None"], ...projects.map(({ id, title }) => [id, title])]),
-    "Its budget, shortlist and notes apply.",
-  );
+/** The fields of a request for advice. @param {Session} me */
+export async function renderAdviceFields(me) {
+  const projects = await get("/people/{uid}/projects", { uid: me.uid });
+  const choices = [["", "None"], ...projects.map(({ id, title }) => [id, title])];
+  const question = input("question", { required: true, maxlength: 2000, placeholder: "Dinner on Friday" });
+  return [
+    field("What are you choosing?", question),
+    field("Options", h("textarea", { name: "options", rows: 3 }), "One per line. Leave it empty to get proposals."),
+    projects.length > 0 && field("Project", select("project", choices), "Its notes, decisions and budget apply."),
+    submitButton("Ask for advice"),
+  ];
+}
 
 /** @param {Session} me @param {RunTool} run */
 async function explainDecision(me, run) {
@@ -68,17 +69,7 @@ async function recommend(me, run) {
       options: splitItems(data.get("options")),
       project: data.get("project") || null,
     });
-  openFormDialog(
-    "Recommend",
-    ask,
-    field(
-      "What are you choosing?",
-      input("question", { required: true, maxlength: 2000, placeholder: "Dinner on Friday" }),
-    ),
-    field("Options", h("textarea", { name: "options", rows: 3 }), "Optional. One per line."),
-    projectField(await listProjects(me)),
-    submitButton("Ask for advice"),
-  );
+  openFormDialog("Recommend", ask, await renderAdviceFields(me));
 }
 
 /** @param {RunTool} run */

@@ -37,6 +37,7 @@ def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, t
     use("Search", "Find", fields={"Search for": "zeppelin"}, gives="I don't know")
     use("Check my calendar", "Check", fields={"Day": "2027-01-02"}, gives="Dentist")
     use("Recommend", "Ask for advice", fields={"What are you choosing?": "What should I cook tonight?"}, gives="Thai")
+    use("1. Thai food", gives="You chose")
     hobby = {"What are you choosing?": "A hobby", "Options": "origami\nbouldering"}
     use("Recommend", "Ask for advice", fields=hobby, gives="I don't know which you would prefer")
     tab.type("Message", "Keep the boiler stuff between us")
@@ -46,7 +47,7 @@ def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, t
     tab.check_layout("chat-pick-list")
     page.locator(".pick-list").get_by_role("button", name="walnut").click()
     tab.expect_text("I'll keep this private: Allergic to walnut")
-    expect(page.locator(".pick-list")).to_be_hidden()
+    expect(page.locator(".pick-list:visible")).to_have_count(0)
     page.get_by_role("link", name="Rate or choose").last.click()
     tab.item("origami").get_by_label("Your rating").select_option("5")
     tab.check_layout("advice-unknown")

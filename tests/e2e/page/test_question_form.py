@@ -16,14 +16,14 @@ def test_a_dropped_day_is_shown_and_picked_across_a_clock_change(
     people = [client.create_person(uid, timezone="America/New_York") for uid in ("nell-form", "otis-form")]
     project, page = client.create_project("page-form", *people), tab.page
     tab.open_as(people[0], f"{server.url}/#/projects/{project}")
-    tab.type("What shall we decide?", "What would be the best day for a barbecue, and what should be on the menu?")
+    tab.type("What shall we decide?", "What would make a good day for a barbecue, and what should be on the menu?")
     held = list[Route]()
     page.route("**/rooms/preview", lambda route: held.append(route), times=1)
     with page.expect_request("**/rooms/preview"):
         page.get_by_role("button", name="Continue").click()
     expect(page.get_by_text("Reading your question…")).to_be_visible()
     held[0].continue_()
-    expect(page.get_by_role("group", name="Not understood")).to_contain_text("the best day")
+    expect(page.get_by_role("group", name="Not understood")).to_contain_text("a good day")
     page.get_by_role("textbox", name="Option", exact=True).press_sequentially("Corn\nRibs")
     tab.press("Also decide a date")
     for _ in range(4):

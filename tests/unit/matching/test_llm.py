@@ -10,6 +10,7 @@ from hypothesis import strategies as st
 
 from actors.matching.job import build_matcher, check_ability
 from actors.matching.judgement import BATCH_SIZE
+from actors.rating.suggestions import SUGGEST
 from parley.errors import LlmTooLarge, LlmUnavailable
 from parley.matching import MatchRequest, MatchResult
 from parley.profile.access import AccessNeed
@@ -248,13 +249,11 @@ async def test_a_truncated_batch_is_halved() -> None:
     assert [each.estimate.score for each in result.assessments] == [5, 5, 5]
 
 
-async def test_suggestions_are_new_and_possible_and_use_private_entries() -> None:
-    model = ScriptedModel(
-        lambda _: {"ideas": [{"label": each, "text": each} for each in ("Satay", "pizzas", "rice", "Soup")]}
-    )
+async def test_suggestions_use_private_entries() -> None:
+    model = ScriptedModel(lambda _: {"ideas": [{"label": "rice", "text": "Cook rice."}]})
     profile = make_profile(make_entry(PEANUT, private=True), make_entry(JAZZ, quote="Jazz, since rehab"))
     request = make_request(profile, "Pizza", passages=[make_passage("My diary")])
-    found = await build_matcher(model).suggest(request, "Dinner", 1)
+    found = await SUGGEST.run(model, request)
     assert [each.label for each in found.candidates] == ["Rice"]
     assert {word in str(model.prompts) for word in ("peanut", "rehab", "diary")} == {True}
 

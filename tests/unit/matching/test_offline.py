@@ -10,9 +10,11 @@ import pytest
 from actors.matching import similarity
 from actors.matching.offline import OfflineMatcher
 from actors.matching.similarity import SimilarityService
-from parley.profile.food import Allergy, Diet
+from actors.rating.suggestions import suggest_offline
+from parley.profile.food import Allergy
 from parley.profile.tastes import Opinion, Preference
 from parley.profile.work import Skill
+from parley.questions.choice import ChoiceIssue
 from parley.text.caches import clear_caches
 from parley.threads import run_scoring
 from tests.profiles import make_profile
@@ -74,12 +76,14 @@ async def test_tasks_are_scored_by_skill_level() -> None:
 async def test_suggestions_fit_the_issue_and_are_possible(issue: str, labels: list[str]) -> None:
     liked = (Preference(subject=each, score=1) for each in ("halloumi", "satay", "lassi", "hiking", "pronouns"))
     profile = make_profile(*liked, Allergy(allergen="peanut"))
-    assert [each.label for each in (await MATCHER.suggest(make_request(profile), issue, 5)).candidates] == labels
+    assert [
+        each.label for each in (suggest_offline(make_request(profile), [ChoiceIssue(name=issue)])).candidates
+    ] == labels
 
 
 async def test_opinions_about_a_profile_suggest_and_score_its_fields() -> None:
     profile = make_profile(Opinion(statement="A profile should show photos and hobbies, but not salary or age"))
-    found = await MATCHER.suggest(make_request(profile), "Fields", 5)
+    found = suggest_offline(make_request(profile), [ChoiceIssue(name="Fields")])
     assert [each.label for each in found.candidates] == ["Hobbies", "Photos"]
     result = await MATCHER.match(make_request(profile, "Photo", "Salary"))
     assert [each.estimate.lean > 0 for each in result.assessments] == [True, False]
@@ -91,18 +95,13 @@ async def test_opinions_about_a_profile_suggest_and_score_its_fields() -> None:
 )
 async def test_suggestions_are_of_the_kind_asked_for(question: str, labels: list[str]) -> None:
     liked = (Preference(subject=each, score=1) for each in ("bowling", "hiking", "pubs", "beaches", "curry"))
-    found = await MATCHER.suggest(make_request(make_profile(*liked), question=question), question, 5)
+    found = suggest_offline(make_request(make_profile(*liked), question=question), [ChoiceIssue(name=question)])
     assert [each.label for each in found.candidates] == labels
 
 
 async def test_an_activity_at_an_eatery_is_not_suggested_as_a_meal() -> None:
     profile = make_profile(Preference(subject="pub quizzes", score=1))
-    assert not (await MATCHER.suggest(make_request(profile), "Dinner", 5)).candidates
-
-
-async def test_a_diet_without_liked_dishes_asks_for_something_suitable() -> None:
-    found = await MATCHER.suggest(make_request(make_profile(Diet(name="vegan"))), "Menu", 5)
-    assert [each.label for each in found.candidates] == ["Something vegan"]
+    assert not (suggest_offline(make_request(profile), [ChoiceIssue(name="Dinner")])).candidates
 
 
 async def test_twins_share_one_bounded_vector_cache(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -350,8 +350,8 @@ def test_head_noun_decides_between_one_and_several(phrase: str, kind: str) -> No
     ("question", "unused"),
     [
         (
-            "What would be the best day to host it, and what should be on the menu?",
-            ["What would be the best day to host it"],
+            "What would make a good day to host it, and what should be on the menu?",
+            ["What would make a good day to host it"],
         ),
         ("Where shall we stay, and what could we give Ana?", ["what could we give Ana"]),
         ("Board games at mine Saturday 7pm, who's in?", ["who's in"]),

@@ -18,7 +18,7 @@ from ingestion.extraction.job import build_extractor
 from parley.errors import LlmError, RequestError
 from parley.events.twin import ChoiceMade
 from parley.journal import Draft
-from parley.matching import MatchRequest, MatchResult, Suggestions
+from parley.matching import MatchRequest, MatchResult
 from parley.ports import ChatMessage
 from parley.profile.decisions import Decision
 from parley.profile.entries import Change, Statement
@@ -70,11 +70,6 @@ class ShownMatcher(OfflineMatcher):
         with suppress(LlmError):
             await self._llm.match(request)
         return await super().match(request)
-
-    async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
-        with suppress(LlmError):
-            await self._llm.suggest(request, issue, limit)
-        return await super().suggest(request, issue, limit)
 
 
 class Pair(Group):

@@ -11,7 +11,7 @@ from actors.rating.evaluation import Evaluation, Evaluator
 from actors.twin import Twin
 from parley.disclosure import DisclosureChange
 from parley.estimates import add_up, cite
-from parley.matching import MatchOption, MatchRequest, MatchResult, Suggestions, assess_typed
+from parley.matching import MatchOption, MatchRequest, MatchResult, assess_typed
 from parley.options import Candidate, Choice, Option, make_option
 from parley.profile.assessment import Assessment, build_check
 from parley.profile.calendars import Busy
@@ -38,11 +38,6 @@ class LiteralMatcher:
     async def match(self, request: MatchRequest) -> MatchResult:
         self.requests.append(request)
         return MatchResult(assessments=tuple(_assess(request, option) for option in request.options))
-
-    async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
-        values = (entry.value for entry in request.profile.current)
-        liked = (each.subject for each in values if isinstance(each, Preference) and each.score > 0)
-        return Suggestions(candidates=make_issue(issue, *liked).candidates[:limit])
 
 
 def _assess(request: MatchRequest, option: MatchOption) -> Assessment:
