@@ -203,6 +203,72 @@ async def test_start_page_redirect_to_other_site_is_reported() -> None:
     assert (rejected.value.code, set(net.resolved)) == ("not_found", {"ana.example"})
 
 
+def refresh(content: str) -> Answer:
+    return page("Moved.", head=f'<meta http-equiv="Refresh" content="{content}">')
+
+
+@pytest.mark.parametrize(
+    ("start", "inside", "outside"),
+    [
+        ("/~ana/", "/%7Eana/cv", "/~ben/"),
+        ("/~ana", "/~ana/cv", "/~anabel"),
+        ("/~ana/index.html", "/~ana/cv.html", "/"),
+        ("/~ana/?utm_source=card", "/~ana/cv", "/~ana/%2e%2e/~ben/"),
+        ("/staff/ana.html", "/staff/ana/cv.html", "/staff/ben.html"),
+        ("/ana.sousa", "/ana.sousa/cv", "/ana.lima"),
+        ("/user.php?id=1", "/user.php?tab=cv&id=1", "/user.php?id=12"),
+        ("/?author=1", "/?author=1&page=2", "/?author=1&author=2"),
+    ],
+)
+async def test_crawl_stays_below_its_address(start: str, inside: str, outside: str) -> None:
+    with web_site({start: page("Hello.", outside, inside), inside: page("Mine."), outside: page("His.")}) as server:
+        net = FakeNetwork(server)
+        await net.crawl(target=start)
+    assert net.requested == [start, inside]
+
+
+async def test_no_sitemap_redirect_or_canonical_link_leads_to_a_neighbour() -> None:
+    listed = "".join(f"<url><loc>{path}</loc></url>" for path in [*(f"/ben/{n}" for n in range(200)), "/ana/cv"])
+    pages: Pages = {
+        "/robots.txt": robots("Sitemap: /map.xml"),
+        "/map.xml": Answer(body=f"<urlset>{listed}</urlset>".encode()),
+        "/ana/": page("Hello.", "moved", "refreshed", head='<link rel="canonical" href="/ben/">'),
+        "/ana/moved": redirect("/ben/"),
+        "/ana/refreshed": refresh("0; url=../ben/"),
+        "/ana/cv": page("Mine."),
+        "/ben/": page("His."),
+    }
+    with web_site(pages) as server:
+        net = FakeNetwork(server)
+        assert net.names(await net.crawl(target="/ana/")) == ["/ana/", "/ana/cv"]
+
+
+@pytest.mark.parametrize(
+    ("content", "read"),
+    [("0; url=/en/", "/en/"), ("5;URL='en/'", "/en/"), ("10", "/"), ("5; url=/", "/"), ("900; url=/en/", "/")],
+)
+async def test_prompt_refresh_is_a_redirect(content: str, read: str) -> None:
+    with web_site({"/": refresh(content), "/en/": page("Hello.")}) as server:
+        net = FakeNetwork(server)
+        first = await net.crawl()
+        assert (net.names(first), net.names(await net.crawl(first.cursor))) == ([read], [])
+
+
+@pytest.mark.parametrize(
+    ("answer", "reason"),
+    [
+        (redirect("/staff/"), "/staff/, which is not a page below"),
+        (refresh("0; url=/staff/"), "/staff/, which is not a page below"),
+        (refresh("0; url=gone"), "There is no page"),
+        (page("Hello.", head='<meta name="robots" content="noindex">'), "No text"),
+        (Answer(body=b"<title>App</title><script>start()</script>", media_type="text/html"), "No text"),
+    ],
+)
+async def test_crawl_that_reads_nothing_says_why(answer: Answer, reason: str) -> None:
+    with web_site({"/ana/": answer}) as server, pytest.raises(RejectedInputError, match=reason):
+        await FakeNetwork(server).crawl(target="/ana/")
+
+
 async def test_nofollow_is_respected() -> None:
     pages: Pages = {
         "/": page("Hello.", '/ad" rel="sponsored nofollow', "/tag", "/header", "/none"),

@@ -9,7 +9,7 @@ from typing import Any
 
 from ingestion.connectors.base import FetchedFile, FetchResult, retryable_error
 from ingestion.connectors.web.client import FetchError, WebClient, WebResponse
-from ingestion.connectors.web.links import PageLinks, extract_links
+from ingestion.connectors.web.links import PageLinks, extract_links, is_below
 from ingestion.connectors.web.robots import REDIRECTS, RobotsCache
 from ingestion.connectors.web.ssrf import WebAddress
 from ingestion.parsers.base import RejectedInputError
@@ -114,7 +114,7 @@ def _page_key(address: WebAddress) -> str:
 
 
 class Crawler:
-    """Crawls a site from `start`. Errors on that page are raised, while other failing pages are skipped."""
+    """Crawls what lies below `start`. Errors on that page are raised, while other failing pages are skipped."""
 
     def __init__(
         self, client: WebClient, robots: RobotsCache, start: WebAddress, policy: CrawlPolicy, cursor: Mapping[str, Any]
@@ -142,6 +142,9 @@ class Crawler:
         for queued in state.queue:  # Forget pages beyond the limit.
             state.known.pop(str(queued.address), None)
         state.queue.clear()
+        if not state.known:
+            advice = "Pages that need scripts or are marked “noindex” are not read. Save them, and upload the files."
+            raise RejectedInputError("no_text", f"No text was found at or below {self._start}.", advice)
         return FetchResult(files=tuple(self._files), cursor=state.cursor)
 
     @property
@@ -150,7 +153,7 @@ class Crawler:
         return full or asyncio.get_running_loop().time() > self._policy.deadline
 
     async def _visit(self, queued: QueuedPage) -> None:
-        page = await self._fetch_page(queued)
+        page, links = await self._fetch_page(queued) or (None, PageLinks())
         if page is None or not self._is_page(page, queued):
             return
         known, address = self._state.known, str(page.address)
@@ -160,9 +163,7 @@ class Crawler:
         if page.status == 304:  # Its links are known, but the sitemap may have changed.
             await self._enqueue_links(PageLinks(), queued)
             return
-        robot, header = self._robots.robot, page.headers.get("x-robots-tag", "")
-        links = extract_links(page.body, page.charset, page.address, header, robot)
-        if links.may_index and not self._defer_to_canonical(links.canonical, page.address, queued):
+        if links.may_index and links.has_text and not self._defer_to_canonical(links.canonical, page.address, queued):
             self._store_page(page, queued.depth)
         else:
             known.pop(address, None)
@@ -185,29 +186,28 @@ class Crawler:
             for address in filter(self._is_crawlable, named):
                 self._state.add(address, 1)
 
-    async def _fetch_page(self, queued: QueuedPage) -> WebResponse | None:
-        """Fetch a page through up to five redirects; None if it is disallowed, broken or already seen."""
+    async def _fetch_page(self, queued: QueuedPage) -> tuple[WebResponse, PageLinks] | None:
+        """Fetch a page through up to five redirects or refreshes; None if it is disallowed, broken or already seen."""
         address = queued.address
         for _ in range(_MAX_REDIRECTS + 1):
             if not await self._allow_request(address, queued):
                 return None
             try:
-                page = await self._client.get(
-                    address, HTML_TYPES, self._policy.page_bytes, self._build_conditional_headers(address)
-                )
+                page = await self._request(address)
             except FetchError as cause:
                 self._raise_if_start_page(queued, retryable_error(f"{address.host} did not answer: {cause}"))
                 return await self._check_site()
             except RejectedInputError as forbidden:  # Blocked by the SSRF guard.
                 return self._raise_if_start_page(queued, forbidden)
-            if page.status not in REDIRECTS:
-                return page
-            redirect = WebAddress.parse(page.headers.get("location", ""), address)
-            if redirect is None or not self._is_same_site(redirect):
-                to = redirect.origin if redirect else "nowhere"
-                return self._raise_if_start_page(
-                    queued, RejectedInputError("not_found", f"{address} redirects to {to}.", "Connect that one.")
-                )
+            robot, header = self._robots.robot, page.headers.get("x-robots-tag", "")
+            links = extract_links(page.body, page.charset, address, header, robot)
+            if page.status not in REDIRECTS and links.refresh in (None, address):
+                return page, links
+            redirect = links.refresh or WebAddress.parse(page.headers.get("location", ""), address)
+            if redirect is None or not self._is_crawlable(redirect):
+                problem = f"{address} redirects to {redirect or 'nowhere'}, which is not a page below it."
+                advice = "If that address is yours, connect it instead."
+                return self._raise_if_start_page(queued, RejectedInputError("not_found", problem, advice))
             if (
                 _page_key(redirect) != _page_key(queued.address)
                 and _page_key(redirect) in self._state.seen
@@ -224,9 +224,7 @@ class Crawler:
         """Probe the start page after a failure, so that an outage does not skip all remaining pages."""
         try:
             if await self._allow_extra_request(self._start):
-                await self._client.get(
-                    self._start, HTML_TYPES, self._policy.page_bytes, self._build_conditional_headers(self._start)
-                )
+                await self._request(self._start)
         except FetchError as cause:
             raise _SiteUnavailableError(None, "has stopped answering") from cause
 
@@ -258,10 +256,11 @@ class Crawler:
         self._skip_delay = False
         return True
 
-    def _build_conditional_headers(self, address: WebAddress) -> dict[str, str]:
+    async def _request(self, address: WebAddress) -> WebResponse:
         entry = self._state.known.get(str(address), {})
         names = {"etag": "If-None-Match", "modified": "If-Modified-Since"}
-        return {names[field]: entry[field] for field in names if field in entry}
+        conditions = {names[field]: entry[field] for field in names if field in entry}
+        return await self._client.get(address, HTML_TYPES, self._policy.page_bytes, conditions)
 
     def _is_page(self, page: WebResponse, queued: QueuedPage) -> bool:
         """Return whether a response is usable HTML, forgetting pages that no longer exist."""
@@ -306,7 +305,7 @@ class Crawler:
 
     def _is_crawlable(self, address: WebAddress) -> bool:
         path = address.target.partition("?")[0].lower()
-        return self._is_same_site(address) and not path.endswith(_ASSET_SUFFIXES)
+        return self._is_same_site(address) and is_below(address, self._start) and not path.endswith(_ASSET_SUFFIXES)
 
     def _raise_if_start_page(self, queued: QueuedPage, reason: Exception) -> None:
         if _page_key(queued.address) == _page_key(self._start):

@@ -1,22 +1,44 @@
-"""Extract a page's links, canonical URL and robots directives."""
+"""Extract a page's links and robots directives, and tell which addresses lie below another."""
 
+import posixpath
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from urllib.parse import parse_qsl, unquote
 
 from lxml import etree
 
 from ingestion.connectors.web.ssrf import WebAddress
+from ingestion.parsers.documents.markup import TRACKING
 
 _MAX_LINKS = 2_000
 _NOFOLLOW_RELS = {"nofollow", "ugc", "sponsored"}
+_REFRESH = re.compile(r"""\s*[12]?\d(?:\.\d*)?[;,\s]+(?:url\s*=\s*)?['"]?([^'"]+)""", re.IGNORECASE)  # Under 30 s.
+_FILE_ENDING = re.compile(r"(?:/index|/default)?\.(?:[sx]?html?|php|aspx?)$")
+
+
+def is_below(address: WebAddress, start: WebAddress) -> bool:
+    """Return whether an address has the path of `start` or a deeper one, and its query. Hosts are not compared."""
+    (path, query), (root, required) = _split_target(address), _split_target(start)
+    return path.startswith(root) and required == {pair for pair in query if pair[0] in dict(required)}
+
+
+def _split_target(address: WebAddress) -> tuple[str, set[tuple[str, str]]]:
+    """Return the path as a folder ("/ana/" for "/ana.html" and "/ana/index.html"), and the query without tracking."""
+    path, _, query = address.target.partition("?")
+    path = posixpath.normpath(unquote(path).replace("\\", "/"))
+    pairs = {pair for pair in parse_qsl(query, keep_blank_values=True) if not TRACKING.fullmatch(pair[0])}
+    return _FILE_ENDING.sub("", path).rstrip("/") + "/", pairs
 
 
 @dataclass
 class PageLinks:
-    """A page's distinct links in order (from its first 2,000), canonical URL and robots directives."""
+    """A page's distinct links in order (from its first 2,000), canonical URL, `meta` refresh and robots directives."""
 
     links: list[WebAddress] = field(default_factory=list[WebAddress])
     canonical: WebAddress | None = None
+    refresh: WebAddress | None = None
+    has_text: bool = False
     rules: set[str] = field(default_factory=set[str])
 
     @property
@@ -62,18 +84,28 @@ class _LinkCollector:
         self._base, self._robot = address, robot.lower()
         self._seen: set[WebAddress] = set()
         self._remaining = _MAX_LINKS
-        self._has_base = False
+        self._has_base = self._is_hidden = False
         self.result = PageLinks()
 
     def start(self, tag: str, attributes: Mapping[str, str]) -> None:
-        if tag in ("a", "area"):
+        self._is_hidden = tag in ("script", "style", "title", "noscript")
+        if tag in ("a", "area", "frame"):
             self._add_link(attributes)
         elif tag == "link" and "canonical" in attributes.get("rel", "").lower().split():
             self.result.canonical = self.result.canonical or WebAddress.parse(attributes.get("href", ""), self._base)
         elif tag == "meta" and attributes.get("name", "").strip().lower() in ("robots", self._robot):
             self.result.rules |= _parse_directives(attributes.get("content", ""))
+        elif tag == "meta" and attributes.get("http-equiv", "").lower() == "refresh":
+            if refresh := _REFRESH.match(attributes.get("content", "")):
+                self.result.refresh = WebAddress.parse(refresh[1], self._base)
         elif tag == "base" and not self._has_base and (href := attributes.get("href")):
             self._has_base, self._base = True, WebAddress.parse(href, self._base) or self._base
+
+    def end(self, _: str) -> None:
+        self._is_hidden = False
+
+    def data(self, text: str) -> None:
+        self.result.has_text |= bool(text.strip()) and not self._is_hidden
 
     def add_header(self, header: str) -> None:
         """Apply an X-Robots-Tag such as "noindex, nofollow" or "somebot: noindex"."""
@@ -89,7 +121,7 @@ class _LinkCollector:
         return self.result
 
     def _add_link(self, attributes: Mapping[str, str]) -> None:
-        href = attributes.get("href", "")
+        href = attributes.get("href") or attributes.get("src")
         if not href or self._remaining == 0 or set(attributes.get("rel", "").lower().split()) & _NOFOLLOW_RELS:
             return
         self._remaining -= 1

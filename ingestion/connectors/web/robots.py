@@ -10,6 +10,7 @@ from protego import Protego
 
 from ingestion.connectors.base import retryable_error
 from ingestion.connectors.web.client import FetchError, WebClient, WebResponse
+from ingestion.connectors.web.links import is_below
 from ingestion.connectors.web.ssrf import WebAddress
 from ingestion.parsers.base import RejectedInputError
 from parley.errors import IngestionError
@@ -101,7 +102,7 @@ class RobotsCache:
     async def list_sitemap_pages(
         self, address: WebAddress, accept: UrlFilter, allow_request: RequestGate, limit: int
     ) -> list[WebAddress]:
-        """Return up to `limit` URLs from a site's sitemaps, skipping unreadable ones.
+        """Return up to `limit` URLs below `address` from its site's sitemaps, skipping unreadable ones.
 
         Args:
             accept: Filters both sitemap and page URLs.
@@ -120,7 +121,7 @@ class RobotsCache:
             if index:
                 pending += urls[:_MAX_SITEMAPS]
             else:
-                accepted |= dict.fromkeys(location for location in urls if location is not None and accept(location))
+                accepted |= dict.fromkeys(each for each in urls if each and accept(each) and is_below(each, address))
         return list(accepted)[:limit]
 
     async def _fetch_sitemap(self, address: WebAddress) -> tuple[bool, list[str]]:

@@ -16,6 +16,7 @@ from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.documents.text import UTF16_BOMS, decode_text
 from ingestion.parsers.json_fields import as_records, get_nested, try_parse_json
 
+TRACKING = re.compile(r"utm_\w+|(?:g|fb|dc|ms|y|tt|tw)clid|mc_[ce]id|igshid|_hs\w+|mkt_tok|ref_src|s_kwcid", re.I)
 _MAX_TAGS = 150_000
 _MAX_CHARS = 6_000_000  # once scripts, styles and most attributes are gone
 _MAX_JSON_LENGTH = 200_000  # characters of one JSON-LD script

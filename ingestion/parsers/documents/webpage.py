@@ -11,14 +11,13 @@ import lxml.etree as etree
 from trafilatura import bare_extraction
 
 from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError
-from ingestion.parsers.documents.markup import drop_media, find_canonical_url, is_html, parse_html
+from ingestion.parsers.documents.markup import TRACKING, drop_media, find_canonical_url, is_html, parse_html
 from ingestion.parsers.text_builder import TextBuilder, clean_line, clean_text
 from parley.text.temporal.written_dates import Moment, parse_leading_date
 from parley.text.words import PIECE
 
 _MAX_ELEMENTS = 20_000  # trafilatura takes about 0.3 ms for one, and longer the more there are
 _MAX_FALLBACK_ELEMENTS = 3_000  # trafilatura's fallback extractors are cheap up to this size.
-_TRACKING = re.compile(r"utm_\w+|(?:g|fb|dc|ms|y|tt|tw)clid|mc_[ce]id|igshid|_hs\w+|mkt_tok|ref_src|s_kwcid", re.I)
 _INLINE = ("b", "strong", "i", "em", "u", "mark", "small")
 _ESCAPED = re.compile(r"\\([*_`~\[\]<|])|(?m:^([ >\d]{0,12})\\(?=[#>+.)-]))")
 _LETTER = re.compile(r"[^\W\d_]")
@@ -93,7 +92,7 @@ def normalize_url(url: str) -> str:
     try:
         parts = urlsplit(url.strip())
         host, port = (parts.hostname or "").rstrip(".").removeprefix("www."), parts.port
-        kept = [(key, value) for key, value in parse_qsl(parts.query, True) if not _TRACKING.fullmatch(key)]
+        kept = [(key, value) for key, value in parse_qsl(parts.query, True) if not TRACKING.fullmatch(key)]
     except ValueError:
         return ""
     if not host:
