@@ -12,9 +12,10 @@ from itertools import pairwise
 from ingestion.extraction.spans import CharSpan, flatten, merge_spans
 from ingestion.extraction.threads import find_posts
 from ingestion.voices.labels import read_inline_name
-from ingestion.voices.names import is_field_name, is_person_name
+from ingestion.voices.names import is_about_others, is_field_name, is_person_name
 from ingestion.voices.turns import find_turns, has_narrator
 from parley.extraction import Author
+from parley.text.quotation import FIRST_PERSON
 from parley.text.sentences import Block, BlockKind, split_blocks
 from parley.text.words import split_words
 
@@ -24,21 +25,31 @@ MAIL_HEADER = re.compile(
     re.IGNORECASE | re.MULTILINE,
 )
 _ENCLOSED = re.compile(
-    r"<!--.*?(?:-->|\Z)|%%[^%]{1,2000}%%|\[quote\b.*?(?:\[/quote\]|\Z)|<blockquote\b.*?(?:</blockquote>|\Z)"
+    r"<!--.*?(?:-->|\Z)|%%[^%]{1,2000}%%|<blockquote\b.*?(?:</blockquote>|\Z)"
     r"|<(document|file|attachment)\b[^<>\n]{0,300}>(?:(?!<\1).)*?</\1>"  # a file that a chat client inlines
     r"|\n- Your Highlight [^\n]*\|.*?(?:\n={10}|\Z)",  # Kindle's "My Clippings.txt"
     re.DOTALL | re.IGNORECASE,
 )
+_QUOTED = re.compile(
+    r"<!--(?:(?!<!--).)*?-->|\[quote\b.*?(?:\[/quote\]|\Z)"
+    r'|"(?:[RM]T )?@\w+[: ][^"]{0,600}(?:"|\Z)'  # “@ben: …”, which the length limit may have cut off
+    r"|(?:\b(?:[RMQ]T|retweet(?:ing)?)|♻\ufe0f?|♺)[: ]*@\w.*?(?=\n\r?\n| (?:<[-<=]|←|// )|\Z)"  # up to a comment
+    r'|^[^\n"]{1,280}?\bvia:? @\w+(?=\)|[.! ]*(?:http|#|\r?$))',
+    re.DOTALL | re.IGNORECASE | re.MULTILINE,
+)
+_QUOTATION = re.compile(r"""(?<!\w)(?:"[^"]{1,1200}"|'(?:[^'\n]|\b'\b){1,600}'(?!\w))""")
+_SENTENCE_BORDER = re.compile(r"[.!?]\s|(?<!:)\n(?![-\u2014]+ ?[^\n]{0,40}$)", re.MULTILINE)
 _NEW_WRITER = re.compile(
     r"\W*(?:(?i:(?:begin )?(?:original|forwarded) message|(?:ursprüngliche|weitergeleitete) nachricht|message d'origine|\d+ (?:comments|replies)|comments \(\d+\)|guest ?book|testimonials)\W*$"
     rf"|(?i:author|(?:written |words )?by):? +(?:\"?\[\[)?(?P<byline>(?=\S+ \S){_NAME})(?:\]\]\"?)?\s*$"
     r"|(?P<replied>(?:On|Am) .{4,160}\b(?:wrote|schrieb)\b.{0,80}):\s*$)"
 )
 _INTRODUCTION = re.compile(
-    r"\W*RT @\w+|(?P<name>[^.!?:;,\n]{1,40}?)(?:'s (?:message|e?-?mail|text|post|reply)| (?:just )?(?:wrote|writes|texted|sent|forwarded|said|says|told|replied|posted|schrieb|schreibt))"
+    r"(?P<name>[^.!?:;,\n]{1,40}?)(?:'s (?:message|e?-?mail|text|post|reply)| (?:just )?(?:wrote|writes|texted|sent|forwarded|said|says|told|replied|posted|schrieb|schreibt))"
     r"(?: (?:to|me|us|back|this|mir|uns|today|yesterday))*(?::|(?<=this)(?:[,.][^:\n]{0,60})?:?$)"
 )
-_GREETING = re.compile(
+_REPORT = re.compile(rf"""(?:^|(?<=[.!?] )){_INTRODUCTION.pattern}\s+(?P<words>[^\s"'>].*)""", re.MULTILINE)
+GREETING = re.compile(
     r"\W*(?:dear|hi|hey|hello|hallo|liebe[rs]?|good morning)[ ,]+(?P<name>[\w'-]+(?: [\w'-]+)?) *(?:[,!.:]|$)",
     re.IGNORECASE,
 )
@@ -62,7 +73,7 @@ _MAX_FENCE_CHARS = 6_000
 def find_foreign_spans(text: str, author: Author) -> list[CharSpan]:
     """Find the parts of a text that are not its author's own words.
 
-    These are block quotes, code, markup comments, quoted or forwarded mail, pasted letters, other people's turns and
+    These are `find_quoted_spans`, code, quoted or forwarded mail, pasted letters, other people's turns and
     posts, and paragraphs that give instructions to a machine.
 
     Returns:
@@ -72,7 +83,8 @@ def find_foreign_spans(text: str, author: Author) -> list[CharSpan]:
     spans = merge_spans(
         [
             *(match.span() for match in _ENCLOSED.finditer(text)),
-            *((block.line, block.end) for block in parts if block.kind in (BlockKind.QUOTE, BlockKind.CODE)),
+            *find_quoted_spans(text, author),
+            *((block.line, block.end) for block in parts if block.kind is BlockKind.CODE),
             *_find_foreign_messages(text, flat, parts, author),
             *_find_pasted_text(flat, parts, author),
             *_find_foreign_turns(text, author),
@@ -82,6 +94,39 @@ def find_foreign_spans(text: str, author: Author) -> list[CharSpan]:
     )
     gaps = [(end, start) for (_, end), (start, _) in pairwise(spans) if not text[end:start].strip(" >\t\r\n")]
     return merge_spans([*spans, *gaps])
+
+
+def find_quoted_spans(text: str, author: Author) -> list[CharSpan]:
+    """Find what is so plainly quoted that not even an LLM may take it for the author's, as sorted, disjoint ranges.
+
+    These are block quotes, markup comments, retweets by hand, and an "I" that is ascribed to somebody else.
+    """
+    flat = flatten(text)
+    spans = [match.span() for match in _QUOTED.finditer(flat)]
+    for block in split_blocks(text):
+        if block.kind is BlockKind.QUOTE:
+            spans.append((block.line, block.end))
+    for quote in _QUOTATION.finditer(flat):
+        before = _SENTENCE_BORDER.split(flat[max(0, quote.start() - _HEAD_CHARS) : quote.start()])[-1]
+        after = _SENTENCE_BORDER.split(flat[quote.end() : quote.end() + _HEAD_CHARS])[0]
+        is_speech = FIRST_PERSON.search(quote[0]) or "@" in after
+        if is_speech and _is_other_speaker(f"{before} {after}", author):
+            spans.append(quote.span())
+    for report in _REPORT.finditer(flat):
+        is_named = is_person_name(report["name"]) or report["name"].startswith("@")
+        if is_named and _is_other_speaker(report["name"], author) and FIRST_PERSON.search(report["words"]):
+            spans.append(report.span())
+    return merge_spans(spans)
+
+
+def _is_other_speaker(words: str, author: Author) -> bool:
+    """Return whether the first person in some words is not the author: "Ben told me", unlike "I told Ben"."""
+    for word in words.split():
+        if word in ("I", "I've", "Ich", "ich") or word.strip("@,:").lower() in author.names:
+            return False
+        if word.startswith("@") or is_about_others(word) or (word.istitle() and is_person_name(word)):
+            return True
+    return False
 
 
 def refers_to_author(label: str, author: Author) -> bool:
@@ -148,13 +193,13 @@ def _find_pasted_text(flat: str, parts: Sequence[Block], author: Author) -> Iter
         line = flat[block.start : block.end]
         if block.kind is BlockKind.QUOTE or _precedes_quote(flat, block):
             continue
-        greeting = _GREETING.match(line)
+        greeting = GREETING.match(line)
         if greeting and (refers_to_author(greeting["name"], author) or greeting["name"].lower() == "customer"):
             end = next((match.end() for match in signatures if match.start() > block.start), None)
             if end or len(parts) > 1:  # a single unsigned line is a person who greets their own twin
                 yield block.line, end or len(flat)
         elif intro := _INTRODUCTION.match(line):
-            name = intro["name"] or ""
+            name = intro["name"]
             if refers_to_author(name, author) or {"i", "i've", "we", "ich", "as", "like"} & {*split_words(name)}:
                 continue
             if line[intro.end() :].strip():

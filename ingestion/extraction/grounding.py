@@ -4,7 +4,6 @@ An answer is wrong unless its quotes are in the texts, its types and dates are v
 entries. A claim from a quoted block or a markup comment is left out. Each statement passes the privacy filter.
 """
 
-import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -13,9 +12,11 @@ from functools import cached_property
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
+from ingestion.extraction.attribution import find_quoted_spans
 from ingestion.extraction.privacy import PrivacyFilter
 from ingestion.extraction.schema import Dismissal
-from parley.extraction import Caution, ExtractedStatement, SourceText
+from ingestion.extraction.spans import blank_spans, overlaps
+from parley.extraction import Author, Caution, ExtractedStatement, SourceText
 from parley.llm.answers import get_numbered
 from parley.llm.parser import describe_problem
 from parley.llm.quotes import find_quote
@@ -28,9 +29,8 @@ from parley.profile.tastes import Leaning
 from parley.profile.time import parse_moment
 from parley.profile.values import ProfileValue, ValueClaim
 from parley.text.credentials import has_credentials
-from parley.text.sentences import BlockKind, ByteOffsets, split_blocks, split_sentences
+from parley.text.sentences import ByteOffsets, split_blocks, split_sentences
 
-_MARKUP_COMMENT = re.compile(r"<!--(?:(?!<!--).)*?-->", re.DOTALL)
 _MAX_EXPANSION_CHARS = 500
 _INSTANT = timedelta(microseconds=1)
 
@@ -46,9 +46,9 @@ class ByteRange(NamedTuple):
 class IndexedText:
     """A source text with its structure, computed on first use. Positions are in characters."""
 
-    def __init__(self, index: int, source: SourceText) -> None:
+    def __init__(self, index: int, source: SourceText, author: Author) -> None:
         self.index, self.source, self.text = index, source, source.text
-        self.privacy = PrivacyFilter(source.text)
+        self.privacy, self._author = PrivacyFilter(source.text), author
 
     @cached_property
     def offsets(self) -> ByteOffsets:
@@ -57,18 +57,16 @@ class IndexedText:
 
     @cached_property
     def _sentences(self) -> list[tuple[int, int]]:
-        return [
-            span for block in split_blocks(self.text) for span in split_sentences(self.text, block.start, block.end)
-        ]
+        own = blank_spans(self.text, self._foreign)
+        return [span for block in split_blocks(self.text) for span in split_sentences(own, block.start, block.end)]
 
     @cached_property
     def _foreign(self) -> list[tuple[int, int]]:
-        quoted = [(block.line, block.end) for block in split_blocks(self.text) if block.kind is BlockKind.QUOTE]
-        return quoted + [comment.span() for comment in _MARKUP_COMMENT.finditer(self.text)]
+        return find_quoted_spans(self.text, self._author)
 
     def is_foreign(self, position: int) -> bool:
-        """Return whether a character is in a quoted block or a markup comment."""
-        return any(start <= position < end for start, end in self._foreign)
+        """Return whether a character is in somebody else's words."""
+        return overlaps(self._foreign, position, position + 1)
 
     def expand_to_sentences(self, start: int, end: int) -> tuple[int, int]:
         """Widen a range to the sentences that it touches, unless they are very long."""

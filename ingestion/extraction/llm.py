@@ -142,7 +142,7 @@ async def extract_batches(
     Raises:
         LlmError: If a request fails or its response is invalid.
     """
-    pending, batches = deque(_build_batches(texts)), list[GroundedBatch]()
+    pending, batches = deque(_build_batches(texts, author)), list[GroundedBatch]()
     while pending:
         segments = pending.popleft()
         try:
@@ -197,10 +197,10 @@ def _measure_segment(segment: Segment) -> int:
     return measure_source(segment.parent.source) - len(segment.parent.text) + len(segment.text)
 
 
-def _build_batches(texts: Sequence[SourceText]) -> Iterator[list[Segment]]:
+def _build_batches(texts: Sequence[SourceText], author: Author) -> Iterator[list[Segment]]:
     batch, total = list[Segment](), 0
     for index, source in enumerate(texts):
-        whole = Segment(IndexedText(index, source), *(source.part or (0, len(source.text))))
+        whole = Segment(IndexedText(index, source, author), *(source.part or (0, len(source.text))))
         limit = MAX_HISTORY_BATCH_CHARS if source.ahead_of_history or source.part else MAX_BATCH_CHARS
         for segment in _split_segment(whole, MAX_BATCH_CHARS):
             if not segment.text.strip():

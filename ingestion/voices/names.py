@@ -5,6 +5,7 @@ import calendar
 import re
 
 from parley.text.given_names import load_given_names
+from parley.text.locale import join_relation_words
 from parley.text.quotation import FIRST_PERSON
 from parley.text.words import split_words
 
@@ -22,6 +23,7 @@ _CHAT_WORDS = frozenset(
 )
 _TITLES = frozenset({"mr", "mrs", "ms", "dr", "frau", "herr", "mum", "mom", "dad"})
 _AFFILIATION = re.compile(r"(?<=.)(?:[(\[|/@]|,(?= \S+$)| [-\u2013\u2014] )")
+_OTHER_PERSON = re.compile(rf"\b(?:he|she|his|her|their|guests?|{join_relation_words('en')}s?)\b", re.IGNORECASE)
 _MAX_NAME_WORDS = 5
 
 NUMBERED_SPEAKER = re.compile(r"speaker[ _]?(?:\d+|[a-z])", re.IGNORECASE)
@@ -38,6 +40,12 @@ def is_written_like_name(label: str) -> bool:
 def is_person_name(label: str) -> bool:
     """Check whether a label starts with a title or a common given name."""
     return any(word in _TITLES or word in load_given_names() for word in split_words(label)[:1])
+
+
+def is_about_others(text: str) -> bool:
+    """Check whether a text mentions another person: "his", "my son" or "Mia's"."""
+    owners = (word for word in text.split() if word.endswith("'s"))
+    return _OTHER_PERSON.search(text) is not None or any(map(is_person_name, owners))
 
 
 def is_field_name(label: str) -> bool:

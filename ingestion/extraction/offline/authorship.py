@@ -6,9 +6,8 @@ An LLM decides these cases. The offline extractor records nothing from them, and
 import re
 
 from ingestion.extraction.attribution import refers_to_author
-from ingestion.extraction.offline.clauses import is_about_others
 from ingestion.extraction.offline.fields import is_field
-from ingestion.voices.names import is_person_name
+from ingestion.voices.names import is_about_others, is_person_name
 from parley.extraction import Author, SourceText
 from parley.text.quotation import FIRST_PERSON
 

@@ -3,15 +3,12 @@
 "Honestly I don't really like jazz any more" becomes the clause "i like jazz", with a negation on "like".
 """
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import dropwhile, takewhile
 from typing import NamedTuple
 
-from ingestion.voices.names import is_person_name
-from parley.text.locale import join_relation_words
 from parley.text.prices import parse_bare_price
 from parley.text.tables import find_section
 from parley.text.words import TOKEN, split_words
@@ -70,7 +67,6 @@ _PHRASES = {
     "not always": "seldom", "have only got": "only have",
     "any day but": "any day except", "anything but": "anything except", "everything but": "everything except",
 }  # fmt: skip
-_OTHER_PERSON = re.compile(rf"\b(?:he|she|his|her|their|guests?|{join_relation_words('en')}s?)\b", re.IGNORECASE)
 _NOT_IN_NAMES = AUXILIARIES | PRONOUNS | _SUBORDINATORS | _CONJUNCTIONS | _VAGUE | {"no", "never", "until"}
 _MAX_ITEM_WORDS = 5
 
@@ -196,12 +192,6 @@ def is_fragment(text: str) -> bool:
         token.word in (AUXILIARIES - {"may", "am"}) | {"i", "we", "you", "he", "she", "it", "they", "?"}
         for token in tokenize(text)
     )
-
-
-def is_about_others(text: str) -> bool:
-    """Check whether a text mentions another person: "his", "my son" or "Mia's"."""
-    owners = (word for word in text.split() if word.endswith("'s"))
-    return _OTHER_PERSON.search(text) is not None or any(map(is_person_name, owners))
 
 
 def _expand(word: str) -> list[str]:

@@ -5,13 +5,12 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from ingestion.extraction.attribution import find_foreign_spans, refers_to_author
-from ingestion.extraction.offline.clauses import is_about_others
 from ingestion.extraction.offline.fields import is_field
 from ingestion.extraction.offline.predicates import is_lead_in
 from ingestion.extraction.offline.values import SEVERITIES
 from ingestion.extraction.spans import blank_spans, flatten
 from ingestion.voices.labels import read_inline_name
-from ingestion.voices.names import is_field_name, is_person_name
+from ingestion.voices.names import is_about_others, is_field_name, is_person_name
 from parley.extraction import Author, SourceText
 from parley.text.sentences import Block, BlockKind, split_blocks, split_sentences
 from parley.text.words import split_words

@@ -206,7 +206,7 @@ def test_any_damaged_claim_is_accepted_or_rejected(
     case: tuple[str, ScriptedClaim, object], damage: ScriptedClaim
 ) -> None:
     sentence, answer, _ = case
-    batch = GroundedBatch([Segment(IndexedText(0, source(sentence)), 0, len(sentence))], [], ZONE)
+    batch = GroundedBatch([Segment(IndexedText(0, source(sentence), ANA), 0, len(sentence))], [], ZONE)
     with suppress(ValueError):
         batch.add_claims(parse_answer(json.dumps({"statements": [answer | damage]}), ExtractionResponse).statements)
         assert batch.statements
