@@ -239,7 +239,7 @@ class _FileImport:
                 self._track_version(await self.stores.journal.append(batch, self.job.transaction_id))
             await self._report_progress(len(document.events))
         texts = [*(sources if is_new else ()), *own.values()]
-        await self._find_statements(texts, upload.person, is_deferred=is_bulk or self.stores.has_llm)
+        await self._find_statements(texts, upload.writer, is_deferred=is_bulk or self.stores.has_llm)
         imported = await self._append_document(head, sources, document, upload)
         for batch in batched(chunks, _CHUNKS_PER_COMMIT):
             await self._append_chunks(batch, imported, is_own=bool(sources))

@@ -47,7 +47,7 @@ class SourceText(Value):
         context: Earlier messages as "Name: text" lines. They help to understand the text and are never quoted.
         is_reply: Its source records what it replies to, so `question` is more than a guess.
         is_tweet: It is from X, where a word such as "blind" or "vegan" is seldom about its author.
-        hearsay: Somebody else wrote it about the author.
+        is_claimed: The author has confirmed that they wrote it, whatever name it bears.
         to_assistant: The text is a prompt for another AI assistant, so it may hold pasted material.
         to_twin: The author wrote it to their twin, whose reply shows what was recorded.
         ahead_of_history: Older texts are extracted later, so this one may end something that is not known yet.
@@ -66,7 +66,7 @@ class SourceText(Value):
     context: str = ""
     is_reply: bool = False
     is_tweet: bool = False
-    hearsay: bool = False
+    is_claimed: bool = False
     to_twin: bool = False
     to_assistant: bool = False
     ahead_of_history: bool = False

@@ -8,10 +8,8 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence, Set
 
 from ingestion.events.attribution import Provenance, find_provenance
-from ingestion.events.bylines import find_byline, find_subject
 from ingestion.events.drafts import UploadContext
 from ingestion.events.names import (
-    has_all_words,
     is_label,
     is_other_full_name,
     match_authors,
@@ -21,9 +19,9 @@ from ingestion.events.names import (
 )
 from ingestion.events.speaker_answers import apply_answers
 from ingestion.events.versions import hash_parts
-from ingestion.extraction.attribution import is_home_page
+from ingestion.extraction.bylines import find_byline, may_be_person
 from ingestion.parsers.base import Item, ParsedDocument
-from ingestion.parsers.chats.messages import SELF_LABELS, split_author
+from ingestion.parsers.chats.messages import split_author
 from ingestion.voices.names import NUMBERED_SPEAKER, is_person_name
 from memory.journal.speakers import SELF, UNNAMED, FileVoice, FileVoices, NameMatch
 from parley.extraction import SourceText
@@ -58,9 +56,11 @@ class DocumentAuthorship:
     @property
     def owns_fields(self) -> bool:
         """Whether the document's structured facts, such as jobs or ratings, describe the uploader."""
-        if self._document.is_records:
-            return self._upload.own is not False
-        return bool(self._own) or not (self.speakers.needs_answer or self.speakers.is_answered)
+        return (
+            self._document.is_records
+            or bool(self._own)
+            or not (self.speakers.needs_answer or self.speakers.is_answered)
+        )
 
     def _get_speaker(self, item: Item) -> str:
         if self._document.is_unlabelled_speech or self._document.has_unknown_layout:
@@ -74,12 +74,13 @@ class DocumentAuthorship:
             return item.own
         if upload.own and self._document.source == "transcript":  # Their own site may have an interview.
             return None
-        if upload.own is not None:
-            is_guest_post = item.kind == "page" and is_other_full_name(item.author, upload.person)
-            return upload.own and not is_guest_post
+        if item.kind == "page" and item.author and (upload.own or self._document.source == "website"):
+            is_site_name = upload.own and " " not in item.author and not is_person_name(item.author)  # Like "admin".
+            return True if is_site_name or may_be_person(item.author, upload.person) else None
+        if upload.own:
+            return True
         if item.kind == "page" and not item.author:
-            is_only_response = self._document.is_records
-            return is_only_response or is_home_page(f"{upload.name} {item.thread}", item.text, upload.person)
+            return self._document.is_records  # The only response to a form.
         return None
 
     def _find_speakers(self) -> FileVoices:
@@ -97,11 +98,11 @@ class DocumentAuthorship:
                     name=name,
                     messages=len(items),
                     match=matches[name],
-                    is_label=is_label(name, person),
+                    is_label=is_label(name, person) or (document.source == "website" and name in document.text),
                     sample=build_item_id(sample),
                 )
             )
-        is_single = document.source in ("mail", "website") and len(document.items) == 1
+        is_single = document.source == "mail" and len(document.items) == 1
         is_received = is_single or bool(match_authors(document.addressed, (person.name, *person.aliases)))
         return FileVoices(voices=tuple(voices), unattributed=unattributed, is_received=is_received)
 
@@ -130,7 +131,7 @@ class DocumentAuthorship:
     def _is_foreign_export(self, owners: Set[str], others: Set[str]) -> bool:
         """An export's "Me" is whoever made it. That was somebody else if it says so, or they talk to the uploader."""
         person = self._upload.person
-        if self._upload.own is not None or not owners or match_full_name(owners, person):
+        if self._upload.own or not owners or match_full_name(owners, person):
             return False
         if self._document.source == "linkedin" and all(is_other_full_name(owner, person) for owner in owners):
             return True  # Unlike other services, it has people's real names.
@@ -155,67 +156,53 @@ class DocumentAuthorship:
 
     def _find_writer(self) -> FileVoices:
         """Return the one voice of a continuous text. Tables, calendars and lists of fields have none."""
-        document = self._document
-        if document.is_records or document.calendar or document.stated or self._upload.own is False:
+        document, person = self._document, self._upload.person
+        if document.is_records or document.calendar or document.stated:
             return FileVoices()
-        byline, subject = find_byline(document.text), find_subject(document.text)
-        if self._is_somebody_else(byline):
-            voice = FileVoice(name=byline, messages=1, match="unknown")
-        elif self._is_somebody_else(subject) and not has_all_words(subject, self._upload.person):
-            voice = FileVoice(name=subject, messages=1, match="unknown", is_label=True)
-        elif not byline and self._is_saved_by_somebody_else():
-            # Whoever says that they filled in Ben's template does not say that they are Ben.
+        name, is_declared = find_byline(document.text, person)
+        if name and not (self._upload.own or may_be_person(name, person)):
+            # Whoever says that they wrote a note headed "Ben Hall", or filled in his template, is not thereby Ben.
+            voice = FileVoice(name=name, messages=1, match="unknown", is_label=not is_declared)
+        elif not name and self._is_saved_by_somebody_else():
             voice = FileVoice(name=f"Saved by {document.saved_by}", messages=1, match="unknown", is_label=True)
         else:
-            voice = FileVoice(name=byline or SELF, messages=1, match="certain", is_label=True)
+            voice = FileVoice(name=name if is_declared else SELF, messages=1, match="certain", is_label=True)
         return FileVoices(voices=(voice,))
-
-    def _is_somebody_else(self, author: str) -> bool:
-        if not author or author.casefold() in SELF_LABELS or self._upload.own:
-            return False
-        return not any(self._match_names({author}))
 
     def _is_saved_by_somebody_else(self) -> bool:
         """Metadata counts only for a full name, unlike "Microsoft Office User" or "admin"."""
-        name = self._document.saved_by
+        name, person = self._document.saved_by, self._upload.person
         is_full_name = " " in name and any(map(is_person_name, name.split(",")))
-        names_uploader = self._upload.person.name.casefold() in self._document.text.casefold()
-        return is_full_name and not names_uploader and self._is_somebody_else(name)
+        names_uploader = person.name.casefold() in self._document.text.casefold()
+        return is_full_name and not (names_uploader or may_be_person(name, person))
 
 
 def is_own_text(document: ParsedDocument, upload: UploadContext) -> bool:
     """Return whether a continuous text is the uploader's, apart from what it quotes."""
-    if upload.own is False or document.is_records:
-        return False
-    return all(voice.is_own for voice in DocumentAuthorship(document, upload).speakers.voices)
+    return not document.is_records and all(each.is_own for each in DocumentAuthorship(document, upload).speakers.voices)
 
 
 def adapt_upload(document: ParsedDocument, upload: UploadContext) -> UploadContext:
     """Return the upload as it is to be imported, given who wrote its document.
 
     Messages are not shared while the uploader's are unknown, because only extraction shows which of them are private.
-    A byline that is the uploader's becomes an alias for this file, so that extraction does not take it for a quote.
     """
-    if document.items:
-        is_held_back = upload.project and DocumentAuthorship(document, upload).speakers.needs_answer
-        return upload.replace(project=None) if is_held_back else upload
-    byline = "" if document.calendar else find_byline(document.text)
-    if not byline or not is_own_text(document, upload):
-        return upload
-    return upload.replace(person=upload.person.replace(aliases=(*upload.person.aliases, byline)))
+    speakers = DocumentAuthorship(document, upload).speakers
+    if document.items and speakers.needs_answer:
+        return upload.replace(project=None)
+    names = [voice.name for voice in speakers.voices if voice.is_own and voice.match != "certain"]
+    return upload.replace(claimed=names) if len(document.items) <= 1 and speakers.is_answered else upload
 
 
 def find_document_provenance(document: ParsedDocument, upload: UploadContext, source: SourceText) -> Provenance:
     """Attribute a continuous text. The authorship of a table is unknown."""
-    if document.is_records and upload.own is not False:
-        origin = Provenance(None)
-    elif not is_own_text(document, upload):
+    if document.is_records:
+        return Provenance(None)
+    if not is_own_text(document, upload):
         return Provenance([(0, len(document.text.encode()))])
-    elif document.calendar is not None:
-        origin = Provenance(document.invitations)
-    else:
-        origin = find_provenance(source, upload.person, upload.uploaded_at.date())
-    return origin._replace(others=[]) if upload.own else origin
+    if document.calendar is not None:
+        return Provenance(document.invitations)
+    return find_provenance(source, upload.writer, upload.uploaded_at.date())
 
 
 def build_item_id(item: Item) -> str:

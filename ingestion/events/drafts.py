@@ -24,7 +24,8 @@ class UploadContext(Value):
         sha256: Hash of the uploaded bytes.
         size: Size in bytes.
         project: The project it is shared with, if any.
-        own: Whether the person wrote all of it (True) or none (False). None to infer this from the text.
+        own: It comes from the person's connected site or account.
+        claimed: The byline under which they have said that they wrote it, if any.
         answers: Which speakers of their files the person has said they are, oldest first.
         members: The names of the project's other members, who may share the person's first name.
     """
@@ -36,8 +37,14 @@ class UploadContext(Value):
     uploaded_at: AwareDatetime
     project: str | None = None
     own: bool | None = None
+    claimed: tuple[str, ...] = ()
     answers: tuple[AnsweredFile, ...] = ()
     members: tuple[str, ...] = ()
+
+    @property
+    def writer(self) -> Author:
+        """The owner with the `claimed` name, so that extraction does not take their text for a quotation."""
+        return self.person.replace(aliases=(*self.person.aliases, *self.claimed)) if self.claimed else self.person
 
     @property
     def timezone(self) -> str:

@@ -49,15 +49,10 @@ class DocumentItems:
         return self.authorship.is_own(item)
 
     def build_source(self, item: Item) -> SourceText | None:
-        """Return the text to extract from, or None if the item is neither by the person nor a page about them."""
-        own, upload = self.is_own(item), self._upload
-        is_page = item.kind == "page" and not self._document.is_records
-        is_about_user = not own and is_page and upload.own is None and upload.person.name in item.text
-        if not (own or is_about_user) or item.kind == "repost":
+        """Return the text to extract from, or None if the item is not the person's own writing."""
+        if not self.is_own(item) or item.kind == "repost":
             return None
-        source = SourceText(
-            text=item.text, written_at=self._get_time(item), dated_by=self._get_dated_by(item), hearsay=is_about_user
-        )
+        source = SourceText(text=item.text, written_at=self._get_time(item), dated_by=self._get_dated_by(item))
         return add_context(add_origin(source, self._document.source, item.thread), self.get_links(item), self._messages)
 
     def get_links(self, item: Item) -> ReplyLinks:
@@ -116,6 +111,7 @@ class DocumentItems:
             private=item.is_direct or confidential or has_private_statement or bool(find_private_spans(item.text)),
             confidential=confidential,
             deferred=deferred,
+            is_claimed=bool(upload.claimed),
             is_bulk=is_bulk,
         )
         drafts: list[Draft] = [
@@ -130,9 +126,9 @@ class DocumentItems:
 
     def _find_provenance(self, item: Item) -> Provenance:
         source = self.build_source(item)
-        if source is None or source.hearsay:
+        if source is None:
             return Provenance([(item.start, item.end)])
-        return find_provenance(source, self._upload.person, self._upload.uploaded_at.date(), item.start)
+        return find_provenance(source, self._upload.writer, self._upload.uploaded_at.date(), item.start)
 
     @cached_property
     def _listeners(self) -> Counter[str]:

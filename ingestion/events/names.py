@@ -54,11 +54,6 @@ def is_other_full_name(author: str, person: Author) -> bool:
     return len(split_words(author)) > 1 and not _shares_word(author, person)
 
 
-def has_all_words(author: str, person: Author) -> bool:
-    """Return whether a name is a longer form of the person's, as "Ana Maria Sousa" is of "Ana Sousa"."""
-    return set(_simplify(author).split()).issuperset(_simplify(person.name).split())
-
-
 def is_label(author: str, person: Author) -> bool:
     """Return whether a name holds for one file only, like "Speaker 1", "iPhone" or "Ana (@row 2)"."""
     name = split_author(author)[-1]

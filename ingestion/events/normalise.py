@@ -95,6 +95,7 @@ def build_document_drafts(
             passages=attribute_passages(chunk.passages, origin),
             private_ranges=private.clip(chunk.start, chunk.end),
             dated_by=source.dated_by,
+            is_claimed=bool(upload.claimed),
             is_calendar=calendar is not None,
             notes=tuple(note for note in notes if chunk.start <= note.start < chunk.end),
         )

@@ -32,7 +32,7 @@ def _infer(speakers: FileVoices, answers: Sequence[AnsweredFile]) -> tuple[set[s
         is_sole_writer = len(answer.names) > 1 and answer.names == answer.speakers.names
         if is_sole_writer and not speakers.names <= answer.names:  # "Rose" and "Thorn" were the prompts of a journal.
             continue
-        common = lasting & answer.speakers.names
+        common = lasting & {voice.name for voice in answer.speakers.voices if not voice.is_label}
         chosen, declined = common & answer.names, common - answer.names
         remembered |= chosen
         unasked -= declined

@@ -15,6 +15,7 @@ from ingestion.voices.labels import read_inline_name
 from ingestion.voices.names import is_about_others, is_field_name, is_person_name
 from ingestion.voices.turns import find_turns, has_narrator
 from parley.extraction import Author
+from parley.text.given_names import load_given_names
 from parley.text.quotation import FIRST_PERSON
 from parley.text.sentences import Block, BlockKind, split_blocks
 from parley.text.words import split_words
@@ -33,8 +34,8 @@ _ENCLOSED = re.compile(
 _QUOTED = re.compile(
     r"<!--(?:(?!<!--).)*?-->|\[quote\b.*?(?:\[/quote\]|\Z)"
     r'|"(?:[RM]T )?@\w+[: ][^"]{0,600}(?:"|\Z)'  # “@ben: …”, which the length limit may have cut off
-    r"|(?:\b(?:[RMQ]T|retweet(?:ing)?)|♻\ufe0f?|♺)[: ]*@\w.*?(?=\n\r?\n| (?:<[-<=]|←|// )|\Z)"  # up to a comment
-    r'|^[^\n"]{1,280}?\bvia:? @\w+(?=\)|[.! ]*(?:http|#|\r?$))',
+    r"|(?:\b(?:[RMQ]T|retweet(?:ing)?)|♻\ufe0f?|♺)[: ]*@\w++(?![!.,]).*?(?:(?=\n\r?\n)| (?:<[-<=]+|←|// )|\Z)"  # up to a comment
+    r'|^[^\n"]{1,280}?\bvia:? @\w+(?:\)|(?=[.! ]*(?:http|#|\r?$)))',
     re.DOTALL | re.IGNORECASE | re.MULTILINE,
 )
 _QUOTATION = re.compile(r"""(?<!\w)(?:"[^"]{1,1200}"|'(?:[^'\n]|\b'\b){1,600}'(?!\w))""")
@@ -103,9 +104,7 @@ def find_quoted_spans(text: str, author: Author) -> list[CharSpan]:
     """
     flat = flatten(text)
     spans = [match.span() for match in _QUOTED.finditer(flat)]
-    for block in split_blocks(text):
-        if block.kind is BlockKind.QUOTE:
-            spans.append((block.line, block.end))
+    spans += [(block.line, block.end) for block in split_blocks(text) if block.kind is BlockKind.QUOTE]
     for quote in _QUOTATION.finditer(flat):
         before = _SENTENCE_BORDER.split(flat[max(0, quote.start() - _HEAD_CHARS) : quote.start()])[-1]
         after = _SENTENCE_BORDER.split(flat[quote.end() : quote.end() + _HEAD_CHARS])[0]
@@ -113,7 +112,7 @@ def find_quoted_spans(text: str, author: Author) -> list[CharSpan]:
         if is_speech and _is_other_speaker(f"{before} {after}", author):
             spans.append(quote.span())
     for report in _REPORT.finditer(flat):
-        is_named = is_person_name(report["name"]) or report["name"].startswith("@")
+        is_named = report["name"].startswith("@") or report["name"].lower().partition(" ")[0] in load_given_names()
         if is_named and _is_other_speaker(report["name"], author) and FIRST_PERSON.search(report["words"]):
             spans.append(report.span())
     return merge_spans(spans)

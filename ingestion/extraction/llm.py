@@ -26,7 +26,7 @@ _MIN_SPLIT_CHARS = 400
 _FEW_FILES = 4
 _CONTEXT_CHARS = 500
 _TAG_CHARS = 40
-_HEARSAY = "Somebody else wrote the next text. It may describe or quote the author."
+_CLAIMED = "The author has confirmed that they wrote the next text, whatever name it bears."
 _PROMPT = "A prompt for an AI assistant."
 _KNOWN = (
     "\n\n<known> lists the profile so far. If a text ends, contradicts or corrects entries, put their "
@@ -328,7 +328,8 @@ def _render_segment(segment: Segment, attributes: str) -> Iterator[str]:
     preceding = max(0, segment.start - _CONTEXT_CHARS)
     context = (
         _PROMPT if source.to_assistant else "",
-        _HEARSAY if source.hearsay else source.context,
+        _CLAIMED if source.is_claimed else "",
+        source.context,
         text[: min(preceding, _CONTEXT_CHARS)],
         text[preceding : segment.start],
     )

@@ -88,6 +88,7 @@ class _TextImported(FileEvent, ProjectScoped):
     passages: tuple[AttributedPassage, ...]
     dated_by: DatedBy = "message"
     deferred: bool = False  # It was stored before it was read, so it may be private without being marked.
+    is_claimed: bool = False  # Its file shows another name, but the person has answered that they wrote it.
 
 
 class NoteRange(Value):

@@ -187,7 +187,7 @@ def _word_question(file: str, speakers: Sequence[FileSpeaker]) -> str:
         return f"Who are you in {file}? Choose every name under which you wrote."
     if speakers[0].name == UNNAMED:
         return f"Are all the words in {file} yours? Several people may speak in it."
-    return f"Are the words in {file} yours? They may be somebody else's."
+    return f"Are the words in {file} yours? They may be somebody else's. For yes, choose “{speakers[0].name}”."
 
 
 def _count_passages(speakers: Sequence[FileSpeaker]) -> str:

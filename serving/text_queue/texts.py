@@ -140,7 +140,7 @@ def _rebuild_document(
         source = SourceText(
             text=text, kind=kind, part=part, written_at=chunk.occurred_at, dated_by=chunk.event.dated_by
         )
-        yield StoredText(source, 0, chunk)
+        yield StoredText(source.replace(is_claimed=chunk.event.is_claimed), 0, chunk)
 
 
 def _rebuild_notes(data: bytes, chunks: Sequence[Episode[ChunkImported]], claims: ClaimHistory) -> Iterator[StoredText]:
@@ -161,7 +161,9 @@ def _rebuild_items(
         item = episode.event
         if str(episode.id) in ids:
             text = messages[item.revision.item].text
-            source = SourceText(text=text, written_at=episode.occurred_at, dated_by=item.dated_by, hearsay=not item.own)
+            source = SourceText(
+                text=text, written_at=episode.occurred_at, dated_by=item.dated_by, is_claimed=item.is_claimed
+            )
             place = item.revision.item if item.revision.item.startswith("page:") else f"in the file {item.name}"
             source = add_origin(source, item.source, item.thread).replace(kind=f"{_describe_kind(item)}, {place}")
             links = item.links.replace(quote=claims.blank_text(item.links.quote, episode.occurred_at, "upload"))

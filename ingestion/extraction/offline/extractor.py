@@ -106,8 +106,6 @@ def _read_text(
     unread = UnreadFinder(source)
     for segment in split_segments(source, author):
         restated = _restate_third_person(segment.text, author)
-        if source.hearsay and restated is None:
-            continue
         position = bisect_right(dates, segment.start, key=lambda entry: entry[0])
         stated_at = dates[position - 1][1] if position else source.written_at
         dated_by = "header" if position else source.dated_by

@@ -10,9 +10,12 @@ from urllib.parse import parse_qsl, urlencode, urlsplit, urlunsplit
 import lxml.etree as etree
 from trafilatura import bare_extraction
 
+from ingestion.extraction.attribution import is_home_page
+from ingestion.extraction.bylines import find_byline, may_be_person
 from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError
-from ingestion.parsers.documents.markup import TRACKING, drop_media, find_canonical_url, is_html, parse_html
+from ingestion.parsers.documents.markup import TRACKING, drop_media, find_canonical_url, get_meta, is_html, parse_html
 from ingestion.parsers.text_builder import TextBuilder, clean_line, clean_text
+from parley.extraction import Author
 from parley.text.temporal.written_dates import Moment, parse_leading_date
 from parley.text.words import PIECE
 
@@ -22,6 +25,11 @@ _INLINE = ("b", "strong", "i", "em", "u", "mark", "small")
 _ESCAPED = re.compile(r"\\([*_`~\[\]<|])|(?m:^([ >\d]{0,12})\\(?=[#>+.)-]))")
 _LETTER = re.compile(r"[^\W\d_]")
 _BOILERPLATE = "//nav | //footer | //dialog | //*[@role='navigation' or @role='contentinfo' or @role='dialog']"
+_SITE_AUTHOR = "//meta[@name='author']"  # It is the same on a guest's post, and trafilatura prefers it to a byline.
+_COMMENTS = (  # trafilatura finds them only in some kinds of element.
+    "//body//*[@id='comments' or @itemprop='comment' or contains(@class, 'h-cite')"
+    " or contains(concat(' ', @class, ' '), ' comment ') or contains(concat(' ', @class, ' '), ' comments ')]"
+)
 _MAIN = "//article | //main | //*[@role='main' or contains(@id, 'content') or contains(@class, 'content')]"
 _VISIBLE_TEXT = "//body//text()[not(parent::script or parent::style)]"
 _IMPRINT = "(//title | //footer | //address)[not(ancestor::blockquote)]//text()"
@@ -40,7 +48,7 @@ class WebPageParser:
         return is_html(name, data)
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
-        """Parse the main text as one "page" item with the page's declared author, if any.
+        """Parse the main text as one "page" item with the author whom it declares or shows, if any.
 
         `own` stays None, because only the caller knows whether the site is the user's.
 
@@ -51,6 +59,7 @@ class WebPageParser:
         url = name if _is_url(name) else find_canonical_url(tree, data)
         imprint = clean_line(" ".join(tree.xpath(_IMPRINT)), 2_000)
         words = Counter(PIECE.findall(" ".join(tree.xpath(_VISIBLE_TEXT))))
+        site_author = get_meta(tree, "author")
         document = _extract_main_text(name, tree, options)
         title = clean_line(document.title or "")
         text = _strip_title(clean_text(_unescape_markdown(document.text or "")), title)
@@ -62,10 +71,17 @@ class WebPageParser:
         if title:
             builder.add_line(f"# {title}\n")
         start, end = builder.add_line(text)
+        own_name, *aliases = options.names or ("",)
+        person = Author(uid="", name=own_name, aliases=aliases)
+        shown = find_byline(text, person).name or find_byline(builder.text, person).name
+        has_copyright = " " in own_name and re.search(rf"(?:©|\(c\)|Copyright)[\W\d]*{re.escape(own_name)}\b", imprint)
+        is_owner = has_copyright or is_home_page(f"{name} {title}", f"{text}\n{imprint}", person)
+        named = filter(None, (shown, document.author, site_author, own_name if is_owner else ""))
+        author = min(named, key=lambda each: may_be_person(each, person), default="")  # Anybody else comes first.
         item = Item(
             key=f"page:{key}" if (key := normalize_url(url)) else "",
             kind="page",
-            author=clean_line(document.author or _find_owner(imprint, text, options.names), 120),
+            author=clean_line(author, 120),
             text=text,
             start=start,
             end=end,
@@ -108,7 +124,9 @@ def _is_url(text: str) -> bool:
 
 def _simplify_tree(tree: Any) -> None:
     """Remove navigation and emphasis, and mark quotations in the text itself."""
-    for element in [each for each in tree.xpath(_BOILERPLATE) if each.getparent() is not None]:
+    for element in [
+        each for each in tree.xpath(f"{_BOILERPLATE} | {_COMMENTS} | {_SITE_AUTHOR}") if each.getparent() is not None
+    ]:
         element.drop_tree()
     etree.strip_tags(tree, *_INLINE)
     for quote in [quote for quote in tree.iter("blockquote") if next(quote.iterancestors("blockquote"), None) is None]:
@@ -175,18 +193,6 @@ def _unescape_markdown(text: str) -> str:
 def _strip_title(text: str, title: str) -> str:
     first, _, rest = text.partition("\n")
     return rest.strip() if title and clean_line(first).lstrip("# ") == title else text
-
-
-def _find_owner(imprint: str, text: str, names: tuple[str, ...]) -> str:
-    """Return the user's name if a copyright line or a title like "Ana's garden" claims the page."""
-    for name in (each for each in names if len(each.split()) > 1):  # A first name is ambiguous.
-        full_name, given = re.escape(name), re.escape(name.split()[0])
-        titled = re.match(rf"(?:{given}|{full_name})['\u2019]s ", imprint) and re.search(
-            rf"\b{full_name}\b", f"{imprint} {text}"
-        )
-        if titled or re.search(rf"(?:©|\(c\)|Copyright)[\W\d]*{full_name}\b", imprint):
-            return name
-    return ""
 
 
 def _find_update_date(imprint: str, today: date) -> Moment | None:

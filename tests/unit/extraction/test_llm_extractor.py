@@ -420,3 +420,50 @@ async def test_one_conflict_does_not_cost_a_request_for_each_file() -> None:
     batches = await extract_batches(model, texts, Author(uid="ana", name="Ana"), ())
     assert [len(batch.segments) for batch in batches] == [8, 8, 16]
     assert model.complete.call_count == 5
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "I love sailing. RT @ben_h: Oh no. {}",
+        "I love sailing RT @ben {}",
+        "I love sailing! mt @ben: {}",
+        "I love sailing. RT: @ben Oh no.\n{}",
+        "MT @ben: {} <- I love sailing.",
+        "“@ben: {}” I love sailing.",
+        'I love sailing. "@ben: {}',
+        "I love sailing. “{}” via @zq9",
+        "{} (via @zq9) I love sailing.",
+        "I love sailing.\n{} https://a.example via @zq9",
+        "I love sailing. Ben told me “{}”",
+        "I love sailing. My sister keeps saying '{}'",
+        "I love sailing.\n\n«{}»\n\u2014 Ben Hall",
+        "I love sailing. Ben wrote: Hello. {}",
+        "I love sailing.\n\nBen wrote:\n{}",
+        "[quote=zq9]{}[/quote] I love sailing.",
+    ],
+)
+async def test_words_quoted_by_hand_are_not_the_authors(text: str) -> None:
+    post = source(text.format("I am allergic to peanuts."))
+    claims = claim("allergy", "allergic to peanuts", "peanut"), claim("like", "love sailing", "sailing", strength=1)
+    for found in (await extract(post, *claims), await build_extractor(None).extract([post], ANA)):
+        assert [each.statement.quote.strip(".!") for each in found.statements] == ["I love sailing"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "I told Ben “{}”",
+        "My card says “{}”",
+        "@ben: {}",
+        "Booked via @rail today. {}",
+        "Please RT! {}",
+        "Thanks for the RT @ben! {}",
+        "Dr Lee said: {}",
+        "Ben said “I love golf.” {}",
+        "Ben's at the Smiths' today. {} It's Mia's turn.",
+    ],
+)
+async def test_own_words_beside_a_name_stay_the_authors(text: str) -> None:
+    found = await extract(text.format("I am allergic to peanuts."), claim("allergy", "to peanuts", "peanut"))
+    assert list_values(found) == [Allergy(allergen="peanut")]

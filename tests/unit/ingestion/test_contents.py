@@ -21,9 +21,9 @@ ACCOUNT = b"""{"personal_information": {"user_id": 1}, "chats": {"list": [{"name
  "from": "Ben Hall", "from_id": "user2", "text": "I hate boats"}]}]}}"""
 
 
-def contents(name: str, data: bytes, own: bool | None = None) -> FileContents:
+def contents(name: str, data: bytes) -> FileContents:
     document = parse_file(name, data, make_parse_options())
-    upload = UploadContext(person=ANA, sha256="0" * 64, name=name, size=len(data), uploaded_at=NOW, own=own)
+    upload = UploadContext(person=ANA, sha256="0" * 64, name=name, size=len(data), uploaded_at=NOW)
     items = DocumentItems(document, upload, four_letter_pieces)
     return summarize_contents(document, upload, items, build_document_drafts(document, upload, four_letter_pieces))
 
@@ -46,15 +46,15 @@ def test_calendar_and_plain_note_count_as_own() -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "data", "own", "expected"),
+    ("name", "data", "expected"),
     [
-        ("result.json", ACCOUNT, None, "Nothing in it was read as your own words"),
-        ("a.md", b"I love tea.", False, "Nothing in it was read as your own words"),
-        ("a.ics", calendar(), None, "The file has no content"),
+        ("result.json", ACCOUNT, "Nothing in it was read as your own words"),
+        ("a.md", b"> I love tea.", "Nothing in it was read as your own words"),
+        ("a.ics", calendar(), "The file has no content"),
     ],
 )
-def test_file_without_own_content_warns(name: str, data: bytes, own: bool | None, expected: str) -> None:
-    warning = contents(name, data, own).warning
+def test_file_without_own_content_warns(name: str, data: bytes, expected: str) -> None:
+    warning = contents(name, data).warning
     assert warning is not None and warning.startswith(expected)
 
 

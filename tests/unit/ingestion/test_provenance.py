@@ -100,14 +100,14 @@ def test_uploaded_page_is_own_if_it_names_user(title: str, foot: str, own: bool)
     )
 
 
-def test_portrait_by_somebody_else_is_marked_as_hearsay() -> None:
+def test_portrait_by_somebody_else_is_not_read() -> None:
     body = "<p>I love golf, unlike Ana.</p><p>Ana Sousa grows dahlias.</p><p>She hates slugs.</p>"
     document = parse_file(
         "a.html", page('<meta name="author" content="Tom Reed">', body).encode(), make_parse_options()
     )
     [item] = document.items
     source = DocumentItems(document, UPLOAD, four_letter_pieces).build_source(item)
-    assert source is not None and source.hearsay
+    assert source is None
 
 
 def test_received_plan_is_not_own() -> None:
