@@ -157,3 +157,16 @@ def test_the_group_hears_only_a_plain_view_and_never_its_reason(client: ApiClien
     entries = [{"value": taste, "reason": "of my teeth"}, {"value": taste | {"condition": "my boss stays away"}}]
     plain, conditional = add(client, client.create_person("ana-is-heard"), *entries)
     assert (plain["audience"], plain["wording"], conditional["audience"]) == ("group", "I love soup.", "self")
+
+
+def test_a_posted_limit_is_named_with_its_project_and_hidden_from_another(client: ApiClient) -> None:
+    ana, ben = client.create_group("day-job", {"ana": {}, "ben": {}})
+    client.http.put("/projects/side-job", json={"title": "Moonlight", "members": [ana]}).raise_for_status()
+    for project, hours in (("day-job", 2), ("side-job", 25), ("side-job", 30)):
+        message = {"person": ana, "text": f"I can work {hours} hours a week on this project."}
+        client.http.post(f"/projects/{project}/messages", json=message).raise_for_status()
+    client.wait_for_projections()
+    own = client.ask(ana, "How many hours a week can I work?")["answer"]
+    assert [each in own for each in ("30 hours", "(in Moonlight)", "25 hours")] == [True, True, False]
+    told = client.ask(ana, "What are your limits?", asker=ben)["answer"]
+    assert [each in told for each in ("2 hours", "Moonlight", "30 hours")] == [True, False, False]
