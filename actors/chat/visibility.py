@@ -141,17 +141,8 @@ class _View:
         common = [each.span for each in texts if each.speaker == PROJECT]
         for text in texts:
             is_common = text.whose == "own" and any(spans_overlap(text.span, span) for span in common)
-            yield Evidence(
-                id=text.id,
-                source=text.source,
-                quote=self._redact(text),
-                whose="other" if is_common else text.whose,
-                speaker=PROJECT if is_common else text.speaker,
-                source_file=text.source_file,
-                valid_from=text.valid_from,
-                span=text.span,
-                score=text.score,
-            )
+            quoted = text.replace(quote=self._redact(text))
+            yield quoted.replace(whose="other", speaker=PROJECT) if is_common else quoted
 
     def _is_withheld(self, text: str) -> bool:
         return remove_withheld(text, self._withheld) != text

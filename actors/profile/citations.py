@@ -9,7 +9,7 @@ from parley.events.project import CONVERSATION
 from parley.profile.account import ValueStatement
 from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.decisions import Decision
-from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.entries import Profile, ProfileEntry, Statement
 from parley.profile.unread import UnreadSentence
 from parley.records import Evidence, Span
 from parley.text.quotation import sanitise_name
@@ -18,17 +18,19 @@ from parley.text.words import split_words
 
 def cite_entries(entries: Iterable[ProfileEntry]) -> tuple[Evidence, ...]:
     """Cite each entry once, by the words that it was extracted from."""
-    return tuple(
-        Evidence(
-            id=entry.id,
-            source="preference",
-            quote=entry.quote,
-            whose="own",
-            source_file=entry.source_file,
-            valid_from=entry.known_start,
-            span=entry.span,
-        )
-        for entry in {entry.id: entry for entry in entries}.values()
+    return tuple({entry.id: cite_statement(entry.id, entry) for entry in entries}.values())
+
+
+def cite_statement(evidence_id: str, statement: Statement) -> Evidence:
+    """Cite a statement, which has this journal ID, by the person's own words."""
+    return Evidence(
+        id=evidence_id,
+        source="preference",
+        whose="own",
+        quote=statement.quote,
+        source_file=statement.source_file,
+        valid_from=statement.known_start,
+        span=statement.span,
     )
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 
+from actors.profile.citations import cite_statement
 from actors.profile.disclosure import DisclosureOut
 from actors.profile_editor import ProfileEditor
 from actors.twin import Twin
@@ -36,7 +37,7 @@ from serving.schemas.disclosure import (
 from serving.services.operation import operation
 from serving.services.projects import require_member_or_guest
 from serving.views.advice import describe_certainty
-from serving.views.profile_view import cite_statement, load_evidence
+from serving.views.profile_view import load_evidence
 from serving.views.room_view import RoomView
 
 _MAX_CHECKED_ROOMS = 10

@@ -7,7 +7,7 @@ from functools import partial
 from itertools import pairwise
 from zoneinfo import ZoneInfo
 
-from actors.profile.citations import cite_decision, cite_value, format_period
+from actors.profile.citations import cite_decision, cite_statement, cite_value, format_period
 from actors.profile.memories import as_stored, build_memories, cite_memory
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImported, ItemImported
@@ -172,16 +172,3 @@ def _cite_event(episode: Episode, zone: ZoneInfo) -> Evidence:
             return cite_text(source="document", quote=event.text, source_file=event.name, valid_from=written_at)
         case _:
             return cite_text(source="document", quote="")
-
-
-def cite_statement(evidence_id: str, statement: typed.Statement) -> Evidence:
-    """Cite a statement, which has this journal ID, by the person's own words."""
-    return Evidence(
-        id=evidence_id,
-        source="preference",
-        whose="own",
-        quote=statement.quote,
-        source_file=statement.source_file,
-        valid_from=statement.known_start,
-        span=statement.span,
-    )

@@ -189,7 +189,8 @@ class ProfileLookup:
         named, general = list[ProfileEntry](), list[ProfileEntry]()
         for entry in self.request.profile.current:
             if entry.value.type == "price_limit":
-                if collect_stems(topic) & collect_stems(self.request.describe(entry)):
+                is_category = entry.value.merge_purpose(topic) == (entry.value, None)
+                if is_category or collect_stems(topic) & collect_stems(self.request.describe(entry)):
                     named.append(entry)
                 elif not entry.scope.occasion and entry.value.category in (None, *find_categories(topic)):
                     general.append(entry)

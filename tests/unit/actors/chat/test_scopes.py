@@ -30,6 +30,8 @@ async def test_a_budget_is_looked_up_by_its_occasion() -> None:
     lunch, gift = await world.chat("ana", "What is my budget for lunch?", "How much can I spend on a gift?")
     assert [each in lunch for each in ("15", "for lunch", "60", "90")] == [True, True, False, False]
     assert [each in gift for each in ("15", "60", "90")] == [False, False, True]
+    await enter(world, PriceLimit(amount=120, category="lodging", per="night"))
+    assert "120" in (await send(world, "What is my budget for hotels?")).text
 
 
 async def test_a_stay_abroad_comes_first_and_then_passes() -> None:
