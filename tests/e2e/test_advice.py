@@ -97,7 +97,7 @@ def test_a_choice_is_in_its_persons_graph_alone(client: ApiClient, server: Runni
     question = VACATION
     assert "Zanzibar" in str(client.ask(team.ana, question))
     for sender in (team.ben, client.create_person(f"guest-{team.project}")):
-        assert "Zanzibar" not in str(client.ask(team.ana, question, sender=sender))
+        assert "Zanzibar" not in str(client.ask(team.ana, question, asker=sender))
     assert "Zanzibar" not in str(client.api.get_brief(team.project, topic=VACATION))
 
     if removal == "chat":

@@ -59,7 +59,7 @@ def test_every_button_gets_an_answer(server: RunningServer, client: ApiClient, t
     tab.type("What shall we decide?", "Thai curry or walnut salad?")
     tab.press("Continue")
     tab.press("Ask the group")
-    tab.expect_text("Thai curry leads")
+    tab.expect_text("Not possible for somebody: walnut salad")
     tab.follow("My twin")
     use("Explain a decision", "Explain", gives="ruled out")
     tab.check_layout("chat-tools", 2400)
