@@ -123,7 +123,7 @@ async def test_advice_knows_the_description_the_decisions_and_their_open_points(
     monkeypatch.setattr(type(ana.adapters), "model", None)
     monkeypatch.setattr(type(ana.adapters.llm), "name", "a model")
     with pytest.raises(InterruptedError):
-        await recommend(*ana.calls, RecommendationIn(person="ana", project="p", context="What next?"))
+        await recommend(*ana.calls, RecommendationIn(person="ana", project="p", context="What next?", options=[]))
     *_, open_point, decision, description = (each.quote for each in twin.call.call_args.args[1].notes)
     assert (decision, description) == ("Which one? Not binding: up", "A film club.")
     assert open_point.startswith("Still open after “Which one?”")
