@@ -4,10 +4,10 @@ import asyncio
 from collections.abc import Collection, Sequence
 
 from actors.dependencies import TwinDependencies
+from actors.matching.occasions import judge_occasions
 from actors.profile.corrections import build_correction, find_entry, plan_correction, plan_dismissal, plan_release
 from actors.profile.disclosure import DisclosureOut, DisclosurePolicy
 from actors.profile.forms import Form, plan_form
-from actors.profile.occasions import judge_occasions
 from actors.rating.ballot import select_listed
 from actors.twin_memory import TwinMemory
 from actors.values.corrections import plan_value_edit

@@ -36,7 +36,7 @@ _RESERVED_KEYS = frozenset(
 _MAX_ERROR_LENGTH = 300
 
 
-class Scope(NamedTuple):
+class LogScope(NamedTuple):
     """The transaction, twin and room that the current task works for."""
 
     transaction: str | None
@@ -44,9 +44,9 @@ class Scope(NamedTuple):
     room: str | None
 
 
-def current_scope() -> Scope:
+def current_scope() -> LogScope:
     """Return the values set by the enclosing `bind_scope` blocks."""
-    return Scope(**{name: each.get() for name, each in _SCOPES.items()})
+    return LogScope(**{name: each.get() for name, each in _SCOPES.items()})
 
 
 @contextmanager

@@ -7,13 +7,13 @@ from pydantic import Field
 
 from actors.profile.bookings import list_competing, select_other_plans
 from actors.profile.fold import ProfileFold, drop_credential_entries
-from actors.profile.occasions import Fits
 from actors.profile.selection import select_for_project, select_for_question
 from parley.events.project import CONVERSATION
 from parley.messages import Source
 from parley.profile.base import Audience
 from parley.profile.claims import list_outdated, list_standing
 from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.scope import Fits
 from parley.profile.withheld import fingerprint_statements, remove_withheld
 from parley.proposals import Proposal
 from parley.records import Evidence, Value

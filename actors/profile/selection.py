@@ -4,19 +4,27 @@ An entry applies in its project, to its occasion and during its period. There an
 stands in for the lasting one about the same thing. One that may not apply brings a question instead of a veto.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 from typing import NamedTuple
 
-from actors.profile.occasions import QUESTION, Fit, Fits, judge_occasions, match_words
 from actors.profile.validity import get_category, stands_in
 from parley.options import Candidate
-from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.scope import QUESTION, Fit, Fits
 from parley.proposals import Proposal
 from parley.questions.time import TimeIssue
 from parley.schedule import load_zone, span_days
-from parley.text.labels import find_issue_categories
+from parley.text.labels import (
+    MEALS,
+    OUTINGS,
+    categorise_terms,
+    find_categories,
+    find_issue_categories,
+    read_heading,
+    read_label,
+)
+from parley.text.words import collect_stems
 
 _EARLIEST, _LATEST = datetime(1000, 1, 1, tzinfo=UTC), datetime(9000, 1, 1, tzinfo=UTC)
 _INSTANT = timedelta(microseconds=1)
@@ -40,11 +48,6 @@ def select_for_project(profile: Profile, project: str, now: datetime | None = No
     exceptions = [each for each in _list_exceptions(entries) if not each.scope.occasion]
     entries = [_pause(each, exceptions) for each in entries]
     return profile.replace(entries=[x.replace(doubt=x.doubt or "occasion") if x.scope.occasion else x for x in entries])
-
-
-async def select_profile(profile: Profile, proposal: Proposal, model: ChatModel | None) -> Profile:
-    """Return the profile for a question. The LLM, if any, is asked only if the person has entries for occasions."""
-    return select_for_question(profile, proposal, await judge_occasions(profile, proposal, model))
 
 
 def select_for_question(profile: Profile, proposal: Proposal, judged: Fits) -> Profile:
@@ -121,11 +124,43 @@ def _find_fits(
         return {each.candidate.id: "yes" for each in subjects}
     rivals = {x.scope.occasion for x in profile.current if x.scope.occasion and x.value.type == entry.value.type}
     for issue, candidate, *_ in subjects:
-        fit = match_words(occasion, rivals, proposal, issue, candidate)
+        fit = _match_words(occasion, rivals, proposal, issue, candidate)
         if occasion in judged and not (fit == "yes" and entry.value.is_hard):
             fit = judged[occasion].get(candidate.id, judged[occasion][QUESTION])
         fits[candidate.id] = fit
     return fits
+
+
+def _match_words(occasion: str, rivals: Iterable[str], proposal: Proposal, issue: str, subject: Candidate) -> Fit:
+    """Tell from words alone whether a subject of the issue with this name is an occasion of a kind.
+
+    It is if it or its question names the kind. It is not if they name a rival instead, or are about something else.
+
+    Args:
+        rivals: The other occasions that the person tells from this one, such as "dinner" beside "lunch".
+    """
+    heading = read_heading(proposal.question)
+    option, asked = collect_stems(f"{issue} {subject.description}"), collect_stems(heading)
+    own, others = collect_stems(occasion), [collect_stems(each) for each in rivals]
+    others = [each for each in others if not (each <= own or own <= each)]
+    if own <= asked and not any(each <= asked for each in others):
+        return "yes"
+    whole = option | collect_stems(proposal.question)
+    if own & whole:  # In the project "Choir", a rehearsal is a choir rehearsal.
+        whole |= collect_stems(" ".join(proposal.context[-1:]))
+    for words in (option, option | asked, whole):
+        if own <= words:
+            return "yes"
+        if any(each <= words for each in others):
+            return "no"
+    kinds, asked_kinds = _find_kinds(occasion), _find_kinds(f"{heading} {issue}")
+    return "no" if kinds and asked_kinds and kinds.isdisjoint(asked_kinds) else "unclear"
+
+
+def _find_kinds(text: str) -> set[str]:
+    """Any occasion has a time and a place, so "when" and "where" tell nothing."""
+    categories = (find_categories(text) | categorise_terms(read_label(text).terms)) - {"time", "place"}
+    return {"meal" if each in MEALS else "outing" if each in OUTINGS else each for each in categories}
 
 
 def _list_subjects(proposal: Proposal) -> Iterator[_Subject]:

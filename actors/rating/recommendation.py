@@ -5,8 +5,9 @@ from dataclasses import replace
 from datetime import datetime
 from itertools import chain
 
+from actors.matching.occasions import judge_occasions
 from actors.profile.disclosure import DisclosurePolicy
-from actors.profile.selection import select_profile
+from actors.profile.selection import select_for_question
 from actors.rating.evaluation import Evaluation, Evaluator
 from actors.rating.suggestions import SUGGEST, suggest_offline
 from parley.ballots import BaseRating
@@ -107,7 +108,7 @@ class Adviser:
     async def suggest(self, profile: Profile, request: RecommendationRequest, issues: Sequence[Issue]) -> Suggestions:
         """Propose answers to the request's question. Without an LLM, its `issues` say what it asks for."""
         proposal = build_proposal(request, profile.person, profile.timezone)
-        profile = await select_profile(profile, proposal, self._model)
+        profile = await self._select(profile, proposal)
         profile = profile.replace(busy=[each for each in profile.busy if each.busy.end > request.asked_at])
         known = await self._evaluator.build_request(profile, proposal, ())
         if self._model:
@@ -118,12 +119,15 @@ class Adviser:
         """Rank the request's options, or those of the twin's suggestions that nothing rules out."""
         proposal = build_proposal(request, profile.person, profile.timezone)
         proposal = add_facts(proposal.close(proposal.issues))
-        evaluation = await self._evaluator.evaluate(await select_profile(profile, proposal, self._model), proposal)
+        evaluation = await self._evaluator.evaluate(await self._select(profile, proposal), proposal)
         advice = [_build_advice(evaluation, candidate) for each in proposal.issues for candidate in each.candidates]
         if request.options is None:
             advice = [_add_proposal(each, request) for each in advice if not each.is_ruled_out]
         advice.sort(key=lambda each: (each.is_ruled_out, -each.rating.score, -each.rating.confidence))
         return RecommendationRecord(request=request, advice=tuple(advice))
+
+    async def _select(self, profile: Profile, proposal: Proposal) -> Profile:
+        return select_for_question(profile, proposal, await judge_occasions(profile, proposal, self._model))
 
     async def check_unused(self, policy: DisclosurePolicy, proposal: Proposal, winner: Option) -> list[ProfileEntry]:
         """Return the hard constraints that were withheld from the room and that its winner may violate."""

@@ -18,6 +18,7 @@ from parley.profile.scope import Scope
 from parley.profile.unread import Unread, UnreadSentence
 from parley.profile.values import ProfileValue
 from parley.records import Span, Value
+from parley.text.words import list_content_words
 
 Change = Literal[
     "confirm",
@@ -39,6 +40,7 @@ EntryStatus = Literal["suggested", "confirmed"]
 EntryOrigin = Literal["form", "llm", "offline"]
 
 MAX_UNCONFIRMED_AGE = timedelta(days=365)
+_CATEGORY_NAMES = {"food": "food", "meal": "food", "drink": "drink", "hotel": "lodging", "accommodation": "lodging"}
 
 
 def _choose_default_audience(fields: dict[str, Any]) -> Audience:
@@ -160,9 +162,10 @@ class Statement(Value):
         """Return a copy with this scope. Allergies and access needs hold everywhere, and diets in every project."""
         if self.is_vital:
             return self
-        if isinstance(self.value, PriceLimit) and scope.occasion:
-            value, occasion = self.value.merge_purpose(scope.occasion)
-            return self.replace(value=value, scope=scope.replace(occasion=occasion))
+        if isinstance(self.value, PriceLimit) and scope.occasion:  # One purpose has one key, however it was entered.
+            category = _CATEGORY_NAMES.get(" ".join(list_content_words(scope.occasion)).removesuffix("s"))
+            scope = scope.replace(occasion=None) if category else scope
+            return self.replace(value=self.value.replace(category=category), scope=scope)
         return self.replace(scope=scope.replace(project=None) if self.value.disclosure == "food" else scope)
 
     def describe(self, timezone: str = "UTC", titles: Mapping[str, str] | None = None) -> str:

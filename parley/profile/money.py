@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from decimal import Decimal
-from typing import ClassVar, Literal, Self, override
+from typing import ClassVar, Literal, override
 from zoneinfo import ZoneInfo
 
 from pydantic import Field
@@ -12,12 +12,9 @@ from parley.options import Candidate
 from parley.pricing import convert_price
 from parley.profile.base import CheckContext, Edge, Finding, Limit, make_key, quote_briefly
 from parley.profile.extracted import ExtractedClaim, parse_amount
-from parley.text.labels import find_categories
-from parley.text.words import list_content_words
 
 TOO_EXPENSIVE = "finds it too expensive"
 MAY_BE_TOO_EXPENSIVE = "may find it too expensive"
-_CATEGORY_NAMES = {"food": "food", "meal": "food", "drink": "drink", "hotel": "lodging", "accommodation": "lodging"}
 
 
 class PriceLimit(Limit, title="Price limit"):
@@ -56,17 +53,6 @@ class PriceLimit(Limit, title="Price limit"):
         amount = f"{self.amount:.2f}".removesuffix(".00")
         purpose = self.category and f"for {self.category}"
         return " ".join(filter(None, [amount, self.currency, f"per {self.per}", purpose]))
-
-    def merge_purpose(self, occasion: str) -> tuple[Self, str | None]:
-        """Return the limit and its occasion such that one purpose has one key, however it was entered.
-
-        "Hotels" is a category and no occasion. A category stays beside an occasion only if it narrows that, as drinks
-        do a trip.
-        """
-        if category := _CATEGORY_NAMES.get(" ".join(list_content_words(occasion)).removesuffix("s")):
-            return self.replace(category=category), None
-        narrows = self.category in _CATEGORY_NAMES.values() and self.category not in find_categories(occasion)
-        return self if narrows else self.replace(category=None), occasion
 
     @override
     def to_edge(self, timezone: str = "UTC") -> Edge:
@@ -137,7 +123,7 @@ class PriceLimit(Limit, title="Price limit"):
 
 
 class MaxPrice(ExtractedClaim):
-    """The most that they will pay. currency: ISO 4217. category: only for all of one; lunch is an `occasion`."""
+    """The most that they will pay. currency: ISO 4217. Give a category or an `occasion` ("drinks on trips")."""
 
     kind: Literal["price"]
     amount: float

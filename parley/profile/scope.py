@@ -1,12 +1,20 @@
 """What a statement is about: everything, one project, or one kind of occasion."""
 
 from collections.abc import Mapping
+from typing import Literal
 
 from pydantic import Field
 
 from parley.attributes import Phrase
 from parley.records import Value
 from parley.text.words import collect_stems
+
+type Fit = Literal["yes", "no", "unclear"]
+type Fits = Mapping[str, Mapping[str, Fit]]
+"""Whether a question is about an occasion: by occasion, and then by a subject's ID or `QUESTION`."""
+
+QUESTION = "?"
+"""In place of a subject's ID: the question as a whole, and any option that is added to it later."""
 
 
 class Scope(Value):

@@ -8,7 +8,7 @@ from actors.brief import ANSWER_INQUIRY, COMPARE_VIEWS, ComparisonRequest
 from actors.chat.interface import AnswerRequest, CommandTarget
 from actors.chat.job import ANSWER, SELECT_TARGETS
 from actors.matching.job import MATCH
-from actors.profile.occasions import JUDGE_OCCASIONS
+from actors.matching.occasions import JUDGE_OCCASIONS
 from actors.profile.summaries import SUMMARISE, TurnSentence
 from actors.rating.suggestions import SUGGEST
 from actors.speaking import POSITION_PROMPT, REPLY_PROMPT, WRITE_POSITION, WRITE_REPLY

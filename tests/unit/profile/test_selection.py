@@ -8,8 +8,9 @@ from unittest.mock import AsyncMock
 
 import pytest
 
+from actors.matching.occasions import judge_occasions
 from actors.matching.tables import check_limits
-from actors.profile.selection import select_profile
+from actors.profile.selection import select_for_question
 from actors.profile.validity import resolve_entries
 from actors.rating.checks import build_bare_request, list_match_options
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
@@ -51,7 +52,8 @@ async def check(
     environment = RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW)
     proposal = build_room_config(RoomRequest.model_validate(request), environment).proposal
     stated = make_profile(*resolve_entries({str(number): each for number, each in enumerate(entries)}, NOW))
-    match = build_bare_request(await select_profile(stated, proposal, model), proposal)
+    selected = select_for_question(stated, proposal, await judge_occasions(stated, proposal, model))
+    match = build_bare_request(selected, proposal)
     findings = []
     for option in list_match_options(proposal.issues[0]).values():
         statuses = [each.status for each in check_limits(match, option).checks]

@@ -1,7 +1,7 @@
-"""Judge whether a question is about the occasions for which a person has entries: with an LLM, or by its words."""
+"""Have an LLM judge whether a question is about the occasions for which a person has entries."""
 
 import json
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Sequence
 from typing import Literal
 
 from pydantic import Field
@@ -9,20 +9,11 @@ from pydantic import Field
 from parley.errors import LlmError
 from parley.llm.answers import ask_and_read, require_numbers
 from parley.llm.job import Job
-from parley.options import Candidate
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.entries import Profile
+from parley.profile.scope import QUESTION, Fit, Fits
 from parley.proposals import Proposal
 from parley.records import Value
-from parley.text.labels import MEALS, OUTINGS, categorise_terms, find_categories, read_heading, read_label
-from parley.text.words import collect_stems
-
-type Fit = Literal["yes", "no", "unclear"]
-type Fits = Mapping[str, Mapping[str, Fit]]
-"""By occasion, and then by a subject's ID or `QUESTION`."""
-
-QUESTION = "?"
-"""In place of a subject's ID: the question as a whole, and any option that is added to it later."""
 
 _MAX_OPTION_CHARS = 300
 _PROMPT = """\
@@ -85,37 +76,6 @@ async def _ask_llm(model: ChatModel, occasions: Sequence[str], proposal: Proposa
     data = {"project": project, "question": proposal.question, "options": options, "occasions": numbered}
     request = ChatMessage(role="user", content=json.dumps(data, ensure_ascii=False))
     return await ask_and_read(model, [ChatMessage(role="system", content=_PROMPT), request], OccasionFits, read)
-
-
-def match_words(occasion: str, rivals: Iterable[str], proposal: Proposal, issue: str, subject: Candidate) -> Fit:
-    """Tell from words alone whether a subject of the issue with this name is an occasion of a kind.
-
-    It is if it or its question names the kind. It is not if they name a rival instead, or are about something else.
-
-    Args:
-        rivals: The other occasions that the person tells from this one, such as "dinner" beside "lunch".
-    """
-    heading = read_heading(proposal.question)
-    option, title = collect_stems(f"{issue} {subject.description}"), collect_stems(" ".join(proposal.context[-1:]))
-    own, others = collect_stems(occasion), [collect_stems(each) for each in rivals]
-    others = [each for each in others if not (each <= own or own <= each)]
-
-    asked = collect_stems(heading)
-    if own <= asked and not any(each <= asked for each in others):
-        return "yes"
-    for words in (option, option | asked, option | collect_stems(proposal.question) | title):
-        if own <= words:
-            return "yes"
-        if any(each <= words for each in others):
-            return "no"
-    kinds, asked_kinds = _find_kinds(occasion), _find_kinds(f"{heading} {issue}")
-    return "no" if kinds and asked_kinds and kinds.isdisjoint(asked_kinds) else "unclear"
-
-
-def _find_kinds(text: str) -> set[str]:
-    """Any occasion has a time and a place, so "when" and "where" tell nothing."""
-    categories = (find_categories(text) | categorise_terms(read_label(text).terms)) - {"time", "place"}
-    return {"meal" if each in MEALS else "outing" if each in OUTINGS else each for each in categories}
 
 
 JUDGE_OCCASIONS = Job("match", llm=_ask_llm)
