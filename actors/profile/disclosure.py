@@ -8,10 +8,11 @@ from pydantic import Field
 from actors.profile.bookings import list_competing, select_other_plans
 from actors.profile.fold import ProfileFold, drop_credential_entries
 from actors.profile.selection import select_for_project, select_for_question
+from parley.events.imports import NEVER
 from parley.events.project import CONVERSATION
 from parley.messages import Source
 from parley.profile.base import Audience
-from parley.profile.claims import list_outdated, list_standing
+from parley.profile.claims import identify_claim, list_outdated, list_standing
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.scope import Fits
 from parley.profile.withheld import fingerprint_statements, remove_withheld
@@ -72,8 +73,10 @@ class DisclosurePolicy:
 
     @cached_property
     def unused(self) -> tuple[ProfileEntry, ...]:
-        """The entries of which the person said "do not use this"."""
-        return tuple(entry for entry in self.whole.entries if entry.unused)
+        """The entries of which the person said "do not use this", and what they had said alike but was read later."""
+        entries = self.whole.entries
+        since = {identify_claim(each): each.correction.at for each in entries if each.unused and each.correction}
+        return tuple(x for x in entries if x.unused or (since and x.stated_at < since.get(identify_claim(x), NEVER)))
 
     @cached_property
     def profile(self) -> Profile:

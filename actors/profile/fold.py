@@ -31,7 +31,7 @@ from parley.profile.bookings import Booking
 from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.claims import identify_claim
 from parley.profile.decisions import Decision
-from parley.profile.entries import Change, Profile, Statement
+from parley.profile.entries import Change, Correction, Profile, Statement
 from parley.profile.ratings import AnswerRating
 from parley.profile.unread import Unread, UnreadSentence
 from parley.profile.wording import word_statement
@@ -428,7 +428,8 @@ class ProfileFold:
                 state.decisions[entry_id] = correction.decision
         for entry_id in correction.statements.keys() & state.statements.keys():
             stays_confidential = correction.change == "not_any_more" and self._is_confidential(entry_id)
-            state.statements[entry_id] = state.statements[entry_id].revise(correction.statements[entry_id])
+            revised = state.statements[entry_id].revise(correction.statements[entry_id])
+            state.statements[entry_id] = revised.replace(correction=Correction(change=correction.change, at=at))
             if stays_confidential:
                 self._make_confidential(entry_id)
         self._advance_time(at)  # Message times run ahead of a frozen clock.

@@ -72,7 +72,7 @@ class Statement(Value):
         source_file: The name of the file that the quote is in.
         span: The position of the quote in that file.
         sentences: The fingerprints of that file's whole sentences around the quote.
-        correction: Set if the person had corrected the claim before this copy of it was read.
+        correction: Set if the person has corrected it, or an earlier copy of it.
         audience: Who may hear its `wording`. By default nobody, or the mediator if it is a hard limit.
         wording: What that audience gets, in the first person. If it is empty, a profile has code's wording instead.
         private: Its sentence is withheld even from a project with which its file is shared.

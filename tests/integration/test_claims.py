@@ -10,6 +10,7 @@ import pytest
 import pytest_asyncio
 
 from actors.chat.project_context import search_shared_documents
+from actors.profile.corrections import plan_correction
 from actors.profile.forms import Form
 from actors.twin import Twin
 from ingestion.pipeline import IngestionPipeline
@@ -263,3 +264,12 @@ async def test_a_newer_export_undoes_nothing(ana: Member, name: str, lines: list
     await ana.upload(name, *lines)
     [other] = await ana.list_used()
     assert "welding" not in other.lower()
+
+
+async def test_a_message_that_was_still_waiting_does_not_switch_it_on(ana: Member) -> None:
+    await ana.upload("note", DIET)
+    entry = await ana.find("vegetarian")
+    await ana.harness.say(ana.uid, DIET, "s", f"{ana.wait():%Y%m%d}")
+    drafts = plan_correction(ana.twin.memory.fold, entry.id, "do_not_use", "off", ana.wait())
+    await ana.twin.memory.commit(drafts, new_transaction())
+    assert await ana.list_used() == [] and len((await ana.twin.memory.profile()).entries) == 2
