@@ -220,9 +220,10 @@ def _outranks(dated: Statement, undated: Statement) -> bool:
     return undated.yields_to(dated) and _replaces(dated, undated)
 
 
-def _sort_key(item: tuple[str, Statement]) -> tuple[datetime, bool, bool, bool, int, str]:
+def _sort_key(item: tuple[str, Statement]) -> tuple[tuple[datetime, bool], bool, bool, bool, int, str]:
     """Order by time. Ties go to a future change, an explicit replacement, a hard constraint, then the later quote."""
     entry_id, statement = item
+    time = statement.stated_at, statement.is_dated  # An undated text was written before its upload.
     is_binding = statement.value.is_hard and not statement.is_ending
     position = statement.span.start if statement.span else 0
-    return statement.stated_at, statement.begins_later, bool(statement.supersedes), is_binding, position, entry_id
+    return time, statement.begins_later, bool(statement.supersedes), is_binding, position, entry_id

@@ -244,7 +244,7 @@ def _may_end(successor: Statement, statement: Statement) -> bool:
     if not successor.scope.covers(statement.scope) or (successor.is_temporary and not statement.is_temporary):
         return False
     if statement.value.is_hard and not statement.is_dated:
-        return successor.is_dated and successor.stated_at > statement.stated_at
+        return successor.is_dated and successor.stated_at >= statement.stated_at
     return not successor.yields_to(statement)
 
 
