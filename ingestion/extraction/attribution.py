@@ -39,7 +39,7 @@ _QUOTED = re.compile(
     re.DOTALL | re.IGNORECASE | re.MULTILINE,
 )
 _QUOTATION = re.compile(r"""(?<!\w)(?:"[^"]{1,1200}"|'(?:[^'\n]|\b'\b){1,600}'(?!\w))""")
-_SENTENCE_BORDER = re.compile(r"[.!?]\s|(?<!:)\n(?![-\u2014]+ ?[^\n]{0,40}$)", re.MULTILINE)
+_SENTENCE_BORDER = re.compile(r'"|[.!?]\s|(?<!:)\n(?![-\u2014]+ ?[^\n]{0,40}$)', re.MULTILINE)
 _NEW_WRITER = re.compile(
     r"\W*(?:(?i:(?:begin )?(?:original|forwarded) message|(?:ursprüngliche|weitergeleitete) nachricht|message d'origine|\d+ (?:comments|replies)|comments \(\d+\)|guest ?book|testimonials)\W*$"
     rf"|(?i:author|(?:written |words )?by):? +(?:\"?\[\[)?(?P<byline>(?=\S+ \S){_NAME})(?:\]\]\"?)?\s*$"
@@ -121,7 +121,7 @@ def find_quoted_spans(text: str, author: Author) -> list[CharSpan]:
 def _is_other_speaker(words: str, author: Author) -> bool:
     """Return whether the first person in some words is not the author: "Ben told me", unlike "I told Ben"."""
     for word in words.split():
-        if word in ("I", "I've", "Ich", "ich") or word.strip("@,:").lower() in author.names:
+        if word.lower().partition("'")[0] in ("i", "ich") or word.strip("@,:").lower() in author.names:
             return False
         if word.startswith("@") or is_about_others(word) or (word.istitle() and is_person_name(word)):
             return True

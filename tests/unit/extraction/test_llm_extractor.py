@@ -454,6 +454,7 @@ async def test_words_quoted_by_hand_are_not_the_authors(text: str) -> None:
     "text",
     [
         "I told Ben “{}”",
+        "I'll tell Ben “{}”",
         "My card says “{}”",
         "@ben: {}",
         "Booked via @rail today. {}",
