@@ -18,10 +18,10 @@ from parley.profile.assessment import Assessment, build_calendar_check, build_ch
 from parley.profile.base import Finding
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.free_time import (
-    Block,
     Diary,
     FreeTime,
     Span,
+    TimeBlock,
     drop_counting,
     intersect,
     is_weekly,
@@ -103,7 +103,7 @@ class _Agenda:
         self._entries = self._time.entries
         if self._length > MAX_SITTING:
             self._entries = [(entry, value) for entry, value in self._entries if value.routine != "sleep"]
-        conflicts, unsure = list[Block](), list[Block]()
+        conflicts, unsure = list[TimeBlock](), list[TimeBlock]()
         for block in self._time.list_appointments():
             (conflicts if block.certain else unsure).append(block)
         conflicts += self._find_stated_conflicts()
@@ -151,7 +151,7 @@ class _Agenda:
         days = (first + timedelta(days=offset) for offset in range(self._length.days + 2))
         return intersect((span_waking_hours(day, self._zone) for day in days), [self._span])
 
-    def _is_blocked(self, conflicts: Sequence[Block]) -> bool:
+    def _is_blocked(self, conflicts: Sequence[TimeBlock]) -> bool:
         taken = [span for conflict in conflicts for span in conflict.spans]
         if self._length < WHOLE_DAY:
             return bool(taken)
@@ -165,23 +165,23 @@ class _Agenda:
             for window in self._windows
         )
 
-    def _select_decisive(self, unsure: list[Block], others: Sequence[Block]) -> list[Block]:
+    def _select_decisive(self, unsure: list[TimeBlock], others: Sequence[TimeBlock]) -> list[TimeBlock]:
         """Return the `unsure` appointments if they would rule the interval out. A day survives a tentative call."""
         certain = [each for each in others if each.certain]
         if any(map(self._takes_much, unsure)) or (unsure and self._is_blocked([*certain, *unsure])):
             return unsure
         return []
 
-    def _may_block(self, conflict: Block) -> bool:
+    def _may_block(self, conflict: TimeBlock) -> bool:
         """Whether the result depends on something unknown, such as the hour of a whole-day option."""
         return self._length < WHOLE_DAY or conflict.evidence_id in self._unsure or self._takes_much(conflict)
 
-    def _takes_much(self, conflict: Block) -> bool:
+    def _takes_much(self, conflict: TimeBlock) -> bool:
         if conflict.kind == "appointment":
             return self.measure_share(conflict.spans) > 0.5
         return sum_durations(intersect(self._windows, conflict.spans)) >= MIN_FREE_STRETCH
 
-    def _find_stated_conflicts(self) -> Iterator[Block]:
+    def _find_stated_conflicts(self) -> Iterator[TimeBlock]:
         """A weekly routine may pause for a trip."""
         for entry, value in self._entries:
             if not (self._length > MAX_ROUTINE_CONFLICT and value.state == "unavailable" and is_weekly(value)):

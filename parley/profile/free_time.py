@@ -32,7 +32,7 @@ class Diary(NamedTuple):
         return cls(load_zone(profile.timezone), entries, profile.busy, profile.calendars)
 
 
-class Block(NamedTuple):
+class TimeBlock(NamedTuple):
     """Time that an appointment or an entry takes, or may take. An `absence` takes whole days."""
 
     evidence_id: str
@@ -48,7 +48,7 @@ class FreeTime:
         self._busy, self._zone, self._span = diary.busy, diary.zone, span
         self.entries = [(entry, entry.value) for entry in diary.entries if isinstance(entry.value, Availability)]
 
-    def list_appointments(self) -> Iterator[Block]:
+    def list_appointments(self) -> Iterator[TimeBlock]:
         """Yield the time that each event of a calendar and each booked meeting takes."""
         titles = Counter(known.busy.title for known in self._busy if known.busy.all_day)
         for known in self._busy:
@@ -58,18 +58,18 @@ class FreeTime:
                 # A single day whose title repeats is a reminder, such as bin day.
                 is_absence = busy.all_day and (titles[busy.title] == 1 or busy.end - busy.start > timedelta(hours=25))
                 spans = intersect([self._span], [span])
-                yield Block(known.evidence_id, spans, "absence" if is_absence else "appointment", not busy.unsure)
+                yield TimeBlock(known.evidence_id, spans, "absence" if is_absence else "appointment", not busy.unsure)
 
-    def list_blocks(self, entry: ProfileEntry, value: Availability) -> Iterator[Block]:
+    def list_blocks(self, entry: ProfileEntry, value: Availability) -> Iterator[TimeBlock]:
         """Yield the time that an entry rules out for certain, and all that it may rule out if that is more."""
         if not value.is_hard:
             return
         has_days = any(each.end - each.start >= WHOLE_DAY for each in value.intervals)
         kind = "absence" if has_days and value.state == "unavailable" else "routine"
         blocked = [] if entry.doubt else self._find_taken_time(entry, value, certain=True)
-        yield Block(entry.id, blocked, kind)
+        yield TimeBlock(entry.id, blocked, kind)
         if (doubtful := self._find_taken_time(entry, value, certain=False)) != blocked:
-            yield Block(entry.id, doubtful, kind, certain=False)
+            yield TimeBlock(entry.id, doubtful, kind, certain=False)
 
     def list_times(self, entry: ProfileEntry, value: Availability, *, widen: bool = False) -> list[Span]:
         """Return an entry's times while it holds. `widen` adds those that a rule without a first day might select."""

@@ -11,10 +11,10 @@ from pydantic import Field, NonNegativeFloat
 
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.free_time import (
-    Block,
     Diary,
     FreeTime,
     Span,
+    TimeBlock,
     intersect,
     is_weekly,
     span_waking_hours,
@@ -113,7 +113,7 @@ class _Workdays:
         for entry in profile.constraints:
             if isinstance(entry.value, Capacity) and entry.value.unit == "hours" and (is_sure or not entry.doubt):
                 self._limits.append((entry, entry.value))
-        blocks, routines = list(self._time.list_appointments()), list[Block]()
+        blocks, routines = list(self._time.list_appointments()), list[TimeBlock]()
         for entry, value in self._time.entries:
             (routines if is_weekly(value) else blocks).extend(self._time.list_blocks(entry, value))
         self._blocks = [*blocks, *routines]
@@ -155,7 +155,7 @@ class _Workdays:
             evidence=(*cited, *self._cite_blocks()),
         )
 
-    def _index(self, blocks: Iterable[Block]) -> defaultdict[date, list[Span]]:
+    def _index(self, blocks: Iterable[TimeBlock]) -> defaultdict[date, list[Span]]:
         """List blocked time under each day whose work it may touch. A night shift belongs to its first day."""
         index = defaultdict[date, list[Span]](list)
         for start, end in (span for each in blocks if each.certain or self._is_sure for span in each.spans):
