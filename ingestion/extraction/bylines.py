@@ -179,7 +179,8 @@ def _read_signature(text: str, person: Author, *, is_english: bool) -> Byline:
             return Byline(person.name)
         is_signed = above.endswith(",") or line.startswith(("-", "\u2013", "\u2014"))
         if is_signed and parts[-1].istitle() and is_person_name(parts[-1]):
-            return Byline(parts[-1])
+            is_nickname = " " not in parts[-1] and parts[-1][:4] == person.name[:4]  # "Bernie" for Bernadette
+            return Byline(person.name if is_nickname else parts[-1])
         for found in _read_names(line, person, may_be_rare=is_english or is_signed):
             if found.is_declared or (found.name in parts and ":" not in line):
                 return found

@@ -96,6 +96,12 @@ def test_own_note_that_names_others_is_read_at_once(note: str) -> None:
     assert list_allergies(parse("a.md", note.format(WORDS))) == [WORDS]
 
 
+def test_letter_may_be_signed_with_a_nickname() -> None:
+    letter = parse("a.txt", f"Dear Colm,\n\n{WORDS}\n\nLove,\nBernie")
+    assert decide(letter, person=UPLOAD.person.replace(name="Bernadette Roe")) == {"Me"}
+    assert decide(letter) is ASKS
+
+
 def test_claiming_a_note_about_somebody_does_not_claim_their_other_files() -> None:
     note = parse("a.md", f"# Ben Hall\n\n{WORDS}")
     assert decide(parse("b.md", f"By Ben Hall\n\n{WORDS}"), answers=answer(note, "Ben Hall")) is ASKS
