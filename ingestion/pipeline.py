@@ -264,7 +264,9 @@ class _FileImport:
             is_ahead, texts = await self._queue.has_waiting(), list[SourceText]()
             for source in distinct:
                 text = self.claims.blank_text(source.text, source.written_at, source.dated_by)
-                texts.append(source.replace(text=text, ahead_of_history=is_ahead))
+                texts.append(source.replace(text=text, ahead_of_history=is_ahead, project=self.job.project))
+            projects = await self.stores.registry.list_person_projects(author.uid)
+            author = author.replace(projects=[(each.id, each.title) for each in projects])
             extraction = await build_extractor(None).extract(texts, author, self.stores.fold_entries(author, events))
             await self.stores.documents.report_cautions(self.job, extraction.cautions)
             for each in extraction.statements:
