@@ -246,7 +246,7 @@ class Ballot(Value):
         struck_lines: The lines of a checked text that misstate or expose the person, numbered from 1.
         sum_limits: By evidence ID, the limits that several parts could exceed together.
         importance: Weights by issue name that sum to 1.
-        hours: The most hours of tasks that the person can take on, if the tasks have no period.
+        hours: The most hours of tasks that the person can take on, if that is known.
         working_hours: Their hours on each day, if the tasks have a period.
         coarse_hours: The same with each limit rounded down, for what the room publishes.
         needs_period: `hours` is only one week's or month's, because they have none.

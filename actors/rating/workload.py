@@ -54,6 +54,7 @@ def add_limits(ballot: Ballot, profile: Profile, proposal: Proposal) -> Ballot:
     coarse = compute_working_hours(_round_limits_down(profile), period, 7 * MAX_EXTRA_WEEKS)
     most = working.if_need_be and working.if_need_be.replace(evidence=())
     return ballot.replace(
+        hours=None if hours is None and working.assumed else working.total,
         max_tasks=tasks,
         working_hours=working.replace(evidence=working.evidence if most else (), if_need_be=most),
         coarse_hours=coarse.replace(evidence=(), if_need_be=None),

@@ -139,6 +139,17 @@ async def test_doubtful_time_is_used_last_and_brings_one_question(hours: int, la
         assert not (await group.submit(room, answer)).provisional
 
 
+async def test_known_hours_give_a_firm_plan_around_a_booked_meeting() -> None:
+    group = await Group.create(ana="I am free on 7 January 2030.", ben="")
+    for person in group.twins:
+        await add_entry(group, person, Capacity(amount=40, per="week"))
+    workshop = {"label": "Workshop", "start": "2030-01-07T07:00Z", "end": "2030-01-07T18:00Z"}
+    await group.decide(question="When?", issues=[{"name": "time", "options": [workshop]}])
+    state = await plan(group, task("roof", 32, "ana"), period=WEEK)
+    assert state.headline.startswith("Decided")
+    assert list_rows(state) == [("roof", "ana", 8, 11)]
+
+
 async def test_a_closed_plan_keeps_its_hours_until_it_is_reopened_or_cancelled() -> None:
     group = await Group.create(ana=ANA, ben="")
 
