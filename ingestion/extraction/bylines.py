@@ -17,6 +17,7 @@ from parley.text.words import LETTERS, STOP_WORDS, fold_text, split_words
 _EDGE_CHARS = 2_000
 _HEAD_LINES, _BYLINE_LINES, _SIGNATURE_LINES = 14, 6, 2
 _MAX_LEAD_WORDS = 4
+_PROSE_WORDS = 8  # in lower case. A wrapped line of prose need not end a sentence.
 _MARKUP = re.compile(r"(?<=\]\()[^()\n]*|\*(?! )|(?<=\S)\*|[\[\]\ufeff]|\b_+|_+\b|</?\w+(?: [^<>]*)?>|\{\{.*?\}\}")
 _METADATA = re.compile(
     r"""^(?:#\+|:)?(?:authors?|(?:source|url)(?=\W+http)) ?[:=](?:\n- )?[ "']*(\w[^"<(\n]{0,120})""", re.I | re.M
@@ -95,6 +96,8 @@ def _split_lines(text: str) -> list[str]:
 
 def _is_apart(line: str) -> bool:
     """Return False for the body of a text, which may begin with a mail's sender or an answer such as "Diet: vegan"."""
+    if sum(word.islower() for word in line.split()) >= _PROSE_WORDS and not line.startswith("#"):
+        return False
     header = MAIL_HEADER.match(line)
     return not (_BODY.match(line) or is_field(line.partition(":")[0].strip("# ")) or (header and header["sender"]))
 

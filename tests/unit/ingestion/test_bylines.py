@@ -64,6 +64,7 @@ def test_own_document_is_read_at_once(layout: str) -> None:
     "note",
     [
         "# Lunch with Ben Hall\n\n{}",
+        "## 2026-05-03\nAt last. Ben Hall, who had the van for the day, drove us and all the boxes to\nthe flat. {}",
         "# Gift Ideas For Ben Hall\n\n{}",
         "Treffen mit Ben Hall\n\n{}",
         "Brief an Ben Hall\n\n{}",
