@@ -4,6 +4,7 @@ import heapq
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date, datetime, timedelta
+from functools import lru_cache
 from itertools import islice
 from typing import NamedTuple
 
@@ -212,10 +213,15 @@ def deduplicate(ranked: Iterable[Memory]) -> list[Memory]:
     """
     copies = defaultdict[tuple[object, ...], list[Memory]](list)
     for memory in ranked:
-        data, text = memory.metadata, memory.text
-        day = read_day(memory) if TIME_WORD.search(text) else None
-        copies[data.get("whose"), data.get("speaker"), day, "?" in text, *tokenize(text)].append(memory)
+        words, names_time = _read_wording(memory.text)
+        data, day = memory.metadata, read_day(memory) if names_time else None
+        copies[data.get("whose"), data.get("speaker"), day, "?" in memory.text, words].append(memory)
     return [max(each, key=_recency_key).with_score(each[0].score) for each in copies.values()]
+
+
+@lru_cache(maxsize=20_000)
+def _read_wording(text: str) -> tuple[str, bool]:
+    return " ".join(tokenize(text)), TIME_WORD.search(text) is not None
 
 
 def _recency_key(memory: Memory) -> tuple[str, bool]:
