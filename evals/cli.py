@@ -61,7 +61,7 @@ class Benchmark:
         data: The data set's folder. Unused by benchmarks that generate their data.
         print_result: Prints a title and the result to a stream.
         options: The benchmark's own options, by name.
-        has_failed: Whether a result is incomplete. It is still printed, but the exit status is 1.
+        has_failed: Whether a result is incomplete or too low. It is still printed, but the exit status is 1.
     """
 
     run: Callable[[Bench, Progress], _Result]
@@ -281,7 +281,13 @@ def locomo(
     from evals.faithfulness import locomo
     from evals.faithfulness import report as faithfulness_report
 
-    return Benchmark(locomo.run, data, faithfulness_report.print_results, {"plots": plots, "answers": answers})
+    return Benchmark(
+        locomo.run,
+        data,
+        faithfulness_report.print_results,
+        {"plots": plots, "answers": answers},
+        faithfulness_report.is_below_cosine,
+    )
 
 
 @register
@@ -290,7 +296,13 @@ def prefeval(data: Data, plots: Plots = _PLOTS) -> Benchmark:
     from evals.faithfulness import prefeval
     from evals.faithfulness import report as faithfulness_report
 
-    return Benchmark(prefeval.run_recall, data, faithfulness_report.print_results, {"plots": plots})
+    return Benchmark(
+        prefeval.run_recall,
+        data,
+        faithfulness_report.print_results,
+        {"plots": plots},
+        faithfulness_report.is_below_cosine,
+    )
 
 
 @register

@@ -3,6 +3,7 @@
 import json
 from pathlib import Path
 from typing import Any
+from unittest.mock import AsyncMock
 
 import pytest
 
@@ -17,7 +18,9 @@ def bench(name: str, data: Path, *more: str) -> dict[str, Any]:
     return json.loads((data / "out").read_text())
 
 
-def test_prefeval_finds_the_preference_that_a_question_is_about(tmp_path: Path) -> None:
+def test_prefeval_finds_the_preference_that_a_question_is_about(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
     cases = [
         {"preference": "I hate ferries.", "question": "Which ferry should I take to Oslo?"},
         {"preference": "I love spicy curry.", "question": "Which curry should I cook?"},
@@ -26,6 +29,10 @@ def test_prefeval_finds_the_preference_that_a_question_is_about(tmp_path: Path) 
     (tmp_path / "mcq_options" / "everyday.json").write_text(json.dumps(cases))
     (hits,) = bench("prefeval", tmp_path)["figures"].values()
     assert hits["1"] == 1
+
+    monkeypatch.setattr("memory.retrieval.namespace.Namespace.search", AsyncMock(return_value=[]))
+    assert run_evals(["prefeval", "--data", str(tmp_path), "--plots", str(tmp_path)]) == 1
+    assert "below plain cosine" in capsys.readouterr().out
 
 
 def test_locomo_uses_speaker_date_and_context(tmp_path: Path) -> None:
