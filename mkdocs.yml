@@ -84,6 +84,6 @@ nav:
       - Provisional verdicts: decisions/provisional-verdicts.md
       - decisions/voting.md
       - decisions/solver.md
-      - decisions/conversation-windows.md
+      - decisions/retrieval.md
       - decisions/erasure.md
       - decisions/web-page.md
