@@ -29,6 +29,7 @@ class Relation(StrEnum):
     HAS_TWIN = "HAS_TWIN"
     VOTED = "VOTED"
     ON = "ON"
+    SAID = "SAID"
     AUTHORED = "AUTHORED"
     MENTIONS = "MENTIONS"
     REVISES = "REVISES"
@@ -57,6 +58,7 @@ ALLOWED_ENDPOINTS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] 
     Relation.HAS_TWIN: (frozenset({Label.USER}), _TWIN),
     Relation.VOTED: (_TWIN, frozenset({Label.VOTE})),
     Relation.ON: (frozenset({Label.VOTE}), frozenset({Label.PROPOSAL})),
+    Relation.SAID: (_TWIN, frozenset({Label.PROJECT})),
     Relation.AUTHORED: (frozenset({Label.USER, Label.DIGITAL_TWIN}), frozenset({Label.DOCUMENT, Label.PROPOSAL})),
     Relation.MENTIONS: (frozenset({Label.DOCUMENT, Label.PROPOSAL}), _ANY_TOPIC),
     Relation.REVISES: (frozenset({Label.PROPOSAL}), frozenset({Label.PROPOSAL})),

@@ -1,20 +1,20 @@
 """Project journal events to graph facts. The result does not depend on how events are batched.
 
 A person's group holds their statements, choices, documents and availability. A project's group holds its proposals,
-votes, outcomes and shared documents, with journal IDs as evidence and never quotes.
+votes, outcomes, messages and shared documents, with journal IDs as evidence.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime
 
 from graph.mentions import build_mention_facts
-from graph.ontology import Relation, document, proposal, topic, twin, user, vote
+from graph.ontology import Label, Relation, document, proposal, topic, twin, user, vote
 from graph.rows import AS_OF, PRECEDENCE
 from parley.ballots import CountedBallot
 from parley.events.base import Event
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, CalendarCovered, DocumentImported, EntitiesFound, FileEvent
-from parley.events.project import DocumentShared
+from parley.events.project import DocumentShared, MessagePosted
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened
 from parley.events.twin import (
     ChoiceMade,
@@ -69,6 +69,7 @@ _VERBS = {
 }
 """Each relation's verb for non-negative and for negative polarity."""
 
+_MAX_QUESTION_CHARS = 200
 _HARD_CONSTRAINT_PRECEDENCE = 1 << 40  # above any offset into a document
 
 
@@ -288,7 +289,7 @@ def _build_chat_fact(owner: Entity, episode: Episode, message: MessageSent) -> F
 def build_project_facts(
     project: str, episodes: Iterable[Episode], names: Mapping[str, str] | None = None
 ) -> list[Fact]:
-    """Convert shared documents and counted ballots to facts of the group `project-<project>`.
+    """Convert messages, shared documents and counted ballots to facts of the group `project-<project>`.
 
     A secret poll gives no votes.
 
@@ -301,6 +302,9 @@ def build_project_facts(
     for shared in select(episodes, DocumentShared):
         author = _build_twin_node(shared.event.person, names)
         facts.append(_build_authored_fact(project_group(project), author, shared, shared.event))
+    for post in select(episodes, MessagePosted):
+        if post.event.by:
+            facts.append(_build_said_fact(project, _build_twin_node(post.event.by, names), post))
     for opening in select(episodes, RoomOpened):
         asked = opening.event.config.proposal
         facts += _build_revision_facts(opening)
@@ -308,6 +312,19 @@ def build_project_facts(
         for ballot in () if asked.is_secret else select(episodes, BallotCounted):
             facts += _build_vote_facts(asked, ballot, labels, names)
     return facts
+
+
+def _build_said_fact(project: str, author: Entity, post: Episode[MessagePosted]) -> Fact:
+    return Fact(
+        group=project_group(project),
+        source=author,
+        relation=Relation.SAID,
+        target=Entity(label=Label.PROJECT, key=project, name=project),
+        text=f"{author.name} said: {post.event.text}",
+        slot=str(post.id),
+        valid_at=post.occurred_at,
+        evidence_id=str(post.id),
+    )
 
 
 def build_proposal_nodes(episodes: Sequence[Episode]) -> list[Entity]:
@@ -374,7 +391,7 @@ def _build_vote_facts(
         source=voter,
         relation=Relation.VOTED,
         target=node,
-        text=f"{voter.name} voted for {escape_label(choice)} in the sealed ballot",
+        text=f"{voter.name} voted for {escape_label(choice)} on: {escape_label(asked.question[:_MAX_QUESTION_CHARS])}",
         slot=proposal_id,
         valid_at=episode.occurred_at,
         invalid_at=None if ballot.ratings else episode.occurred_at,  # it then only ends their last vote

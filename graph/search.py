@@ -21,7 +21,9 @@ from parley.records import Entity, Fact
 from parley.text.stop_words import STOP_WORDS
 
 _SEARCHED_RELATIONS = sorted(
-    RELATIONS - LOG_RELATIONS - {Relation.HAS_TWIN, Relation.ON, Relation.MENTIONS, Relation.CHATTED, Relation.REVISES}
+    RELATIONS
+    - LOG_RELATIONS
+    - {Relation.HAS_TWIN, Relation.ON, Relation.MENTIONS, Relation.CHATTED, Relation.SAID, Relation.REVISES}
 )
 _MAX_KEYWORDS = 60  # each is one lookup in the full-text index
 

@@ -3,8 +3,8 @@
 A chat keeps its answers, so no reason is read here. The server adds them as it delivers an answer.
 """
 
-from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from collections.abc import Awaitable, Callable, Collection, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime
 from itertools import chain, zip_longest
 from textwrap import shorten
@@ -22,6 +22,7 @@ from parley.text.words import measure_overlap
 
 MAX_DECISIONS = 40
 _BEST, _NEWEST = 8, 3
+_MAX_NAMES = 12
 _MAX_CHARS = 300  # of a question, a result or an item
 _FEW_ITEMS, _ALL_ITEMS = 4, 64
 
@@ -36,6 +37,7 @@ class FoundDecision:
         wordings: Its own text and items, and the texts of those in its succession. For matching, never for showing.
         is_amended: Some of its items have been overturned since that time.
         is_doubted: A later decision is related, and its organiser has not said whether it replaces this one.
+        participants: The names of the people in its room. Empty for a crowd, and for all but the best matches.
     """
 
     decision: LoggedDecision
@@ -45,6 +47,7 @@ class FoundDecision:
     is_plan: bool
     is_amended: bool
     is_doubted: bool
+    participants: Sequence[str] = ()
 
     def cite(self, query: str, zone: ZoneInfo, *, in_full: bool = False) -> ToolResult:
         """Describe and cite it. Unless `in_full`, only the few items that best match `query` are listed."""
@@ -75,6 +78,8 @@ class FoundDecision:
         parts = [format_day(decision.valid_at.astimezone(zone))]
         if self.project:
             parts.append(f"in {quote_text(self.project)}")
+        if self.participants:
+            parts.append(f"participants: {', '.join(self.participants)}")
         if decision.supersedes:
             parts.append("it replaced an earlier decision")
         if not decision.binding:
@@ -88,7 +93,9 @@ class FoundDecision:
         return "; ".join(parts)
 
 
-async def search_logs(logs: Sequence[tuple[str, ProjectLog]], query: str, at: datetime) -> list[FoundDecision]:
+async def search_logs(
+    logs: Sequence[tuple[str, ProjectLog]], query: str, at: datetime, load_name: Callable[[str], Awaitable[str]]
+) -> list[FoundDecision]:
     """Return the decisions that held at a time, best first, from logs with their projects' titles.
 
     Each project's newest decisions and plan follow its best matches, since a question about them names no topic.
@@ -96,14 +103,20 @@ async def search_logs(logs: Sequence[tuple[str, ProjectLog]], query: str, at: da
     Raises:
         RetrievalError: The graph is unavailable.
     """
-    ranked = []
+    ranked, names = [], dict[str, str]()
     for title, log in logs:
         newest = log.succession.list_decisions(at)[::-1]
         plans = [each for each in newest if log.succession.entries[each.id].first_version]
         matches = await log.search(query, at, MAX_DECISIONS)
         decisions = dict.fromkeys([*matches[:_BEST], *newest[:_NEWEST], *plans[:1], *matches, *newest[:MAX_DECISIONS]])
         project = title if len(logs) > 1 else ""
-        ranked.append([_add_history(each, log, project, at) for each in list(decisions)[:MAX_DECISIONS]])
+        found = [_add_history(each, log, project, at) for each in list(decisions)[:MAX_DECISIONS]]
+        for position, each in enumerate(found[: _BEST + _NEWEST]):
+            people = log.succession.entries[each.decision.id].voters
+            if len(people) <= _MAX_NAMES:
+                names |= {uid: await load_name(uid) for uid in people if uid not in names}
+                found[position] = replace(each, participants=[names[uid] for uid in people])
+        ranked.append(found)
     return list(filter(None, chain(*zip_longest(*ranked))))
 
 

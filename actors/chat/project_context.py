@@ -1,4 +1,4 @@
-"""Keyword search over the texts that were shared with a project."""
+"""Search the texts that were shared with a project."""
 
 import asyncio
 from collections import defaultdict
@@ -7,6 +7,7 @@ from functools import lru_cache, partial
 
 from actors.dependencies import TwinDependencies
 from actors.profile.attribution import PROJECT
+from graph.ontology import Relation
 from memory.retrieval.keyword_index import KeywordIndex, extract_terms
 from parley.context import ContextSource
 from parley.errors import RequestError, RetrievalError, SyncError
@@ -19,7 +20,7 @@ from parley.events.project import (
     PassagesReplaced,
     SentencesWithheld,
 )
-from parley.identity import parse_owner, project_address
+from parley.identity import parse_owner, project_address, project_group
 from parley.journal import Episode, has_event, select, select_events
 from parley.messages import Source
 from parley.posts import PLANNER
@@ -70,6 +71,22 @@ class SharedContext:
             scores |= {id: 0.0 for id in texts if id not in scores}
         return await self._cite_texts([(texts[id], score) for id, score in scores.items()])
 
+    async def search_graph(self, project: str, question: str, limit: int) -> list[Evidence]:
+        """Return up to `limit` messages that the graph finds by speaker and meaning. Raises `RetrievalError`.
+
+        Their words are read from the journal, so that nothing withdrawn or withheld is quoted.
+        """
+        async with self._lock:
+            await self._catch_up(project)
+        texts, now = self._texts[project], self._dependencies.clock.now()
+        if len(texts) <= _SMALL_PROJECT_TEXTS:
+            return []  # `search` returns them all
+        facts = await self._dependencies.graph.search(
+            project_group(project), question, anchor=None, at=now, limit=limit, relations=[Relation.SAID]
+        )
+        found = [(texts[each.evidence_id], each.score) for each in facts if each.evidence_id in texts]
+        return await self._cite_texts(found)
+
     async def search_messages(self, proposal: Proposal) -> list[Evidence]:
         """Return the messages of others that best match a room's question, oldest first. Raises RetrievalError."""
         project, query = proposal.project, proposal.question
@@ -86,7 +103,7 @@ class SharedContext:
 
     async def _cite_texts(self, found: Sequence[tuple[Episode[_Text], float]]) -> list[Evidence]:
         people = {_find_person(text.event) for text, _ in found}
-        names = {uid: await self._load_name(uid) for uid in people if uid}
+        names = {uid: await self.load_name(uid) for uid in people if uid}
         cited = [self._cite_text(text, score, names) for text, score in found]
         return [each for each in cited if each.quote]
 
@@ -120,7 +137,8 @@ class SharedContext:
             return text.by == self._person
         return self._attribute_passage(project, text) == ("own", None)
 
-    async def _load_name(self, uid: str) -> str:
+    async def load_name(self, uid: str) -> str:
+        """Return a person's name, or their ID if it is not known."""
         try:
             return sanitise_name((await self._dependencies.people.get_person(uid)).name, uid)
         except (RequestError, SyncError):  # they have left, or the registry is unavailable

@@ -204,7 +204,7 @@ class Retrieval:
             decided = await load(project)
             if decided.succession.entries:
                 logs.append(((await self._dependencies.people.get_project(project)).title, decided))
-        return await search_logs(logs, query, at)
+        return await search_logs(logs, query, at, self.shared.load_name)
 
     async def _list_projects(self, request: RetrievalRequest) -> list[str]:
         """The guest of a room is no member of its project."""
@@ -250,8 +250,8 @@ class Retrieval:
         except RetrievalError:
             return []
 
-    async def _search_facts(self, group: str, question: str, found: Retrieved, *, anchored: bool = True) -> None:
-        anchor = twin(self._principal.uid, self._principal.name) if anchored else None
+    async def _search_facts(self, group: str, question: str, found: Retrieved) -> None:
+        anchor = twin(self._principal.uid, self._principal.name)
         try:
             found.facts += await self._dependencies.graph.search(
                 group,
@@ -271,11 +271,13 @@ class Retrieval:
             found.missing.append("the decision log")
         words = strip_names(request.text, self._names)
         for project in await self._list_projects(request):
-            await self._search_facts(project_group(project), request.text, found, anchored=request.projects is None)
+            if request.projects is None:  # Only one's own votes are read here; those of others in their room.
+                await self._search_facts(project_group(project), request.text, found)
             try:
                 found.add(await self.shared.search(project, words, _MAX_SHARED))
                 if request.wide:
                     found.surrounding += await self.shared.search(project, words, _MAX_SURROUNDING)
+                found.add(await self.shared.search_graph(project, request.text, _MAX_FACTS))
             except RetrievalError:
                 found.missing.append(f"project {project}")
 

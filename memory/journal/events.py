@@ -19,7 +19,7 @@ from parley.errors import Fenced, RequestError
 from parley.events import JournalEvent
 from parley.events.base import Event
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
-from parley.events.project import ConversationEvent, PassagesReplaced, ProjectEvent, SentencesWithheld
+from parley.events.project import PassagesReplaced, ProjectEvent, QuestionRaised, SentencesWithheld
 from parley.events.room import (
     BallotCast,
     BallotCounted,
@@ -47,7 +47,7 @@ _UNPROJECTED = (
     DisclosureWithdrawn,
     PassagesReplaced,
     SentencesWithheld,
-    *get_args(ConversationEvent),
+    QuestionRaised,
 )
 _ProjectedRoomEvent = RoomOpened | BallotCounted | ResultReached | SupersessionConfirmed | Submitted
 PROJECTED_KINDS: frozenset[str] = frozenset(

@@ -25,7 +25,7 @@ from memory.journal.registry import Registry
 from negotiation.people.participation import list_all_participants
 from parley.errors import SyncError, TwinError
 from parley.events.chat import ChatTurn
-from parley.events.project import NoteAdded
+from parley.events.project import MessageWithdrawn, NoteAdded
 from parley.events.room import (
     BallotCounted,
     PoolBuilt,
@@ -239,6 +239,8 @@ class Projector:
         try:
             for facts in batched(build_project_facts(project, episodes, names), _BATCH_FACTS):
                 await self._deps.graph.put_facts(facts)
+            if withdrawn := [each.event.message for each in select(episodes, MessageWithdrawn)]:
+                await self._deps.graph.retract(project_group(project), withdrawn)
         except TwinError as error:
             raise SyncError(f"{project}'s facts cannot be written: {error}", retryable=True) from error
 

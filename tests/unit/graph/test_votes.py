@@ -49,7 +49,7 @@ def test_a_ballot_becomes_a_vote_on_its_proposal() -> None:
     for fact in (voted, on):
         ontology.validate_relation(fact.source, fact.relation, fact.target)
         assert (fact.group, fact.evidence_id, fact.valid_at) == ("project-trip", str(FIRST.id), FIRST.occurred_at)
-    assert voted.text == "Ana voted for The sea in the sealed ballot"
+    assert voted.text.startswith("Ana voted for The sea on: ")
     assert voted.slot == on.target.key == "p1"
     assert voted.target == on.source
     assert voted.target.attributes["choice"] == "o1"

@@ -1,0 +1,90 @@
+"""From a real graph, a chat's prompt learns who decided, voted or said what, and when."""
+
+from collections.abc import AsyncIterator
+from datetime import UTC, datetime, timedelta
+from typing import Any, cast
+
+import pytest
+import pytest_asyncio
+
+from actors.chat.job import build_answerer
+from negotiation.journal import RoomJournal
+from negotiation.room import Room
+from negotiation.turns import take_turns
+from parley.clock import FixedClock
+from parley.events.project import MessagePosted
+from parley.identity import new_transaction, project_group
+from parley.messages import Message
+from parley.posts import build_message_drafts, build_withdrawal_drafts
+from serving.decision_log import GraphDecisionLog
+from tests.fakes.room_people import ScriptedTwin, issue, make_config
+from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.unit.actors.chat.support import ScriptedModel, read_items
+
+PROJECT = "film-club"
+POSTED_AT = datetime(2020, 3, 2, tzinfo=UTC)
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def harness(
+    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
+) -> AsyncIterator[TwinHarness]:
+    async with open_harness(tmp_path_factory.mktemp("shared"), fresh_database, falkordb_socket) as harness:
+        for uid in ("ilse", "omar", "wanda"):
+            await harness.activate(await harness.person(uid))
+        await harness.project(PROJECT, "ilse", "omar", "wanda")
+        yield harness
+
+
+async def ask(harness: TwinHarness, question: str, containing: str) -> list[dict[str, Any]]:
+    """Ask Ilse's twin, and return those items of its prompt that contain a text."""
+    model, session = ScriptedModel("[unknown]"), new_transaction()
+    log = GraphDecisionLog(harness.adapters.journal, harness.graph, harness.embedder)
+    later = FixedClock(harness.adapters.clock.now() + timedelta(days=1))
+    twin = await harness.activate(
+        "ilse", answerer=build_answerer(cast(Any, model), harness.embedder), load_decision_log=log.load, clock=later
+    )
+    await harness.say("ilse", question, session, "1")
+    await twin.reply(session, "1")
+    return [each for each in read_items(model.prompts[0]) if containing in str(each)]
+
+
+async def test_chat_gets_who_decided_and_only_the_askers_own_vote(harness: TwinHarness) -> None:
+    adapters = harness.adapters
+    config = make_config(("ilse", "omar"), {"issues": [issue("film", "up", "heat")]}, room="film")
+    config = config.replace(proposal=config.proposal.replace(project=PROJECT))
+    twins = {uid: ScriptedTwin(uid, {"up": 5, "heat": 1}) for uid in ("ilse", "omar")}
+    journal = RoomJournal("film", adapters.journal, adapters.leases, adapters.clock, "test")
+    await Room(config, twins, journal, take_turns).run()
+    await harness.project_everything()
+
+    [decision] = await ask(harness, "Who decided on the film?", "participants: Ilse, Omar)")
+    assert "1 June 2026" in decision["decision"]
+    [vote] = await ask(harness, "How did I vote?", "voted for")
+    assert f"Ilse voted for up on: {config.proposal.question}" in str(vote)
+    assert vote["date"] == "Mon 2026-06-01"
+
+
+async def test_chat_finds_a_message_by_speaker_or_meaning_until_it_is_withdrawn(harness: TwinHarness) -> None:
+    journal, drafts = harness.adapters.journal, []
+    posts = [
+        *(("wanda", f"Chapter {number} is proofread.") for number in range(12)),
+        ("omar", "The van has a flat tyre."),
+    ]
+    for uid, text in posts:
+        posted = MessagePosted(message=Message(id=new_transaction(), person=uid, text=text), by=uid)
+        drafts = build_message_drafts(PROJECT, posted, POSTED_AT)
+        await journal.append(drafts, new_transaction())
+    await harness.project_everything()
+
+    for question in ("What did Omar say?", "Who mentioned car trouble?"):
+        [said] = await ask(harness, question, "flat tyre")
+        assert (said["by"], said["date"]) == ("somebody else: Omar", "Mon 2020-03-02")
+
+    await journal.append(build_withdrawal_drafts(cast(Any, drafts[0]), POSTED_AT), new_transaction())
+    assert await ask(harness, "What did Omar say?", "flat tyre") == []
+    await harness.project_everything()
+    assert "flat tyre" not in str(await harness.graph.list_facts(project_group(PROJECT), POSTED_AT))
+    await harness.projector().rebuild_project(PROJECT)
+    facts = str(await harness.graph.list_facts(project_group(PROJECT), POSTED_AT))
+    assert "Chapter 3" in facts and "flat tyre" not in facts
