@@ -1,7 +1,7 @@
 """Journal queries across streams: twins' recommendations and votes, and people's own decisions."""
 
 from memory.journal.rows import parse_valid_episodes
-from memory.postgres import Postgres
+from memory.postgres import PostgresStore
 from parley.events.chat import AnswerRated
 from parley.events.twin import ChoiceMade, Corrected, Disclosed, Recommended, TwinEvent
 from parley.identity import twin_address
@@ -11,11 +11,8 @@ _MAX_DISCLOSURES = 5_000
 _MAX_ROOMS = 200
 
 
-class FeedbackStore:
+class FeedbackStore(PostgresStore):
     """Reads feedback without activating a twin. All methods raise `SyncError` if Postgres fails."""
-
-    def __init__(self, postgres: Postgres) -> None:
-        self._postgres = postgres
 
     async def list_events[E: Recommended | ChoiceMade | Corrected | AnswerRated](
         self, kind: type[E], person: str | None = None

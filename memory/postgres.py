@@ -16,7 +16,7 @@ from psycopg.conninfo import conninfo_to_dict, make_conninfo
 from psycopg_pool import AsyncConnectionPool, PoolTimeout
 from pydantic import BaseModel
 
-from memory.jobs import migrate_queue
+from memory.jobs import NewJob, enqueue, migrate_queue
 from memory.stored_format import require_database_format
 from parley.batching import Batcher
 from parley.errors import BookingConflict, ClosingConflict, RequestError, SyncError
@@ -175,7 +175,11 @@ class Postgres:
                 await asyncio.sleep(0.05)
 
     async def execute(self, name: str, /, **parameters: object) -> int:
-        """Run the statement called `name` in a `queries.sql` and return the number of affected rows."""
+        """Run the statement called `name` in a `queries.sql` and return the number of affected rows.
+
+        The parameter `transaction_id` defaults to a new ID.
+        """
+        parameters.setdefault("transaction_id", new_transaction())
 
         async def work(connection: Connection) -> int:
             return (await connection.execute(SQL[name], parameters)).rowcount
@@ -194,6 +198,25 @@ class Postgres:
         """Run the statement called `name` in a `queries.sql` and return its first row, if any."""
         rows = await self.fetch_all(name, **parameters)
         return rows[0] if rows else None
+
+    async def fetch_value(self, name: str, /, **parameters: object) -> Any:
+        """Return the first column of a statement's first row, or None without a row."""
+        row = await self.fetch_one(name, **parameters)
+        return row[0] if row else None
+
+    async def fetch_records[M: BaseModel](self, model: type[M], name: str, /, **parameters: object) -> list[M]:
+        """Return a statement's rows as models, whose fields are in the order of the columns."""
+        return [parse_row(model, row) for row in await self.fetch_all(name, **parameters)]
+
+    async def fetch_record[M: BaseModel](self, model: type[M], name: str, /, **parameters: object) -> M | None:
+        """Like `fetch_records`, but return only the first row, if any."""
+        row = await self.fetch_one(name, **parameters)
+        return parse_row(model, row) if row else None
+
+    async def enqueue(self, jobs: Sequence[NewJob]) -> None:
+        """Queue jobs in a transaction of their own."""
+        if jobs:
+            await self.run(lambda connection: enqueue(connection, jobs))
 
     async def fetch_batched(self, name: str, /, **parameters: object) -> list[tuple[Any, ...]]:
         """Like `fetch_all`, but concurrent calls of a statement share one round trip.
@@ -313,6 +336,13 @@ class Postgres:
         if self._pool is pool:
             self._pool = None
         await pool.close(timeout=0)
+
+
+class PostgresStore:
+    """The base of the stores that need nothing but the pool."""
+
+    def __init__(self, postgres: Postgres) -> None:
+        self._postgres = postgres
 
 
 async def _configure_connection(connection: Connection) -> None:

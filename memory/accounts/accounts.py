@@ -5,9 +5,8 @@ from typing import Annotated, Literal
 from pydantic import ConfigDict, Field
 
 from memory.accounts.sessions import revoke_credentials
-from memory.postgres import SQL, Connection, Postgres, parse_row
+from memory.postgres import SQL, Connection, PostgresStore, parse_row
 from parley.errors import RequestError
-from parley.identity import new_transaction
 from parley.records import Value
 
 Megabytes = Annotated[int, Field(ge=0, le=10**9)]
@@ -62,11 +61,8 @@ class AccountRights(Value):
     may_invite: bool
 
 
-class AccountStore:
+class AccountStore(PostgresStore):
     """All methods raise `SyncError` if Postgres fails."""
-
-    def __init__(self, postgres: Postgres) -> None:
-        self._postgres = postgres
 
     async def load_policy(self) -> AccountPolicy:
         """Return the server's policy."""
@@ -75,7 +71,7 @@ class AccountStore:
 
     async def set_policy(self, policy: AccountPolicy) -> None:
         """Replace the server's policy."""
-        await self._postgres.execute("set_account_policy", **policy.model_dump(), transaction_id=new_transaction())
+        await self._postgres.execute("set_account_policy", **policy.model_dump())
 
     async def load_rights(self, person: str) -> AccountRights:
         """Return the rights of a person who is not an operator. They need not have registered yet."""
@@ -84,8 +80,9 @@ class AccountStore:
 
     async def search(self, text: str, limit: int, offset: int) -> list[Account]:
         """List the accounts that have `text` in their name, their UID or their inviter's UID, ordered by UID."""
-        rows = await self._postgres.fetch_all("accounts", person=None, text=text, limit=limit, offset=offset)
-        return [parse_row(Account, row) for row in rows]
+        return await self._postgres.fetch_records(
+            Account, "accounts", person=None, text=text, limit=limit, offset=offset
+        )
 
     async def get(self, person: str) -> Account:
         """Return one account. Raises RequestError (404)."""

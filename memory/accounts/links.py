@@ -5,7 +5,6 @@ from datetime import datetime, timedelta
 
 from memory.postgres import Postgres, parse_row
 from parley.errors import RequestError
-from parley.identity import new_transaction
 from parley.ports import Clock
 from parley.records import Value
 
@@ -48,7 +47,7 @@ class LinkStore:
         """
         id, secret, expires_at = secrets.token_hex(8), secrets.token_hex(16), self._clock.now() + lifetime
         link = InvitationLink(id=id, secret=secret, project=project, room=room, person=person, expires_at=expires_at)
-        await self._postgres.execute("put_invitation_link", **link.model_dump(), transaction_id=new_transaction())
+        await self._postgres.execute("put_invitation_link", **link.model_dump())
         return link
 
     async def get(self, secret: str) -> InvitationLink:
@@ -60,13 +59,13 @@ class LinkStore:
 
     async def list_working(self, project: str) -> list[InvitationLink]:
         """List a project's working links, the one that lasts longest first."""
-        rows = await self._postgres.fetch_all("invitation_links", secret=None, project=project, now=self._clock.now())
-        return [parse_row(InvitationLink, row) for row in rows]
+        return await self._postgres.fetch_records(
+            InvitationLink, "invitation_links", secret=None, project=project, now=self._clock.now()
+        )
 
     async def find_target(self, project: str, id: str) -> LinkTarget | None:
         """Return where a link leads or led, or None if the project has neither it nor anybody who came through it."""
-        row = await self._postgres.fetch_one("link_target", project=project, id=id)
-        return parse_row(LinkTarget, row) if row else None
+        return await self._postgres.fetch_record(LinkTarget, "link_target", project=project, id=id)
 
     async def list_arrivals(self, project: str, id: str) -> list[str]:
         """List the UIDs of those who have a seat or a membership through a link, even a revoked one."""

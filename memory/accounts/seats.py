@@ -1,6 +1,6 @@
 """Who has access to a room, and who waits for a seat in it. A trigger keeps both in step with the room's events."""
 
-from memory.postgres import SQL, Connection, Postgres, parse_row
+from memory.postgres import SQL, Connection, PostgresStore
 from parley.identity import new_transaction, room_address
 from parley.records import Value
 
@@ -21,11 +21,8 @@ class SeatRequest(Value):
     is_declined: bool = False
 
 
-class SeatStore:
+class SeatStore(PostgresStore):
     """Rooms and projects are given by ID. All methods raise `SyncError` if Postgres fails."""
-
-    def __init__(self, postgres: Postgres) -> None:
-        self._postgres = postgres
 
     async def list_readers(self, project: str, room: str) -> set[str]:
         """Return the UIDs of a project's members and of the guests of one of its rooms."""
@@ -51,13 +48,11 @@ class SeatStore:
 
     async def find_request(self, room: str, person: str) -> SeatRequest | None:
         """Return a person's waiting or declined request, if there is one."""
-        row = await self._postgres.fetch_one("seat_requests", stream=room_address(room), person=person)
-        return parse_row(SeatRequest, row) if row else None
+        return await self._postgres.fetch_record(SeatRequest, "seat_requests", stream=room_address(room), person=person)
 
     async def list_requests(self, room: str) -> list[SeatRequest]:
         """List a room's waiting and declined requests, oldest first."""
-        rows = await self._postgres.fetch_all("seat_requests", stream=room_address(room), person=None)
-        return [parse_row(SeatRequest, row) for row in rows]
+        return await self._postgres.fetch_records(SeatRequest, "seat_requests", stream=room_address(room), person=None)
 
     async def decline_request(self, room: str, person: str) -> None:
         """Decline a person's request, if there is one, and delete its vote."""

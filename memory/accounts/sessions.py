@@ -3,7 +3,7 @@
 import time
 
 from memory.journal.registry import Person
-from memory.postgres import SQL, Connection, Postgres, parse_row
+from memory.postgres import SQL, Connection, PostgresStore, parse_row
 from parley.errors import RequestError
 from parley.identity import new_transaction
 from parley.records import Value
@@ -49,11 +49,8 @@ async def revoke_credentials(connection: Connection, person: str, kept_session: 
         await connection.execute(SQL[statement], values)
 
 
-class SessionStore:
+class SessionStore(PostgresStore):
     """All methods raise `SyncError` if Postgres fails."""
-
-    def __init__(self, postgres: Postgres) -> None:
-        self._postgres = postgres
 
     async def check_token(self, token: SignInToken) -> None:
         """Raise RequestError if its person is suspended (401), or it was revoked (404) or has been used (409)."""
@@ -121,9 +118,7 @@ class SessionStore:
 
     async def remove_operator(self, person: str) -> bool:
         """Withdraw the operator role, and end the set-up links that could restore it. Return whether they had it."""
-        await self._postgres.execute(
-            "revoke_setup_links", person=person, at=time.time(), transaction_id=new_transaction()
-        )
+        await self._postgres.execute("revoke_setup_links", person=person, at=time.time())
         return bool(await self._postgres.execute("drop_operator", person=person))
 
 

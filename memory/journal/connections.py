@@ -8,7 +8,7 @@ from pydantic import Field
 from pydantic_core import to_json
 
 from memory.jobs import NewJob, enqueue, expedite_job
-from memory.postgres import SQL, Connection, Postgres, parse_row
+from memory.postgres import SQL, Connection, Postgres
 from parley.identity import derive_id, new_transaction
 from parley.ports import Clock
 from parley.records import Value
@@ -92,12 +92,11 @@ class ConnectionStore:
 
     async def list_for_person(self, person: str) -> list[SourceConnection]:
         """List a person's connections, ordered by kind and name."""
-        return await self._select(person=person, kind=None, name=None)
+        return await self._postgres.fetch_records(SourceConnection, "connections", person=person, kind=None, name=None)
 
     async def find(self, name: ConnectionKey) -> SourceConnection | None:
         """Return a connection with its secret, or None."""
-        matches = await self._select(person=name.person, kind=name.kind, name=name.name)
-        return matches[0] if matches else None
+        return await self._postgres.fetch_record(SourceConnection, "connections", **_build_key(name))
 
     async def delete(self, name: ConnectionKey) -> bool:
         """Delete a connection and its secret, but not the imported data. Return whether it existed."""
@@ -144,20 +143,12 @@ class ConnectionStore:
 
     async def advance(self, source: SourceConnection, cursor: Mapping[str, Any]) -> bool:
         """Save the cursor of a poll that found nothing. Return False if the source has changed since."""
-
-        async def work(connection: Connection) -> bool:
-            return await self.record_poll(connection, source, cursor)
-
-        return await self._postgres.run(work)
+        return await self._postgres.run(lambda connection: self.record_poll(connection, source, cursor))
 
     async def record_failure(self, name: ConnectionKey, code: str, reason: str) -> None:
         """Record the error code and message of a failed poll."""
         values = {"code": code, "reason": reason.replace("\x00", "")[:2000], "at": self._clock.now()}
         await self._postgres.execute("connection_failed", **_build_key(name), **values)
-
-    async def _select(self, **config: str | None) -> list[SourceConnection]:
-        rows = await self._postgres.fetch_all("connections", **config)
-        return [parse_row(SourceConnection, row) for row in rows]
 
 
 def _build_key(name: ConnectionKey) -> dict[str, str]:

@@ -32,7 +32,7 @@ from memory.postgres import SQL, Connection, Postgres, parse_row
 from memory.text_queue.store import READ_TEXT_TASK, schedule_reading
 from parley.errors import RequestError
 from parley.extraction import Caution
-from parley.identity import PersonId, derive_id, new_transaction
+from parley.identity import PersonId, derive_id
 from parley.ports import Clock
 
 type ExtraWrite = Callable[[Connection], Awaitable[object]]
@@ -103,26 +103,17 @@ class DocumentStore:
 
     async def next_timestamp(self, person: PersonId, now: datetime) -> datetime:
         """Return `now`, or 1 ms after the person's last upload or message if the clock was set back."""
-        row = await self._postgres.fetch_one("last_accepted", person=person)
-        last = row[0] if row else None
+        last = await self._postgres.fetch_value("last_accepted", person=person)
         return now if last is None or last <= now else last + timedelta(milliseconds=1)
 
     async def start_file(self, place: FileKey) -> FileJob | None:
         """Mark a file as being read and count the attempt. Return None if it needs no reading any more."""
-        row = await self._postgres.fetch_one("start_file", upload=place.upload, place=place.place)
-        return parse_row(FileJob, row) if row else None
+        return await self._postgres.fetch_record(FileJob, "start_file", upload=place.upload, place=place.place)
 
     async def enqueue_orphaned_files(self) -> int:
         """Enqueue a job for every unread file that has none, and return their number."""
-        places = [
-            FileKey(upload=upload, place=place) for upload, place in await self._postgres.fetch_all("files_without_job")
-        ]
-
-        async def work(connection: Connection) -> None:
-            await enqueue(connection, [place.job for place in places])
-
-        if places:
-            await self._postgres.run(work)
+        places = await self._postgres.fetch_records(FileKey, "files_without_job")
+        await self._postgres.enqueue([place.job for place in places])
         return len(places)
 
     async def report_progress(self, file: FileKey, source: str, items: int, done: int) -> None:
@@ -191,8 +182,7 @@ class DocumentStore:
 
     async def list_unprojected_files(self) -> list[JournalledFile]:
         """List the files that are journalled and extracted but not yet marked as ingested, oldest first."""
-        rows = await self._postgres.fetch_all("files_read")
-        return [parse_row(JournalledFile, row) for row in rows]
+        return await self._postgres.fetch_records(JournalledFile, "files_read")
 
     async def mark_ingested(self, file: FileKey) -> bool:
         """Mark a file as fully projected. After a person's last, queue the search for named entities.
@@ -275,7 +265,6 @@ class DocumentStore:
             reason=_sanitise_reason(reason),
             attempts=attempts,
             at=self._clock.now(),
-            transaction_id=str(new_transaction()),
         )
 
     async def clear_dead_letter(self, task: str, args: Mapping[str, Any]) -> None:
@@ -309,30 +298,27 @@ class DocumentStore:
 
     async def count_unread_files(self, person: str) -> int:
         """Count the person's files that have yet to be journaled."""
-        row = await self._postgres.fetch_one("count_unread_files", person=person)
-        return row[0] if row else 0
+        return await self._postgres.fetch_value("count_unread_files", person=person) or 0
 
     async def count_by_source(self, person: str) -> list[SourceProgress]:
         """Count a person's files and items by source type and state."""
-        rows = await self._postgres.fetch_all("files_by_source", person=person)
-        return [parse_row(SourceProgress, row) for row in rows]
+        return await self._postgres.fetch_records(SourceProgress, "files_by_source", person=person)
 
     async def list_documents(self, person: str, sha256: str | None = None) -> list[StoredDocument]:
         """List a person's documents, oldest first, or only the one with this `sha256`."""
-        rows = await self._postgres.fetch_all("documents_of", person=person, sha256=sha256)
-        return [parse_row(StoredDocument, row) for row in rows]
+        return await self._postgres.fetch_records(StoredDocument, "documents_of", person=person, sha256=sha256)
 
     async def list_dead_letters(
         self, person: str | None = None, limit: int | None = 200, offset: int = 0
     ) -> list[DeadLetter]:
         """List dead letters, oldest first. None means everyone for `person` and no limit for `limit`."""
-        rows = await self._postgres.fetch_all("dead_letters", person=person, id=None, limit=limit, offset=offset)
-        return [parse_row(DeadLetter, row) for row in rows]
+        return await self._postgres.fetch_records(
+            DeadLetter, "dead_letters", person=person, id=None, limit=limit, offset=offset
+        )
 
     async def count_dead_letters(self, person: str | None = None) -> int:
         """Count one person's dead letters, or everyone's."""
-        row = await self._postgres.fetch_one("count_dead_letters", person=person)
-        return row[0] if row else 0
+        return await self._postgres.fetch_value("count_dead_letters", person=person) or 0
 
     async def redrive(self, id: str) -> bool:
         """Delete a dead letter and enqueue its job again, atomically. Return False for an unknown ID."""

@@ -1,7 +1,7 @@
 """Tracks how far entity extraction has come in each person's stream, and enqueues its jobs."""
 
 from memory.jobs import NewJob, enqueue
-from memory.postgres import SQL, Connection, Postgres
+from memory.postgres import SQL, Connection, PostgresStore
 from parley.identity import new_transaction
 
 EXTRACT_ENTITIES_TASK = "find_names"
@@ -22,16 +22,12 @@ async def enqueue_entity_job_if_idle(connection: Connection, person: str) -> Non
         await enqueue(connection, [build_entity_job(person)])
 
 
-class EntityProgress:
+class EntityProgress(PostgresStore):
     """The extraction position of each person. All methods raise `SyncError` if Postgres fails."""
-
-    def __init__(self, postgres: Postgres) -> None:
-        self._postgres = postgres
 
     async def get_position(self, person: str) -> int:
         """Return the version of the last event searched for entities, or 0."""
-        row = await self._postgres.fetch_one("names_position", person=person)
-        return row[0] if row else 0
+        return await self._postgres.fetch_value("names_position", person=person) or 0
 
     async def advance(self, person: str, before: int, after: int) -> bool:
         """Move the position and enqueue the next job, atomically. Return False if it was not at `before`.
@@ -52,20 +48,14 @@ class EntityProgress:
 
     async def count_pending(self, person: str) -> int:
         """Count the chunks and items that have not been searched for entities."""
-        row = await self._postgres.fetch_one("names_waiting", person=person)
-        return row[0] if row else 0
+        return await self._postgres.fetch_value("names_waiting", person=person) or 0
 
     async def schedule(self, person: str) -> None:
         """Enqueue a job for the person, even if they have unread files."""
-        await self._postgres.run(lambda connection: enqueue(connection, [build_entity_job(person)]))
+        await self._postgres.enqueue([build_entity_job(person)])
 
     async def enqueue_all(self) -> int:
         """Enqueue a job for everyone with pending texts, and return their number."""
         people = [person for (person,) in await self._postgres.fetch_all("people_with_names_waiting")]
-
-        async def work(connection: Connection) -> None:
-            await enqueue(connection, [build_entity_job(person) for person in people])
-
-        if people:
-            await self._postgres.run(work)
+        await self._postgres.enqueue([build_entity_job(person) for person in people])
         return len(people)

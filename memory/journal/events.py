@@ -185,7 +185,11 @@ class PostgresJournal:
                 return await _fetch_events(connection, name, parameters)
 
             await _lock_streams(connection, [stream], transaction_id)
-            return await writer.append_then(connection, await decide(query), after)
+            drafts = await decide(query)
+            events = await writer.append(connection, _DraftBatch.from_drafts(drafts)) if drafts else []
+            if after is not None:
+                await after(connection, events)
+            return events
 
         return await self._postgres.run(work)
 
@@ -207,13 +211,11 @@ class PostgresJournal:
             decide: Takes those events, oldest first, and returns the events to append.
             after: A further write that takes the appended events and commits with them.
         """
-        writer = _EventWriter(transaction_id, self._clock.now())
 
-        async def work(connection: Connection) -> None:
-            await _lock_streams(connection, [stream], transaction_id)
-            await writer.append_then(connection, decide(await _fetch_selection(stream, kinds, keys, connection)), after)
+        async def read_and_decide(query: EventQuery) -> Sequence[Draft]:
+            return decide(await _fetch_selection(query, stream, kinds, keys))
 
-        await self._postgres.run(work)
+        await self.transact(stream, read_and_decide, transaction_id, after)
 
     async def read_selection(self, stream: str, kinds: Sequence[type[Event]], keys: Sequence[str]) -> list[Episode]:
         """Return the events that have one of these kinds or keys, oldest first.
@@ -221,7 +223,7 @@ class PostgresJournal:
         Args:
             stream: The address of a journal stream, such as "twin/ana".
         """
-        return await self._postgres.run_autocommit(partial(_fetch_selection, stream, kinds, keys))
+        return await _fetch_selection(self.query_events, stream, kinds, keys)
 
     async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[Episode]:
         """Return up to `limit` events with a version above `after`, oldest first.
@@ -239,8 +241,7 @@ class PostgresJournal:
 
     async def list_deciding_streams(self, project: str) -> dict[str, int]:
         """Return the streams that a project's decision log derives from, with the last version that matters to it."""
-        rows = await self._postgres.fetch_all("deciding_streams", project=project)
-        return {row[0]: row[1] for row in rows}
+        return dict(await self._postgres.fetch_all("deciding_streams", project=project))
 
     async def read_items(self, stream: str, items: Sequence[str]) -> list[Episode]:
         """Return all events that belong to these items, oldest first.
@@ -253,8 +254,7 @@ class PostgresJournal:
 
     async def head(self, stream: str) -> int:
         """Return the version of the stream's last event, or 0 if it has none."""
-        row = await self._postgres.fetch_one("stream_head", address=stream)
-        return row[0] if row else 0
+        return await self._postgres.fetch_value("stream_head", address=stream) or 0
 
     async def find(self, stream: str, key: str) -> Episode | None:
         """Return the stream's event with this natural key, or None.
@@ -294,8 +294,7 @@ class PostgresJournal:
         Returns:
             Tuples of person, session ID, version of the last turn and number of new turns.
         """
-        rows = await self._postgres.fetch_all("sessions_to_summarise")
-        return [(person, session, last, turns) for person, session, last, turns in rows]
+        return await self._postgres.fetch_all("sessions_to_summarise")
 
     async def list_room_configs(
         self, *, undecided: bool = False, proposal: str | None = None
@@ -328,11 +327,7 @@ class PostgresJournal:
 
     async def query_events(self, name: str, **parameters: object) -> list[Episode]:
         """Run a statement of `queries.sql` that selects events."""
-
-        async def work(connection: Connection) -> list[Episode]:
-            return await _fetch_events(connection, name, parameters)
-
-        return await self._postgres.run_autocommit(work)
+        return [parse_episode(row) for row in await self._postgres.fetch_all(name, **parameters)]
 
 
 async def append_within(connection: Connection, draft: Draft, transaction_id: str) -> Episode:
@@ -374,14 +369,6 @@ class _EventWriter:
         if new_drafts := [draft for name, draft in batch.first.items() if name not in stored]:
             stored |= await self._write(connection, new_drafts, None)
         return batch.order_like_drafts(stored)
-
-    async def append_then(
-        self, connection: Connection, drafts: Sequence[Draft], after: AfterAppend | None
-    ) -> list[Episode]:
-        events = await self.append(connection, _DraftBatch.from_drafts(drafts)) if drafts else []
-        if after is not None:
-            await after(connection, events)
-        return events
 
     async def try_fast_append(self, batch: _DraftBatch, fence: Fence | None, connection: Connection) -> list[Episode]:
         """Append in one round trip. Write and return nothing if a key exists or the fence is stale."""
@@ -442,10 +429,10 @@ async def _lock_streams(connection: Connection, addresses: list[str], transactio
 
 
 async def _fetch_selection(
-    stream: str, kinds: Sequence[type[Event]], keys: Sequence[str], connection: Connection
+    query: EventQuery, stream: str, kinds: Sequence[type[Event]], keys: Sequence[str]
 ) -> list[Episode]:
-    parameters = {"stream": stream, "kinds": [kind.get_kind() for kind in kinds], "keys": list(keys)}
-    return await _fetch_events(connection, "events_of_kinds_or_keys", parameters)
+    tags = [kind.get_kind() for kind in kinds]
+    return await query("events_of_kinds_or_keys", stream=stream, kinds=tags, keys=list(keys))
 
 
 async def _fetch_by_key(connection: Connection, names: list[_EventKey]) -> dict[_EventKey, Episode]:

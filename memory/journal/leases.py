@@ -59,16 +59,12 @@ class PostgresLeases:
 
     async def advance(self, fence: Fence, before: int, after: int) -> None:
         """Move the position from `before` to `after` by compare-and-swap. Repeating the call succeeds."""
-        changed = await self._postgres.fetch_batched(
-            "advance_lease", address=fence.address, epoch=fence.epoch, before=before, after=after
-        )
+        changed = await self._postgres.fetch_batched("advance_lease", **dict(fence), before=before, after=after)
         self._require_current(len(changed), fence, f"or its position is not {before}")
 
     async def beat(self, fence: Fence) -> None:
         """Record a heartbeat of the owner."""
-        self._require_current(
-            await self._postgres.execute("beat_lease", address=fence.address, epoch=fence.epoch), fence
-        )
+        self._require_current(await self._postgres.execute("beat_lease", **dict(fence)), fence)
 
     async def alarm(self, fence: Fence, name: str, in_s: float) -> float:
         """Schedule a wake-up in `in_s` seconds that fires even after `release`.
@@ -76,28 +72,21 @@ class PostgresLeases:
         Returns:
             The seconds left. Setting the same `name` again keeps the original time.
         """
-        rows = await self._postgres.fetch_all(
-            "set_alarm", address=fence.address, epoch=fence.epoch, alarm=name, in_s=in_s
-        )
+        rows = await self._postgres.fetch_all("set_alarm", **dict(fence), alarm=name, in_s=in_s)
         self._require_current(len(rows), fence)
         return rows[0][0]
 
     async def clear_alarm(self, fence: Fence) -> None:
         """Cancel the wake-up, if there is one."""
-        self._require_current(
-            await self._postgres.execute("clear_alarm", address=fence.address, epoch=fence.epoch), fence
-        )
+        self._require_current(await self._postgres.execute("clear_alarm", **dict(fence)), fence)
 
     async def release(self, fence: Fence) -> None:
         """Mark the address as needing no owner. Its epoch is kept."""
-        self._require_current(
-            await self._postgres.execute("release_lease", address=fence.address, epoch=fence.epoch), fence
-        )
+        self._require_current(await self._postgres.execute("release_lease", **dict(fence)), fence)
 
     async def get_position(self, address: str) -> int:
         """Return the last version that the address's owners processed, or 0."""
-        row = await self._postgres.fetch_one("lease_position", address=address)
-        return row[0] if row else 0
+        return await self._postgres.fetch_value("lease_position", address=address) or 0
 
     async def list_abandoned(self, prefix: str, within_s: float) -> list[str]:
         """List the non-empty streams under `prefix` that need a new owner.
@@ -109,7 +98,7 @@ class PostgresLeases:
 
     async def rewind(self, prefix: str) -> int:
         """Reset the positions under `prefix` for a rebuild, fencing their owners. Return their number."""
-        return await self._postgres.execute("rewind_leases", prefix=prefix, transaction_id=str(new_transaction()))
+        return await self._postgres.execute("rewind_leases", prefix=prefix)
 
     @staticmethod
     def _require_current(changed: int, fence: Fence, alternative: str = "") -> None:

@@ -29,8 +29,7 @@ class Listings:
 
     async def list_sessions(self, person: str) -> list[ChatSessionPreview]:
         """List a person's chat sessions, most recently used first."""
-        rows = await self._postgres.fetch_all("list_sessions", person=person, **self._window)
-        return [ChatSessionPreview(session_id=id, opening=opening, at=at) for id, opening, at in rows]
+        return await self._postgres.fetch_records(ChatSessionPreview, "list_sessions", person=person, **self._window)
 
     async def list_uploads(self, person: str) -> list[str]:
         """List the IDs of a person's uploads, newest first."""

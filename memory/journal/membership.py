@@ -8,7 +8,7 @@ from collections.abc import Collection, Sequence
 from typing import Literal, LiteralString
 
 from memory.journal.registry import Project
-from memory.postgres import SQL, Connection, Postgres
+from memory.postgres import SQL, Connection, PostgresStore
 from parley.errors import RequestError
 from parley.identity import MAX_MEMBERS, new_transaction
 from parley.records import Value
@@ -58,11 +58,8 @@ class Invitation(Value):
     members: tuple[str, ...]
 
 
-class MembershipStore:
+class MembershipStore(PostgresStore):
     """Manages members and invitations. All methods raise `SyncError` if Postgres fails."""
-
-    def __init__(self, postgres: Postgres) -> None:
-        self._postgres = postgres
 
     async def can_access(
         self, person: str | None, plans: Collection[str], resource: ResourceType, ids: Sequence[str]
@@ -111,8 +108,7 @@ class MembershipStore:
 
     async def list_invitations(self, person: str) -> list[Invitation]:
         """List a person's open invitations, ordered by project ID."""
-        rows = await self._postgres.fetch_all("invitations", person=person)
-        return [Invitation(id=id, title=title, members=members) for id, title, members in rows]
+        return await self._postgres.fetch_records(Invitation, "invitations", person=person)
 
     async def list_guests(self, project: str) -> list[str]:
         """List the UIDs of those who have a seat in one of a project's rooms without being members, sorted."""

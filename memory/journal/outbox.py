@@ -111,8 +111,7 @@ class Outbox:
 
     async def count_pending(self, stream: str, up_to: int) -> int:
         """Count a stream's unprojected events up to and including the version `up_to`."""
-        row = await self._postgres.fetch_one("outbox_waiting", stream=stream, up_to=up_to)
-        return row[0] if row else 0
+        return await self._postgres.fetch_value("outbox_waiting", stream=stream, up_to=up_to) or 0
 
     async def measure_lag(self) -> OutboxLag:
         """Measure the backlog over all streams."""

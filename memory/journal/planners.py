@@ -4,7 +4,7 @@ from collections.abc import Collection
 
 from pydantic import Field
 
-from memory.postgres import SQL, Connection, Postgres
+from memory.postgres import SQL, Connection, PostgresStore
 from parley.errors import RequestError
 from parley.identity import new_transaction
 from parley.records import Value
@@ -19,11 +19,8 @@ class Planner(Value):
     admitted_by: str | None = Field(description="The admission ends when this member leaves. Null for the owner.")
 
 
-class PlannerStore:
+class PlannerStore(PostgresStore):
     """Stores planner admissions. All methods raise `SyncError` if Postgres fails."""
-
-    def __init__(self, postgres: Postgres) -> None:
-        self._postgres = postgres
 
     async def list_admitted(self, project: str) -> list[Planner]:
         """List a project's planners, ordered by ID."""

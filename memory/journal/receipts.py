@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from memory.postgres import Postgres
+from memory.postgres import PostgresStore
 from parley.errors import RequestError
 
 
@@ -13,11 +13,8 @@ class MessageReceipt(NamedTuple):
     task: str
 
 
-class ReceiptStore:
+class ReceiptStore(PostgresStore):
     """Stores message receipts. All methods raise `SyncError` if Postgres fails."""
-
-    def __init__(self, postgres: Postgres) -> None:
-        self._postgres = postgres
 
     async def claim(self, key: str, digest: str) -> MessageReceipt:
         """Return a message's receipt, creating it if needed. Raises RequestError (409) if its content differs.

@@ -6,7 +6,7 @@ from zoneinfo import available_timezones
 
 from pydantic import Field, field_validator
 
-from memory.postgres import SQL, Connection, Postgres
+from memory.postgres import SQL, Connection, PostgresStore, parse_row
 from parley.errors import RequestError
 from parley.identity import PersonId, ProjectId, Title
 from parley.records import Value
@@ -60,11 +60,8 @@ class Project(Value):
         return opener if opener in self.members else self.owner
 
 
-class Registry:
+class Registry(PostgresStore):
     """Stores people and projects. All methods raise `SyncError` if Postgres fails."""
-
-    def __init__(self, postgres: Postgres) -> None:
-        self._postgres = postgres
 
     async def put_person(self, person: Person, transaction_id: str) -> None:
         """Create a person, or replace their details."""
@@ -80,11 +77,11 @@ class Registry:
         matches = await self._postgres.fetch_batched("person", uid=uid)
         if not matches:
             raise RequestError(f"There is no person {uid!r}.", 404, f"Create them first: PUT /people/{uid}.")
-        return _parse_person(*matches[0])
+        return parse_row(Person, matches[0])
 
     async def list_people(self, uids: list[str] | None = None) -> list[Person]:
         """List everyone, or those of `uids` who exist, ordered by ID."""
-        return [_parse_person(*row) for row in await self._postgres.fetch_all("people", uids=uids)]
+        return await self._postgres.fetch_records(Person, "people", uids=uids)
 
     async def put_project(self, project: Project, transaction_id: str) -> list[str]:
         """Create or update a project, and add its members without invitations.
@@ -121,27 +118,19 @@ class Registry:
         Raises:
             RequestError: 404 for an unknown project.
         """
-        matches = await self._fetch_projects("project", id=id)
+        matches = await self._postgres.fetch_records(Project, "project", id=id)
         if not matches:
             raise RequestError(f"There is no project {id!r}.", 404, f"Create it first: PUT /projects/{id}.")
         return matches[0]
 
     async def list_projects(self) -> list[Project]:
         """List all projects, ordered by ID."""
-        return await self._fetch_projects("projects")
+        return await self._postgres.fetch_records(Project, "projects")
 
     async def list_person_projects(self, person: str) -> list[Project]:
         """List the projects that a person is a member of, ordered by ID."""
-        return await self._fetch_projects("projects_of", person=person)
+        return await self._postgres.fetch_records(Project, "projects_of", person=person)
 
     async def get_memberships(self, person: str) -> frozenset[str]:
         """Return the IDs of the projects that a person is a member of."""
         return frozenset(project for (project,) in await self._postgres.fetch_batched("memberships", person=person))
-
-    async def _fetch_projects(self, statement: str, **parameters: object) -> list[Project]:
-        rows = await self._postgres.fetch_all(statement, **parameters)
-        return [Project(id=id, title=title, members=tuple(members)) for id, title, members in rows]
-
-
-def _parse_person(uid: str, name: str, aliases: list[str], timezone: str) -> Person:
-    return Person(uid=uid, name=name, aliases=tuple(aliases), timezone=timezone)

@@ -3,16 +3,12 @@
 import json
 from typing import Any
 
-from memory.postgres import Postgres
-from parley.identity import new_transaction
+from memory.postgres import PostgresStore
 from parley.records import Fence
 
 
-class PostgresSnapshots:
+class PostgresSnapshots(PostgresStore):
     """Implements `parley.ports.Snapshots`. All methods raise `SyncError` if Postgres fails."""
-
-    def __init__(self, postgres: Postgres) -> None:
-        self._postgres = postgres
 
     async def load(self, address: str, schema: str) -> tuple[int, dict[str, Any]] | None:
         """Return the stream version and state last saved with this schema ID, or None.
@@ -32,14 +28,5 @@ class PostgresSnapshots:
             version: The version of the last journal event that the state includes.
             schema: The ID of the state's format, such as "profile-2". `load` must ask for the same one.
         """
-        return bool(
-            await self._postgres.execute(
-                "save_snapshot",
-                address=fence.address,
-                epoch=fence.epoch,
-                version=version,
-                shape=schema,
-                state=json.dumps(state),
-                transaction_id=str(new_transaction()),
-            )
-        )
+        values = {"version": version, "shape": schema, "state": json.dumps(state)}
+        return bool(await self._postgres.execute("save_snapshot", **dict(fence), **values))

@@ -3,8 +3,7 @@
 from collections.abc import Collection
 
 from memory.notifications.inbox import NOTIFICATION_KINDS, NotificationKind
-from memory.postgres import Postgres, parse_row
-from parley.identity import new_transaction
+from memory.postgres import PostgresStore, parse_row
 from parley.records import Value
 
 
@@ -26,11 +25,8 @@ class EmailSettings(Value):
     last_error: str | None = None
 
 
-class AddressStore:
+class AddressStore(PostgresStore):
     """Stores e-mail settings. All methods raise `SyncError` if Postgres fails."""
-
-    def __init__(self, postgres: Postgres) -> None:
-        self._postgres = postgres
 
     async def load(self, person: str) -> EmailSettings:
         """Return a person's settings, or the defaults."""
@@ -43,9 +39,7 @@ class AddressStore:
 
     async def request(self, person: str, address: str, token: str) -> None:
         """Store an address that `token` can confirm for one day. Earlier tokens stop working."""
-        await self._postgres.execute(
-            "request_address", person=person, address=address, token=token.encode(), transaction_id=new_transaction()
-        )
+        await self._postgres.execute("request_address", person=person, address=address, token=token.encode())
 
     async def confirm(self, token: str) -> bool:
         """Confirm an address and queue the last day's notifications for it. Return whether the token is valid."""
@@ -57,7 +51,7 @@ class AddressStore:
 
     async def set_muted(self, person: str, kinds: Collection[NotificationKind]) -> None:
         """Replace the kinds that are not sent to a person."""
-        await self._postgres.execute("mute_emails", person=person, muted=[*kinds], transaction_id=new_transaction())
+        await self._postgres.execute("mute_emails", person=person, muted=[*kinds])
 
     async def unsubscribe(self, token: str) -> bool:
         """Mute every kind. Return whether the token is valid."""

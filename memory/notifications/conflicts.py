@@ -3,7 +3,7 @@
 from collections.abc import Collection
 
 from memory.postgres import Postgres
-from parley.identity import new_transaction, room_address
+from parley.identity import room_address
 from parley.proposals import Proposal
 
 
@@ -23,7 +23,6 @@ class ConflictStore:
             causes=list(causes),
             read=is_read,
             delay_s=self._mail_delay_s,
-            transaction_id=new_transaction(),
         )
 
     async def list_notified(self, stream: str) -> dict[str, list[str]]:

@@ -3,7 +3,7 @@
 from datetime import datetime
 from typing import Literal, get_args
 
-from memory.postgres import Postgres, parse_row
+from memory.postgres import PostgresStore
 from parley.identity import room_address
 from parley.records import Value
 
@@ -43,16 +43,14 @@ class Notification(Value):
     attempts: int
 
 
-class InboxStore:
+class InboxStore(PostgresStore):
     """Reads the notifications that still apply. All methods raise `SyncError` if Postgres fails."""
-
-    def __init__(self, postgres: Postgres) -> None:
-        self._postgres = postgres
 
     async def list_latest(self, person: str, limit: int, offset: int = 0) -> list[Notification]:
         """List a person's notifications, newest first."""
-        rows = await self._postgres.fetch_all("notifications", person=person, limit=limit, offset=offset)
-        return [parse_row(Notification, row) for row in rows]
+        return await self._postgres.fetch_records(
+            Notification, "notifications", person=person, limit=limit, offset=offset
+        )
 
     async def count_unread(self, person: str) -> int:
         """Count a person's unread notifications."""

@@ -8,7 +8,7 @@ from datetime import date
 from pydantic import AwareDatetime, Field
 
 from memory.notifications.inbox import Notification, NotificationKind
-from memory.postgres import SQL, Connection, Postgres, parse_row
+from memory.postgres import SQL, Connection, Postgres
 from parley.identity import new_transaction
 from parley.records import Value
 
@@ -78,8 +78,7 @@ class NotificationOutbox:
 
     async def claim_room(self) -> QueuedRoom | None:
         """Claim the room that has been due longest, if any."""
-        row = await self._postgres.fetch_one("claim_notifying_room", lease_s=self._lease_s)
-        return parse_row(QueuedRoom, row) if row else None
+        return await self._postgres.fetch_record(QueuedRoom, "claim_notifying_room", lease_s=self._lease_s)
 
     async def settle_room(self, room: QueuedRoom, current: RoomNotifications, delay_s: float) -> None:
         """Store a room's notifications, hide its other ones, and queue the new ones for e-mail in `delay_s`."""
@@ -103,14 +102,11 @@ class NotificationOutbox:
     async def put(self, stream: str, project: str, draft: NotificationDraft) -> None:
         """Store a notification about the room at the address `stream` that does not follow from its events."""
         due = {"people": [draft.person], "kinds": [draft.kind], "versions": [draft.version]}
-        await self._postgres.execute(
-            "put_notifications", **due, stream=stream, project=project, delay_s=0, transaction_id=new_transaction()
-        )
+        await self._postgres.execute("put_notifications", **due, stream=stream, project=project, delay_s=0)
 
     async def claim_email(self) -> Notification | None:
         """Claim the notification whose e-mail has been due longest, if any, and count the attempt."""
-        row = await self._postgres.fetch_one("claim_email", lease_s=self._lease_s)
-        return parse_row(Notification, row) if row else None
+        return await self._postgres.fetch_record(Notification, "claim_email", lease_s=self._lease_s)
 
     async def settle_email(self, notification: Notification, retry_in_s: float | None = None) -> None:
         """End the delivery of a notification, or schedule its next attempt."""
@@ -138,13 +134,11 @@ class NotificationOutbox:
             uid=uid,
             sequence=sequence,
             cancellation=cancellation and cancellation.model_dump_json(),
-            transaction_id=new_transaction(),
         )
 
     async def claim_orphan(self) -> OrphanedEvent | None:
         """Claim an event that its room can no longer update, if any is due, and count the attempt."""
-        row = await self._postgres.fetch_one("claim_orphaned_event", lease_s=self._lease_s)
-        return parse_row(OrphanedEvent, row) if row else None
+        return await self._postgres.fetch_record(OrphanedEvent, "claim_orphaned_event", lease_s=self._lease_s)
 
     async def settle_orphan(self, event: OrphanedEvent, retry_in_s: float | None = None) -> None:
         """Forget the event, or schedule the next attempt to cancel it."""
@@ -153,8 +147,7 @@ class NotificationOutbox:
 
     async def claim_former_address(self) -> FormerAddress | None:
         """Claim an address that is due to be told, if any. Each attempt has a longer lease."""
-        row = await self._postgres.fetch_one("claim_former_address", lease_s=self._lease_s)
-        return parse_row(FormerAddress, row) if row else None
+        return await self._postgres.fetch_record(FormerAddress, "claim_former_address", lease_s=self._lease_s)
 
     async def settle_former_address(self, former: FormerAddress) -> None:
         """Forget the address."""

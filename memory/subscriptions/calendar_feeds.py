@@ -3,24 +3,18 @@
 import hashlib
 import secrets
 
-from memory.postgres import Postgres
-from parley.identity import new_transaction
+from memory.postgres import PostgresStore
 
 _MAX_ROOMS = 500
 
 
-class CalendarFeedStore:
+class CalendarFeedStore(PostgresStore):
     """Stores feed secrets. All methods raise `SyncError` if Postgres fails."""
-
-    def __init__(self, postgres: Postgres) -> None:
-        self._postgres = postgres
 
     async def renew(self, person: str) -> str:
         """Create and return a person's feed secret, invalidating the previous one."""
         secret = secrets.token_urlsafe(32)
-        await self._postgres.execute(
-            "put_feed", person=person, sha256=_hash_secret(secret), transaction_id=new_transaction()
-        )
+        await self._postgres.execute("put_feed", person=person, sha256=_hash_secret(secret))
         return secret
 
     async def revoke(self, person: str) -> None:
@@ -29,8 +23,7 @@ class CalendarFeedStore:
 
     async def find_owner(self, secret: str) -> str | None:
         """Return the person whose feed has this secret, or None."""
-        row = await self._postgres.fetch_one("feed_owner", sha256=_hash_secret(secret))
-        return row[0] if row else None
+        return await self._postgres.fetch_value("feed_owner", sha256=_hash_secret(secret))
 
     async def list_rooms(self, person: str) -> list[str]:
         """List the addresses of a person's latest 500 rooms in their current projects, newest first."""

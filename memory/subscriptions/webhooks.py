@@ -6,7 +6,7 @@ import uuid
 
 from pydantic import Field
 
-from memory.postgres import Postgres, parse_row
+from memory.postgres import PostgresStore, parse_row
 from parley.identity import derive_id, new_transaction
 from parley.records import Value
 
@@ -37,11 +37,8 @@ def hash_owner(subject: str) -> str:
     return derive_id("caller", subject).hex
 
 
-class WebhookStore:
+class WebhookStore(PostgresStore):
     """Stores webhooks and schedules deliveries. All methods raise `SyncError` if Postgres fails."""
-
-    def __init__(self, postgres: Postgres) -> None:
-        self._postgres = postgres
 
     async def add(
         self, project: str, url: str, subject: str, member: str | None, planner: str | None = None
@@ -89,8 +86,9 @@ class WebhookStore:
             busy: IDs of webhooks to skip.
             lease_s: When a delivery is due again if no result is recorded.
         """
-        rows = await self._postgres.fetch_all("take_deliveries", most=limit, busy=busy, lease_s=lease_s)
-        return [parse_row(WebhookDelivery, row) for row in rows]
+        return await self._postgres.fetch_records(
+            WebhookDelivery, "take_deliveries", most=limit, busy=busy, lease_s=lease_s
+        )
 
     async def record_result(self, delivery: WebhookDelivery, error: str | None, retry_in_s: float | None) -> None:
         """Record the result of a delivery attempt.

@@ -102,8 +102,9 @@ class TextQueue:
 
     async def list_messages(self) -> list[QueuedText]:
         """List a batch of waiting messages in the order of writing, since each may amend the one before."""
-        rows = await self._postgres.fetch_all("waiting_messages", person=self._person, limit=_MESSAGES_PER_BATCH)
-        return [parse_row(QueuedText, row) for row in rows]
+        return await self._postgres.fetch_records(
+            QueuedText, "waiting_messages", person=self._person, limit=_MESSAGES_PER_BATCH
+        )
 
     async def list_file_texts(self, chars: int, bulk_chars: int) -> list[QueuedText]:
         """List the newest due texts of files: about `chars` characters, or up to `bulk_chars` of a bulk import."""
@@ -128,8 +129,7 @@ class TextQueue:
 
     async def find_file(self, id: str) -> QueuedFile | None:
         """Return the file of a text. None for a message, and for what was erased."""
-        row = await self._postgres.fetch_one("file_of_queued_text", person=self._person, id=id)
-        return parse_row(QueuedFile, row) if row else None
+        return await self._postgres.fetch_record(QueuedFile, "file_of_queued_text", person=self._person, id=id)
 
     async def finish(
         self, file: FileKey, ids: Collection[str], state: TextState | None, connection: Connection, _: Sequence[Episode]

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from actors.directory import Directory
-from memory.jobs import NewJob, enqueue
+from memory.jobs import NewJob
 from memory.notifications.conflicts import ConflictStore
 from memory.text_queue.store import TextQueue
 from parley.identity import parse_owner
@@ -36,7 +36,7 @@ class RoomChecks:
         if stream.startswith("twin/"):  # The job is erased with its person.
             args["person"] = parse_owner(stream)
         job = NewJob(task=RECOUNT_TASK, args=args, lock=f"{RECOUNT_TASK}/{stream}", priority=1)
-        await self._adapters.postgres.run(lambda connection: enqueue(connection, [job]))
+        await self._adapters.postgres.enqueue([job])
 
     async def run_job(self, stream: str, first: int, last: int) -> None:
         """Check the rooms after the events of a stream with the versions `first` to `last`."""

@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from memory.jobs import NewJob, enqueue
+from memory.jobs import NewJob
 from parley.clock import SystemClock
 from serving.composition import Adapters
 
@@ -13,4 +13,4 @@ async def schedule_values(adapters: Adapters, person: str) -> None:
     """Queue the job, unless it is waiting already. Its delay lets one LLM call cover a whole conversation."""
     at = SystemClock().now() + timedelta(seconds=adapters.settings.ingestion.values_delay_s)
     job = NewJob(task=VALUES_TASK, args={"person": person}, dedupe_key=f"{VALUES_TASK}/{person}", at=at, priority=-1)
-    await adapters.postgres.run(lambda connection: enqueue(connection, [job]))
+    await adapters.postgres.enqueue([job])
