@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from graph import rows
-from graph.timeline import FactInterval, compute_end_times, resolve_duplicates
+from graph.timeline import FactInterval, compute_end_times
 from parley.records import Fact
 
 
@@ -17,12 +17,8 @@ class StoredFact(NamedTuple):
 
 def select_changed(facts: Sequence[Fact], stored: Mapping[str, StoredFact]) -> dict[str, Fact]:
     """Return, by ID, the facts that are new or differ from a stored one of no higher priority."""
-    current = resolve_duplicates(rows.build_interval(fact) for fact in facts)
-    winners = {
-        interval.id: fact
-        for fact in facts
-        if (interval := rows.build_interval(fact)).priority == current[interval.id].priority
-    }
+    by_priority = sorted(facts, key=lambda fact: rows.build_interval(fact).priority)
+    winners = {rows.derive_fact_id(fact): fact for fact in by_priority}
     return {id: fact for id, fact in winners.items() if id not in stored or _should_replace(fact, stored[id])}
 
 

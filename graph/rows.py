@@ -93,7 +93,8 @@ def normalise_value(value: object) -> object:
 
 def build_node_properties(entity: Entity) -> dict[str, Any]:
     """Return each attribute as a property for Cypher, and all as JSON to preserve their types."""
-    plain = {name: _to_property(value) for name, value in entity.attributes.items() if name not in _RESERVED_PROPERTIES}
+    attributes = entity.model_dump(mode="json")["attributes"]
+    plain = {name: value for name, value in attributes.items() if name not in _RESERVED_PROPERTIES}
     return {**plain, "key": entity.key, "attributes": dump_attributes(entity.attributes)}
 
 
@@ -111,14 +112,6 @@ def build_edge_properties(fact: Fact) -> dict[str, Any]:
 def dump_attributes(attributes: Mapping[str, Attribute]) -> str:
     """Serialise attributes as JSON with sorted keys, so that the strings can be compared."""
     return json.dumps(attributes, sort_keys=True, ensure_ascii=False)
-
-
-def _to_property(value: Attribute) -> str | int | float | bool | list[str] | list[float]:
-    if not isinstance(value, tuple):
-        return value
-    if all(isinstance(item, str) for item in value):
-        return [str(item) for item in value]
-    return [float(item) for item in value]
 
 
 def parse_entity(row: Row, prefix: str = "") -> Entity:

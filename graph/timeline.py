@@ -52,13 +52,3 @@ def compute_end_times(intervals: Iterable[FactInterval]) -> dict[str, datetime |
             limits = [interval.stated_end, following.valid_at if following else None]
             end_times[interval.id] = min((limit for limit in limits if limit is not None), default=None)
     return end_times
-
-
-def resolve_duplicates(intervals: Iterable[FactInterval]) -> dict[str, FactInterval]:
-    """Return the highest-priority interval for each fact ID (same relation, slot and start)."""
-    winners: dict[str, FactInterval] = {}
-    for interval in intervals:
-        other = winners.get(interval.id)
-        if other is None or interval.priority >= other.priority:
-            winners[interval.id] = interval
-    return winners

@@ -55,15 +55,7 @@ class Episode(Draft[E], Generic[E]):
 
     def with_event(self, event: JournalEvent) -> "Episode":
         """Return a record with the same place in the journal, but another event."""
-        return Episode(
-            stream=self.stream,
-            key=self.key,
-            occurred_at=self.occurred_at,
-            event=event,
-            version=self.version,
-            recorded_at=self.recorded_at,
-            transaction_id=self.transaction_id,
-        )
+        return Episode.model_validate(dict(self) | {"event": event})
 
     def narrow[Expected: JournalEvent](self, expected: type[Expected]) -> "Episode[Expected]":
         """Return this episode with the type of its event. Raises ValueError if it has another."""

@@ -207,7 +207,7 @@ class _Poll:
         bound = {"min_id": self._last} if self._last else {"offset_date": self._now - history}
         try:
             async for message in self._client.iter_messages(self._entity, limit=BATCH_SIZE, reverse=True, **bound):  # type: ignore[arg-type]
-                self._add_message(message)
+                self._messages[message.id] = message
                 self._last = max(self._last, message.id)
         except errors.FloodError:
             if not self._messages:
@@ -227,10 +227,7 @@ class _Poll:
                 break
             self._record_edit(message.id, message, until)
             if self._changes.get(str(message.id)) != known.get(str(message.id)):
-                self._add_message(message)
-
-    def _add_message(self, message: Any) -> None:
-        self._messages[message.id] = message
+                self._messages[message.id] = message
 
     def _record_edit(self, number: int, message: Any, until: datetime) -> None:
         if message.date >= until and (changed := _get_edit_time(message)) is not None:

@@ -2,7 +2,7 @@
 
     extractor = EntityExtractor(select_backends(settings))
     for extraction in await extractor.extract(["Ana Brandt moved to Porto in May."]):
-        extraction.mentions     # Mention(type="PERSON", text="Ana Brandt", start=0, end=10, score=0.8), ...
+        extraction.mentions     # Mention(type="PERSON", text="Ana Brandt", start=0, end=10), ...
         extraction.extractor    # "gemini", "llm" or "spacy"; "none" if all failed
 
 Gemini comes first if its key or base URL is set, then the configured LLM. spaCy is the last resort.

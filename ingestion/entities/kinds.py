@@ -31,13 +31,12 @@ TYPES: tuple[EntityType, ...] = get_args(EntityType)
 
 
 class Mention(Value):
-    """A named entity whose `text` is at characters [start, end), with a confidence `score`."""
+    """A named entity whose `text` is at characters [start, end)."""
 
     type: EntityType
     text: str
     start: int = Field(ge=0)
     end: int = Field(gt=0)
-    score: float = Field(default=1.0, ge=0, le=1)
 
 
 class EntityExtraction(Value):
@@ -57,20 +56,12 @@ class EntityExtraction(Value):
 class EntityBackend(Protocol):
     """One implementation of named entity recognition."""
 
-    @property
-    def name(self) -> str:
-        """The name that is stored with its results."""
-        ...
-
-    @property
-    def batch_chars(self) -> int:
-        """The preferred batch size in characters."""
-        ...
-
-    @property
-    def parallel(self) -> int:
-        """The maximum number of concurrent batches."""
-        ...
+    name: str
+    """The name that is stored with its results."""
+    batch_chars: int
+    """The preferred batch size in characters."""
+    parallel: int
+    """The maximum number of concurrent batches."""
 
     async def find(self, texts: Sequence[str]) -> list[list[Mention]]:
         """Return the mentions of each text, in order of position. Raises `NerError` or `LlmError`."""

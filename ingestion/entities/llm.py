@@ -17,7 +17,6 @@ from parley.settings.model_choice import ModelChoice
 
 MAX_PART_CHARS = 6_000
 _MAX_NAMES_PER_PART = 200
-_CONFIDENCE = 0.9
 _GEMINI_PATIENCE_S = 3600.0  # A longer wait means that the daily quota is spent.
 
 SYSTEM_PROMPT = """You find named entities. The user message is a JSON list of texts, each with its number. \
@@ -130,9 +129,7 @@ def _locate_names(text: str, offset: int, names: Sequence[_Name]) -> list[Mentio
             span = range(offset + start, offset + start + len(name))
             if taken.isdisjoint(span):
                 taken.update(span)
-                mentions.append(
-                    Mention(type=entity.type, text=name, start=span.start, end=span.stop, score=_CONFIDENCE)
-                )
+                mentions.append(Mention(type=entity.type, text=name, start=span.start, end=span.stop))
     if dropped := sum(entity.text.strip() not in text for entity in names):
         log.info("Dropped names that are not in the text", extra={"dropped": dropped})
     return sorted(mentions, key=lambda mention: mention.start)

@@ -59,7 +59,5 @@ class SpacyExtractor:
             for entity in document.ents:
                 if entity.label_ in TYPES and entity.text:
                     start, end = offset + entity.start_char, offset + entity.end_char
-                    mentions[index].append(
-                        Mention(type=entity.label_, text=entity.text, start=start, end=end, score=0.8)
-                    )
+                    mentions[index].append(Mention(type=entity.label_, text=entity.text, start=start, end=end))
         return mentions

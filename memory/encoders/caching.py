@@ -29,16 +29,7 @@ class CachingEmbedder:
         self._embedder, self._capacity = embedder, capacity
         self._recent: OrderedDict[bytes, tuple[_Batch, int]] = OrderedDict()
         self._embed_question = Batcher(embedder.embed)
-
-    @property
-    def model(self) -> str:
-        """The name of the underlying model."""
-        return self._embedder.model
-
-    @property
-    def dimension(self) -> int:
-        """The length of its vectors."""
-        return self._embedder.dimension
+        self.model, self.dimension = embedder.model, embedder.dimension
 
     async def clear(self) -> None:
         """Empty this cache and the text caches after an erasure, since a vector reveals much of its text."""

@@ -31,8 +31,8 @@ class OpenAIEmbedder:
     def __init__(
         self, base_url: str | None, api_key: str | None, model: str, dimension: int, store: TrafficStore | None = None
     ) -> None:
-        self._model = model
-        self._dimension = dimension
+        self.model = model
+        self.dimension = dimension
         self._batch_size = BATCH_SIZE
         self._encoding: Literal["float"] | openai.Omit = "float"
         # The client requires a key even if the endpoint does not.
@@ -40,16 +40,6 @@ class OpenAIEmbedder:
         limits = ModelSettings.model_validate({"retries": RETRIES})  # The configured ones are the chat model's.
         self._queue = RequestQueue((base_url, model, api_key), limits, store)
         self._breaker = CircuitBreaker(1, COOLDOWN_S, time.monotonic)
-
-    @property
-    def model(self) -> str:
-        """The model's name at the endpoint."""
-        return self._model
-
-    @property
-    def dimension(self) -> int:
-        """The expected length of its vectors."""
-        return self._dimension
 
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
         """Return one vector per text, in order, normalised to length 1.
@@ -61,7 +51,7 @@ class OpenAIEmbedder:
         if not texts:
             return []
         if not self._breaker.allow_request():
-            raise RetrievalError(f"The embeddings endpoint for {self._model} is paused after a failure", retryable=True)
+            raise RetrievalError(f"The embeddings endpoint for {self.model} is paused after a failure", retryable=True)
         timeout_s = BASE_TIMEOUT_S + TIMEOUT_PER_TEXT_S * len(texts)  # for a request's turn, and again for its answer
         batches = batched(texts, self._batch_size)
         try:
@@ -99,7 +89,7 @@ class OpenAIEmbedder:
         try:
             async with asyncio.timeout(timeout_s):
                 response = await self._client.embeddings.with_raw_response.create(
-                    model=self._model,
+                    model=self.model,
                     input=[text or " " for text in texts],  # an empty text is refused
                     encoding_format=self._encoding,
                 )
@@ -108,9 +98,9 @@ class OpenAIEmbedder:
         except openai.APIStatusError as cause:
             raise classify_error(cause.status_code, cause, parse_retry_after(cause.response.headers)) from cause
         except TimeoutError as cause:
-            raise LlmError(f"{self._model} took too long.", retryable=True) from cause
+            raise LlmError(f"{self.model} took too long.", retryable=True) from cause
         except (openai.OpenAIError, TypeError, AttributeError, ValueError) as cause:
-            raise LlmError(f"{self._model} gave no readable answer.", retryable=True) from cause
+            raise LlmError(f"{self.model} gave no readable answer.", retryable=True) from cause
         return [row.embedding for row in rows]
 
     async def _request_in_halves(self, texts: Sequence[str], timeout_s: float) -> list[list[float]]:
@@ -128,10 +118,10 @@ class OpenAIEmbedder:
 
     def _normalise(self, rows: list[list[float]], expected: int) -> list[list[float]]:
         lengths = {len(row) for row in rows}
-        if len(rows) != expected or lengths != {self._dimension}:
+        if len(rows) != expected or lengths != {self.dimension}:
             raise RetrievalError(
-                f"{self._model} gave {len(rows)} vectors of {sorted(lengths)} numbers for {expected} texts; "
-                f"set PARLEY_EMBEDDING__DIMENSION (now {self._dimension}) to what the model gives"
+                f"{self.model} gave {len(rows)} vectors of {sorted(lengths)} numbers for {expected} texts; "
+                f"set PARLEY_EMBEDDING__DIMENSION (now {self.dimension}) to what the model gives"
             )
         vectors = np.array(rows, dtype=np.float64)
         norms = np.linalg.norm(vectors, axis=1, keepdims=True)

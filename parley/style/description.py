@@ -1,7 +1,7 @@
 # ruff: noqa: RUF001  typographic punctuation is intended
 """Derive metrics and plain-English descriptions of a writing style from a `StyleTally`."""
 
-from math import exp, lgamma
+from math import comb
 
 from parley.style.tally import StyleTally
 from parley.text.locale import load_locales
@@ -23,19 +23,9 @@ def measure_diversity(tally: StyleTally) -> float | None:
     total = sum(tally.vocabulary.values())
     if total < _SAMPLE_WORDS:
         return None
-    return (
-        sum(1 - _compute_miss_probability(count, total) for count in sorted(tally.vocabulary.values())) / _SAMPLE_WORDS
-    )
-
-
-def _compute_miss_probability(count: int, total: int) -> float:
-    """Return the hypergeometric probability that the sample misses a word with `count` occurrences."""
-    left = total - count
-    if left < _SAMPLE_WORDS:
-        return 0.0
-    return exp(
-        lgamma(left + 1) - lgamma(left - _SAMPLE_WORDS + 1) - lgamma(total + 1) + lgamma(total - _SAMPLE_WORDS + 1)
-    )
+    samples = comb(total, _SAMPLE_WORDS)
+    chances = [1 - comb(total - count, _SAMPLE_WORDS) / samples for count in sorted(tally.vocabulary.values())]
+    return sum(chances) / _SAMPLE_WORDS
 
 
 def measure_formality(tally: StyleTally) -> float | None:

@@ -12,7 +12,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cache, lru_cache
 from pathlib import Path
-from typing import Literal, NamedTuple
+from typing import NamedTuple
 
 from parley.text.words import fold_text
 
@@ -238,12 +238,8 @@ class _Translation(NamedTuple):
     english: str
 
 
-def _is_never_english(_: str, /) -> bool:
-    return False
-
-
 @lru_cache(maxsize=20_000)
-def translate_foods(text: str, is_english: Callable[[str], bool] = _is_never_english) -> str:
+def translate_foods(text: str, is_english: Callable[[str], bool] = lambda _: False) -> str:
     """Translate the foods and diets in a text into English, and leave its other words.
 
     Args:
@@ -318,29 +314,10 @@ def _load_english_words() -> frozenset[str]:
     return frozenset(word for listed in words.values() for word in fold_text(listed).split(", "))
 
 
-class FoodMention(NamedTuple):
-    """A food or a diet under its English name. `absent`: the text says that something is without it."""
-
-    name: str
-    kind: Literal["food", "diet"]
-    absent: bool = False
-
-
-def find_foods(text: str) -> list[FoodMention]:
-    """Find the allergens, meats and diets that a text names in any language.
-
-    Diets are named as in `DietName`.
-    """
+def find_foods(text: str) -> list[FoodToken]:
+    """Return the foods and diets that a text names in any language, as tokens of its English translation."""
     english = fold_text(translate_foods(text))
-    return [
-        FoodMention(
-            "gluten_free" if token.names[0] == "coeliac" else token.names[0],
-            "food" if token.role == FOOD else "diet",
-            english.endswith("without ", 0, token.start) or english.startswith(("-free", " free"), token.end),
-        )
-        for token in load_lexicons()[ENGLISH].tokenise(english)
-        if token.names
-    ]
+    return [token for token in load_lexicons()[ENGLISH].tokenise(english) if token.names]
 
 
 def translate_food(name: str) -> str:

@@ -7,6 +7,7 @@ All results are character offsets into the unchanged text.
 import re
 from collections.abc import Iterator
 from enum import StrEnum
+from itertools import accumulate
 
 from parley.records import Value
 from parley.text.locale import join_locales, join_month_prefixes, load_locales
@@ -265,13 +266,8 @@ class ByteOffsets:
 
     def __init__(self, text: str) -> None:
         self._ascii = text.isascii()
-        self._starts: list[int] = []
-        if not self._ascii:
-            position = 0
-            for char in text:
-                self._starts.append(position)
-                position += 1 if char < "\x80" else 2 if char < "\u0800" else 3 if char < "\U00010000" else 4
-            self._starts.append(position)
+        sizes = (len(char.encode(errors="surrogatepass")) for char in text)
+        self._starts = [] if self._ascii else list(accumulate(sizes, initial=0))
 
     def __getitem__(self, char: int) -> int:
         return char if self._ascii else self._starts[char]

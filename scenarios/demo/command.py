@@ -12,7 +12,6 @@ import time
 from collections.abc import Generator, Mapping
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from types import FrameType
 from typing import Any
 
 from rich.console import Console
@@ -45,7 +44,7 @@ def run_demo(story: Story, out: Path, console: Console, *, own_stores: bool, off
     if own_stores and offline:
         raise ValueError("--own-stores uses all of your settings, including the LLM. Leave out one of the two options.")
     started = time.monotonic()
-    signal.signal(signal.SIGTERM, _exit_on_signal)
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the server is stopped
     environment = dict(os.environ) if own_stores else _remove_external_services(os.environ)  # noqa: TID251
     settings, timeouts = load_settings(), Timeouts()
     if settings.has_model and not offline:
@@ -74,11 +73,6 @@ def _wait_for_enter(console: Console) -> None:
 
 def _get_state_folder(story: Story) -> Path:
     return load_settings().folder / "stories" / story.name
-
-
-def _exit_on_signal(_: int, __: FrameType | None) -> None:
-    """Exit by raising an exception, so that the server is still stopped."""
-    sys.exit(143)
 
 
 @contextmanager

@@ -31,11 +31,8 @@ class MetricsMiddleware:
                 scope[ERROR_CODE_KEY] = "INTERNAL"
                 raise
             finally:
-                route, code, seconds = (
-                    _get_route_label(scope),
-                    scope.get(ERROR_CODE_KEY, ""),
-                    time.monotonic() - started,
-                )
+                route, code = _get_route_label(scope), scope.get(ERROR_CODE_KEY, "")
+                seconds = time.monotonic() - started
                 self._counter.add(RequestCount(route, code, BUCKETS_S[bisect_left(BUCKETS_S, seconds)], 1, seconds))
                 request.update_name(route)
                 request.set_attributes({"error.type": code} if code else {})

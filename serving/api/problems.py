@@ -76,24 +76,20 @@ def build_error_response(error: RequestError, scope: Scope, headers: Mapping[str
     return response
 
 
-async def _handle_request_error(request: Request, error: Exception) -> Any:
-    assert isinstance(error, RequestError)
+async def _handle_request_error(request: Request, error: RequestError) -> Any:
     return build_error_response(error, request.scope)
 
 
-async def _handle_twin_error(_: Request, error: Exception) -> JSONResponse:
-    assert isinstance(error, TwinError)
+async def _handle_twin_error(_: Request, error: TwinError) -> JSONResponse:
     log.warning("request failed", extra={"code": error.code, "error": error})
     return _ProblemResponse(Problem.from_error(error))
 
 
-async def _handle_validation_error(_: Request, error: Exception) -> JSONResponse:
-    assert isinstance(error, RequestValidationError)
+async def _handle_validation_error(_: Request, error: RequestValidationError) -> JSONResponse:
     return _ProblemResponse(Problem.from_error(convert_validation_error(error)))
 
 
-async def _handle_http_error(request: Request, error: Exception) -> JSONResponse:
-    assert isinstance(error, HTTPException)
+async def _handle_http_error(request: Request, error: HTTPException) -> JSONResponse:
     response = _build_response(error.status_code, str(error.detail), "See /docs for the available routes.")
     if error.status_code == HTTPStatus.METHOD_NOT_ALLOWED:
         response.headers["Allow"] = ", ".join(_list_allowed_methods(request))
@@ -114,11 +110,11 @@ async def _handle_unexpected_error(_: Request, _error: Exception) -> JSONRespons
 
 def install_handlers(app: FastAPI) -> None:
     """Register exception handlers that send every error as problem+json."""
-    app.add_exception_handler(RequestError, _handle_request_error)
-    app.add_exception_handler(TwinError, _handle_twin_error)
-    app.add_exception_handler(RequestValidationError, _handle_validation_error)
-    app.add_exception_handler(HTTPException, _handle_http_error)
-    app.add_exception_handler(Exception, _handle_unexpected_error)
+    app.exception_handler(RequestError)(_handle_request_error)
+    app.exception_handler(TwinError)(_handle_twin_error)
+    app.exception_handler(RequestValidationError)(_handle_validation_error)
+    app.exception_handler(HTTPException)(_handle_http_error)
+    app.exception_handler(Exception)(_handle_unexpected_error)
 
 
 _COMMON_STATUSES = (403, 500, 503)

@@ -5,7 +5,6 @@ import zlib
 from collections.abc import AsyncGenerator, AsyncIterator, Iterable, Mapping
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field, replace
-from types import TracebackType
 from typing import Any, Self, override
 
 import httpcore
@@ -75,13 +74,10 @@ class WebClient:
         )
 
     async def __aenter__(self) -> Self:
-        await self._pool.__aenter__()
         return self
 
-    async def __aexit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, traceback: TracebackType | None
-    ) -> None:
-        await self._pool.__aexit__(kind, error, traceback)
+    async def __aexit__(self, *_: object) -> None:
+        await self._pool.aclose()
 
     async def get(
         self, address: WebAddress, media_types: tuple[str, ...], limit: int, headers: Mapping[str, str] | None = None
@@ -187,7 +183,3 @@ class _GuardedBackend(httpcore.AsyncNetworkBackend):
         self, path: str, timeout: float | None = None, socket_options: Iterable[Any] | None = None
     ) -> httpcore.AsyncNetworkStream:
         raise httpcore.ConnectError("not a web address")
-
-    @override
-    async def sleep(self, seconds: float) -> None:
-        await asyncio.sleep(seconds)

@@ -98,13 +98,13 @@ class MessageCollector:
         else:
             self.skip(SkipReason.NO_TEXT)
 
-    def skip(self, reason: str, count: int = 1) -> None:
+    def skip(self, reason: str) -> None:
         """Count records that are not imported.
 
         Args:
             reason: A `SkipReason`, or another plural noun phrase that describes the records.
         """
-        self.skipped[reason] += count
+        self.skipped[reason] += 1
 
 
 def no_messages_error(name: str, skipped: Mapping[str, int]) -> RejectedInputError:

@@ -132,18 +132,10 @@ def _repair_xml(data: bytes) -> bytes:
 
 
 def _repair_reference(match: re.Match[bytes]) -> bytes:
-    codes = [
-        int(f"0{part}" if part[0] in "xX" else part, 0 if part[0] in "xX" else 10)
-        for part in _split_references(match[0])
-    ]
+    codes = [int(digits, 16 if is_hex else 10) for is_hex, digits in re.findall(rb"#([xX]?)(\w+)", match[0])]
     if len(codes) == 2:
         return b"&#%d;" % (0x10000 + ((codes[0] - 0xD800) << 10) + codes[1] - 0xDC00)
     return b"&#%d;" % (codes[0] if _is_xml_character(codes[0]) else 0xFFFD)
-
-
-def _split_references(references: bytes) -> list[str]:
-    """Split "&#55357;&#56842;" into "55357" and "56842"."""
-    return [part.strip("&#") for part in references.decode("ascii").split(";") if part]
 
 
 def _is_xml_character(code: int) -> bool:

@@ -94,14 +94,11 @@ def build_date(numbers: DateParts, order: DateOrder) -> date | None:
         return None
 
 
-def build_time(match: re.Match[str], suffix: str = "") -> time | None:
-    """Build a time from the groups hour, minute, second and half, each plus `suffix`; None if invalid."""
-    hours, minute, second, half = match.group(f"hour{suffix}", f"minute{suffix}", f"second{suffix}", f"half{suffix}")
-    hour = int(hours)
-    if half is not None and hour <= 12:
-        hour = hour % 12 + (12 if half[0] in "pP" else 0)
+def build_time(match: re.Match[str]) -> time | None:
+    """Return the time of a `TIME` match with an AM/PM marker in its group `after` or `before`, or None if invalid."""
+    marker = match["after"] if normalize_day_period(match["after"]) else match["before"]
     try:
-        return time(hour, int(minute), int(second or 0))
+        return time(to_24_hour(int(match["hour"]), marker), int(match["minute"]), int(match["second"] or 0))
     except ValueError:
         return None
 
@@ -192,7 +189,7 @@ def parse_timestamps(texts: Sequence[str], options: ParseOptions) -> list[dateti
     return [
         _parse_named_timestamp(text, zone)
         if match is None
-        else _combine_date_and_time(match, build_date(get_date_parts(match), order), zone)
+        else combine_date_and_time(match, build_date(get_date_parts(match), order), zone)
         for text, match in zip(texts, matches, strict=True)
     ]
 
@@ -207,12 +204,10 @@ def _parse_named_timestamp(text: str, zone: ZoneInfo) -> datetime | None:
     if month is None or day is None:
         return None
     year = int(match["year"])
-    return _combine_date_and_time(match, build_date((int(day), month, year), "dmy"), zone)
+    return combine_date_and_time(match, build_date((int(day), month, year), "dmy"), zone)
 
 
-def _combine_date_and_time(match: re.Match[str], day: date | None, zone: ZoneInfo) -> datetime | None:
-    marker = match["after"] if normalize_day_period(match["after"]) else match["before"]
-    hour, minute, second = to_24_hour(int(match["hour"]), marker), int(match["minute"]), int(match["second"] or 0)
-    if day is None or hour > 23 or minute > 59 or second > 59:
-        return None
-    return local_to_utc(datetime(day.year, day.month, day.day, hour, minute, second), zone)  # noqa: DTZ001
+def combine_date_and_time(match: re.Match[str], day: date | None, zone: ZoneInfo) -> datetime | None:
+    """Return the time of a match (see `build_time`) on `day`, in UTC, or None if either is invalid."""
+    clock = build_time(match)
+    return None if day is None or clock is None else local_to_utc(datetime.combine(day, clock), zone)

@@ -38,7 +38,7 @@ from parley.text.temporal.written_dates import parse_leading_date
 
 _FREE_TEXT_SOURCES = ("text", "office", "pdf", "picture", "website")
 _DAY = re.compile(DAY)
-_TIME = re.compile(rf"{TIME}\s?(?P<half>[AaPp]\.?[Mm])?")
+_TIME = re.compile(rf"(?P<before>){TIME}\s?(?P<after>[AaPp]\.?[Mm]|)")
 _UNKNOWN_LAYOUT = (
     "The layout of this file does not show who says what. If several people speak in it, start each turn with a name "
     "and a colon, or upload your own words separately."

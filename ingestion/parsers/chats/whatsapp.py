@@ -7,7 +7,7 @@ import re
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterator
-from datetime import datetime, time, timedelta
+from datetime import datetime, timedelta
 from itertools import compress
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
@@ -22,7 +22,6 @@ from ingestion.parsers.chats.messages import (
     check_message_limit,
     clean_name,
     count_lines,
-    local_to_utc,
     no_messages_error,
 )
 from ingestion.parsers.chats.timestamps import (
@@ -33,12 +32,12 @@ from ingestion.parsers.chats.timestamps import (
     TIME,
     DateOrder,
     build_date,
+    combine_date_and_time,
     get_date_parts,
     guess_order_from_zone,
     infer_date_order,
     is_day_period,
     normalize_day_period,
-    to_24_hour,
 )
 from ingestion.parsers.chats.whatsapp_patterns import is_placeholder
 from ingestion.parsers.documents.text import decode_head, decode_text
@@ -138,14 +137,6 @@ def _get_punctuation(header: re.Match[str]) -> tuple[str, bool]:
     return header["mark"], "," in header[0]
 
 
-def _parse_clock(header: re.Match[str]) -> time | None:
-    marker = header["after"] if normalize_day_period(header["after"]) else header["before"]
-    try:
-        return time(to_24_hour(int(header["hour"]), marker), int(header["minute"]), int(header["second"] or 0))
-    except ValueError:
-        return None
-
-
 class _Line(NamedTuple):
     """A raw message whose body is at characters [start, end)."""
 
@@ -242,9 +233,9 @@ class _Chat:
 
     def _parse_time(self, header: re.Match[str], order: DateOrder) -> datetime | None:
         """Parse a timestamp, falling back to the other order for concatenated exports of two phones."""
-        numbers, clock = get_date_parts(header), _parse_clock(header)
+        numbers = get_date_parts(header)
         day = build_date(numbers, order) or build_date(numbers, "mdy" if order == "dmy" else "dmy")
-        return None if day is None or clock is None else local_to_utc(datetime.combine(day, clock), self._zone)
+        return combine_date_and_time(header, day, self._zone)
 
     def _iter_lines(self) -> Iterator[_Line]:
         """Yield all but the notices, which are one line without an author, picking up the group's name on the way."""

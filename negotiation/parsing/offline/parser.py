@@ -59,7 +59,7 @@ from parley.questions.request import IssueRequest
 from parley.schedule import Period
 from parley.text.detect import detect_language
 from parley.text.durations import parse_minutes
-from parley.text.foods import find_foods
+from parley.text.foods import DIET, find_foods
 from parley.text.prices import parse_prices
 from parley.text.temporal.zones import find_zones, remove_zones
 from parley.text.words import split_words
@@ -315,7 +315,7 @@ class _IssueBuilder:
 
     def _names_something(self, text: str, options: Sequence[Candidate]) -> bool:
         names_person = self._request.find_participant(text.partition(" ")[0]) is not None
-        names_diet = any(food.kind == "diet" for food in find_foods(text))
+        names_diet = any(food.role == DIET for food in find_foods(text))
         is_about_options = not self._request.issues and any(_mentions(text, each.label) for each in options)
         return names_person or names_diet or is_about_options
 

@@ -3,7 +3,7 @@
 
 import re
 from collections.abc import Iterator
-from datetime import date, datetime, time, timedelta, timezone
+from datetime import date, datetime, time
 from zoneinfo import ZoneInfo
 
 from parley.text import locale
@@ -210,8 +210,4 @@ def _add_time(match: re.Match[str], day: date) -> Moment:
     zone = match["zone"]
     if zone is None or (zone.upper() != "Z" and int(zone[1:3]) > 14):  # the largest UTC offset
         return moment
-    if zone.upper() == "Z":
-        return moment.replace(tzinfo=timezone.utc)  # noqa: UP017
-    hours, minutes = int(zone[1:3]), int(zone[-2:])
-    offset = timedelta(hours=hours, minutes=minutes)
-    return moment.replace(tzinfo=timezone(-offset if zone[0] == "-" else offset))
+    return datetime.fromisoformat(moment.isoformat() + zone.upper())
