@@ -6,7 +6,7 @@ from typing import Protocol
 
 from actors.chat.interface import AnswerGenerator
 from actors.chat.workspace import Workspace
-from graph.project_log import ProjectLog
+from graph.decisions import ProjectLog
 from memory.journal.registry import Project
 from parley.errors import RetrievalError
 from parley.events.chat import ChatTurn

@@ -6,7 +6,7 @@ from ingestion.connectors.base import Connector, FetchResult
 from ingestion.live_calendars import LIVE_KINDS, LiveCalendars
 from ingestion.parsers.base import RejectedInputError
 from ingestion.pipeline import DONE, JobOutcome
-from memory.files.limits import StorageFull
+from memory.files.references import StorageFull
 from memory.journal.connections import ConnectionKey, ConnectionStore, SourceConnection
 from memory.journal.documents import DocumentStore
 from memory.journal.uploads import NewFile, NewUpload

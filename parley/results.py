@@ -8,6 +8,7 @@ from parley.options import Option
 from parley.outcomes import (
     Attendance,
     Awaited,
+    Blocker,
     Ineligible,
     Member,
     MissedTime,
@@ -16,7 +17,6 @@ from parley.outcomes import (
     Question,
     Turnout,
 )
-from parley.plan_findings import Blocker
 from parley.records import Value
 
 Rule = str

@@ -5,8 +5,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime
 
-from graph.decisions import DecisionGraph, LogPage, join_pages
-from graph.project_log import ProjectLog
+from graph.decisions import DecisionGraph, LogPage, ProjectLog, join_pages
 from memory.journal.events import PostgresJournal
 from memory.journal.rows import InvalidEventError
 from parley.decisions import LogEntry, LoggedDecision

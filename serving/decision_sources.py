@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from itertools import chain, zip_longest
 
-from graph.project_log import ProjectLog
+from graph.decisions import ProjectLog
 from graph.succession import END_OF_TIME
 from parley.context import DecisionSource
 from parley.decisions import LoggedDecision

@@ -5,7 +5,7 @@ from functools import cache, lru_cache, partial
 
 from actors.profile.fold import ProfileFold
 from ingestion.connectors.base import Connector
-from ingestion.connectors.missing import MissingConnector
+from ingestion.connectors.kinds import MissingConnector
 from ingestion.pipeline import IngestionStores
 from memory.encoders.bpe import count_tokens
 from memory.encoders.tokenizer import WordPieceTokenizer

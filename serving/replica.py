@@ -1,8 +1,11 @@
 """The stores, actors and limits with which one process serves operations."""
 
 import asyncio
+from collections.abc import AsyncGenerator, AsyncIterable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from functools import partial
+from weakref import WeakValueDictionary
 
 from actors.directory import TwinHandle
 from ingestion.events.normalise import ChatTurnInput, build_message_draft
@@ -24,7 +27,6 @@ from parley.settings.groups import MAX_REPLICA_REQUESTS
 from serving.auth.rate_limits import RateLimiter, StreamSlots
 from serving.auth.tokens import LOCAL_ISSUER
 from serving.composition import Adapters, build_directory
-from serving.notifier import JournalNotifier
 from serving.project_context import ProjectContextService
 from serving.workers.hosts import Hosts
 
@@ -88,3 +90,25 @@ class Replica:
             self._notifier_task.cancel()
         self._executor.shutdown(wait=False)
         await self.adapters.close()
+
+
+class JournalNotifier:
+    """Signals that a stream has changed. Listeners reread the journal, so a lost signal only delays."""
+
+    def __init__(self) -> None:
+        self._next: WeakValueDictionary[str, asyncio.Event] = WeakValueDictionary()
+
+    async def dispatch(self, addresses: AsyncIterable[str]) -> None:
+        """Wake the listeners of each stream address as it arrives. An empty address wakes all."""
+        async for address in addresses:
+            for each in [address] if address else list(self._next):
+                if changed := self._next.pop(each, None):
+                    changed.set()
+
+    async def watch(self, address: str, max_interval_s: float = 10.0) -> AsyncGenerator[None]:
+        """Yield at once, then after each change to the stream, and at least every `max_interval_s`."""
+        while True:
+            changed = self._next.setdefault(address, asyncio.Event())
+            yield
+            with suppress(TimeoutError):
+                await asyncio.wait_for(changed.wait(), max_interval_s)

@@ -16,7 +16,7 @@ from actors.local_stores import LocalStores
 from actors.matching.job import build_matcher
 from actors.twin import Twin
 from ingestion.extraction.job import build_extractor
-from memory.journal.snapshots import PostgresSnapshots
+from memory.journal.leases import PostgresSnapshots
 from memory.text_queue.store import TextQueue
 from parley.errors import Fenced
 from parley.liveness import AsyncLazy

@@ -13,7 +13,7 @@ from zoneinfo import ZoneInfo
 from actors.chat.workspace import ToolResult
 from actors.profile.attribution import PROJECT
 from actors.profile.citations import format_day
-from graph.project_log import ProjectLog
+from graph.decisions import ProjectLog
 from parley.answers import PageLink
 from parley.decisions import LoggedDecision
 from parley.records import Evidence

@@ -1,16 +1,20 @@
 """Let an LLM choose tools. They only read, so other people's text in its prompt cannot cause a change."""
 
-from collections.abc import Mapping
+import operator
+from collections.abc import Callable, Mapping, Sequence
+from functools import cache, reduce
+from typing import Annotated, Any, Literal
 
-from pydantic import ValidationError
+from pydantic import Field, ValidationError, create_model
 
 from actors.chat.interface import AnswerRequest, ToolRunner
 from actors.chat.prompt import encode_line, list_turns, select_evidence
 from actors.chat.tool_schemas import GUEST_TOOLS, OWNER_TOOLS
 from actors.profile.citations import format_day
+from parley.llm.answers import ask_and_read
 from parley.llm.parser import describe_problem
-from parley.llm.tool_calling import call_tools
 from parley.ports import ChatMessage, ChatModel, Tool
+from parley.records import Value
 
 TOOLS_PROMPT = """\
 You choose tools for a person's digital twin. Call all the tools that the last message needs, at \
@@ -57,3 +61,24 @@ def parse_call(name: str, arguments: Mapping[str, object]) -> Tool:
         return by_name[name].model_validate(arguments)
     except ValidationError as cause:
         raise ValueError(describe_problem(cause)) from None
+
+
+# --- Tool calls as an ordinary JSON answer: `{"calls": [{"name": ..., "arguments": {...}}]}`.
+
+
+async def call_tools[T: Tool, R](
+    model: ChatModel, messages: Sequence[ChatMessage], tools: Sequence[type[T]], read: Callable[[list[T]], R]
+) -> R:
+    """Return what `read` makes of the model's calls. Nothing is executed. Raises as `ask_and_read` does."""
+    schema = build_reply_schema(tuple(tools))
+    return await ask_and_read(model, messages, schema, lambda reply: read([call.arguments for call in reply.calls]))
+
+
+@cache
+def build_reply_schema(tools: tuple[type[Tool], ...]) -> type[Any]:
+    """Build the schema of an answer that calls some of these tools."""
+    literal: Any = Literal  # Type checkers allow only constants in it.
+    calls = [create_model(f"{tool.__name__}Call", name=literal[tool.get_name()], arguments=tool) for tool in tools]
+    call: Any = reduce(operator.or_, calls)
+    field = tuple[Annotated[call, Field(discriminator="name")], ...]
+    return create_model("ToolReply", __base__=Value, __doc__="At least one tool call.", calls=field)

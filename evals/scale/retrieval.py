@@ -37,9 +37,8 @@ from memory import embedded_postgres
 from memory.encoders.caching import CachingEmbedder
 from memory.encoders.embedding import LocalEmbedder
 from memory.journal.events import PostgresJournal
-from memory.journal.leases import PostgresLeases
+from memory.journal.leases import PostgresLeases, PostgresSnapshots
 from memory.journal.registry import Registry
-from memory.journal.snapshots import PostgresSnapshots
 from memory.postgres import Connection, Postgres
 from memory.retrieval.mem0_recall import Mem0Recall, build_metadata
 from parley.clock import SystemClock

@@ -2,9 +2,10 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, NoReturn
 
 from ingestion.connectors.base import Connector
+from ingestion.parsers.base import RejectedInputError
 from parley.errors import RequestError
 from parley.extras import EXTRAS, format_install_hint, has_extra
 from parley.settings import Settings
@@ -96,3 +97,20 @@ def list_setup_steps(kind: str, settings: Settings) -> list[str]:
     elif kind == "twitter" and not settings.twitter.bearer_token:
         steps += ["Create a project with read access at developer.x.com.", "Set PARLEY_TWITTER__BEARER_TOKEN."]
     return [*steps, "Restart Parley."] if steps else []
+
+
+@dataclass(frozen=True)
+class MissingConnector:
+    """Rejects every use of the source `kind` with the command that installs `extra`."""
+
+    kind: str
+    extra: str
+
+    def validate(self, config: Mapping[str, Any]) -> NoReturn:
+        """Reject a new connection."""
+        advice = f"{format_install_hint(self.extra)} Then restart the server."
+        raise RejectedInputError("not_configured", f"The {self.kind} connector is not installed.", advice)
+
+    async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> NoReturn:
+        """Reject a poll of a connection that was created while the SDK was installed."""
+        self.validate(config)

@@ -1,23 +1,31 @@
-"""The `extract` job: find what a person states about themselves."""
+"""The `extract` job: find what a person states about themselves, with safeguards against losing a text or allergy."""
 
 import asyncio
-from collections.abc import Callable, Iterable, Sequence
+import logging
+import traceback
+from collections.abc import Callable, Generator, Iterable, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
+from ingestion.extraction.grounding import ByteRange
 from ingestion.extraction.llm import extract_batches
 from ingestion.extraction.offline.extractor import OfflineExtractor, find_plain_allergies
-from ingestion.extraction.safeguards import extract_in_isolation, isolate_bugs, select_missed_allergies
-from parley.extraction import Author, ExtractedStatement, Extraction, PreferenceExtractor, SourceText
+from parley.errors import TwinError
+from parley.extraction import Author, Caution, ExtractedStatement, Extraction, PreferenceExtractor, SourceText
 from parley.llm.job import Job
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry, Statement
+from parley.profile.food import Allergy
 from parley.profile.money import PriceLimit
 from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from parley.profile.unread import MAX_LISTED_FAILURES, Unread
 from parley.profile.withheld import fingerprint_sentence
-from parley.text.foods import mentions_allergy
+from parley.text.foods import mentions_allergy, translate_food
+from parley.text.tables import find_section
+
+log = logging.getLogger(__name__)
 
 
 def build_extractor(model: ChatModel | None) -> PreferenceExtractor:
@@ -67,12 +75,12 @@ async def _extract_with_llm(
     for file in {text.file for text in texts}:
         stated = [each for each in allergies if texts[each.source].file == file]
         extracted = [each for each in statements if texts[each.source].file == file]
-        statements += select_missed_allergies(stated, extracted, dismissed)
+        statements += _select_missed_allergies(stated, extracted, dismissed)
     return Extraction(statements=sorted(statements, key=lambda each: (each.source, each.start)), cautions=cautions)
 
 
 async def _find_allergies(texts: Sequence[SourceText], author: Author) -> list[ExtractedStatement]:
-    with isolate_bugs():
+    with _isolate_bugs():
         found = await asyncio.to_thread(find_plain_allergies, _blank_repeated_documents(texts), author)
         return _assign_to_parts(found, texts)
     return []
@@ -181,3 +189,73 @@ async def check_ability(model: ChatModel) -> list[str]:
 
 
 EXTRACT = Job("extract", llm=_extract_with_llm, test=check_ability)
+
+
+async def extract_in_isolation(
+    extractor: OfflineExtractor, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
+) -> Extraction:
+    """Extract from all texts, retrying them one by one after an unexpected exception.
+
+    That confines an extractor's bug to the text that triggers it, reported as `extractor_error`.
+    """
+    with _isolate_bugs():
+        return await extractor.extract(texts, author, known)
+    if len(texts) <= 1:
+        return Extraction(cautions=frozenset({"extractor_error"}))
+    statements, cautions = list[ExtractedStatement](), frozenset[Caution]()
+    for index, text in enumerate(texts):
+        result = await extract_in_isolation(extractor, [text], author, known)
+        statements += [each.replace(source=index) for each in result.statements]
+        cautions |= result.cautions
+    return Extraction(statements=statements, cautions=cautions)
+
+
+def _select_missed_allergies(
+    allergies: Sequence[ExtractedStatement], found: Sequence[ExtractedStatement], dismissed: Sequence[ByteRange]
+) -> list[ExtractedStatement]:
+    """Return the plainly stated allergies that the LLM neither extracted nor explicitly dismissed.
+
+    Where the LLM found an allergy in the same sentence, only another allergen of the tables counts as missed.
+    """
+    extracted = {_identify_allergen(each) for each in found}
+    read = [each for each in found if isinstance(each.statement.value, Allergy)]
+    return [
+        _inherit_privacy(each, found)
+        for each in allergies
+        if _identify_allergen(each) not in extracted
+        and not any(_overlap(each, span) for span in dismissed)
+        and (_is_listed(each) or not any(_overlap(each, other) for other in read))
+    ]
+
+
+def _is_listed(allergy: ExtractedStatement) -> bool:
+    value = allergy.statement.value
+    return isinstance(value, Allergy) and find_section(translate_food(value.allergen)) is not None
+
+
+def _inherit_privacy(allergy: ExtractedStatement, found: Sequence[ExtractedStatement]) -> ExtractedStatement:
+    """An added allergy must not reveal a sentence that the LLM found private."""
+    overlapping = (each.statement for each in found if _overlap(allergy, each))
+    return allergy.replace(statement=allergy.statement.inherit_privacy(overlapping))
+
+
+def _overlap(one: ExtractedStatement, other: ExtractedStatement | ByteRange) -> bool:
+    return one.source == other.source and one.start < other.end and other.start < one.end
+
+
+def _identify_allergen(extracted: ExtractedStatement) -> str:
+    value = extracted.statement.value
+    return translate_food(value.allergen).casefold().removesuffix("s") if isinstance(value, Allergy) else value.key
+
+
+@contextmanager
+def _isolate_bugs() -> Generator[None]:
+    """Log and suppress unexpected exceptions. Outages and lack of resources propagate, so that the caller retries."""
+    try:
+        yield
+    except (TwinError, OSError, MemoryError):
+        raise
+    except Exception as error:  # noqa: BLE001  its message may hold personal text, so only its location is logged
+        frame = traceback.extract_tb(error.__traceback__)[-1]
+        place = f"{frame.filename}:{frame.lineno} {frame.name}"
+        log.error("an extractor failed; the text is kept", extra={"error": type(error).__name__, "place": place})

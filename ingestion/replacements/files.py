@@ -1,10 +1,12 @@
-"""Imported calendars and notes, as the journal holds them."""
+"""Imported calendars and notes, as the journal holds them, and the comparison of two notes."""
 
+import re
 from collections import defaultdict
 from collections.abc import Sequence, Set
 from dataclasses import dataclass, field
 from datetime import datetime
 from functools import cached_property
+from pathlib import PurePosixPath
 from typing import NamedTuple
 
 from ingestion.events.versions import collect_retracted_ids, get_file_hash, get_item_id
@@ -12,6 +14,8 @@ from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImp
 from parley.events.twin import Retracted
 from parley.journal import Episode, select, select_events
 from parley.text.quotation import split_quotable
+
+_COPY_NUMBER = re.compile(r" ?\(\d{1,3}\)$")
 
 
 @dataclass
@@ -112,3 +116,26 @@ def group_by_file(stored: Sequence[Episode]) -> dict[str, ImportedFile]:
             file.calendar = calendar
             file.appointments |= {id: appointments[id] for id in calendar.appointments if id in appointments}
     return files
+
+
+def compare_notes(newer: ImportedFile, earlier: ImportedFile) -> FileComparison:
+    """Return what `newer` would take from `earlier`, with a question if it looks like a version of it."""
+    return FileComparison(earlier.ids, _find_likeness(newer, earlier))
+
+
+def normalize_file_name(name: str) -> str:
+    """Drop the extension, and the number that a browser adds to a repeated download."""
+    return _COPY_NUMBER.sub("", name.removesuffix(PurePosixPath(name).suffix))
+
+
+def _find_likeness(newer: ImportedFile, earlier: ImportedFile) -> str:
+    if not newer.came_after(earlier):
+        return ""
+    repeated, length = sum(map(len, earlier.sentences & newer.sentences)), sum(map(len, earlier.sentences))
+    if normalize_file_name(newer.name) == normalize_file_name(earlier.name):
+        # Meeting programs give all of their transcripts one name.
+        is_other_meeting = earlier.is_transcript and repeated < length / 4
+        return "" if is_other_meeting else "Both files have the same name."
+    if newer.document.transaction_id == earlier.document.transaction_id:  # A folder's notes often share a template.
+        return ""
+    return "It repeats most of the earlier text." if repeated > length / 2 else ""

@@ -10,8 +10,7 @@ from zoneinfo import ZoneInfo
 
 from ingestion.events.versions import collect_retracted_ids
 from ingestion.replacements.calendars import CalendarPair
-from ingestion.replacements.files import FileComparison, ImportedFile, group_by_file
-from ingestion.replacements.notes import compare_notes
+from ingestion.replacements.files import FileComparison, ImportedFile, compare_notes, group_by_file
 from parley.events.imports import FilesLinked
 from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
 from parley.journal import Episode, select, select_events

@@ -10,8 +10,8 @@ from zoneinfo import ZoneInfo
 
 from ingestion.events.shared_context import build_passage_key
 from ingestion.events.versions import collect_retracted_ids, get_file_hash, get_item_id
+from ingestion.replacements.files import normalize_file_name
 from ingestion.replacements.history import RULING_KINDS, FileHistory
-from ingestion.replacements.notes import normalize_file_name
 from memory.journal.events import EventQuery, PostgresJournal
 from memory.journal.file_queries import FileQueries
 from parley.errors import RequestError

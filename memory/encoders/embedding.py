@@ -1,12 +1,13 @@
 """The local sentence embedder, and the choice between it and an endpoint."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from functools import cache, partial
 
 import numpy as np
+from numpy.typing import NDArray
 from tokenizers import Tokenizer
 
-from memory.encoders.batching import FloatArray, encode_and_pool
 from memory.encoders.priority import run_in_thread
 from memory.encoders.tokenizer import load_tokenizer, replace_surrogates
 from parley.inference.loader import ENGLISH_ENCODER, HubModel, find_encoder, open_onnx_session
@@ -17,6 +18,10 @@ from parley.settings import Settings
 _MAX_TOKENS = 256
 _MAX_INTERACTIVE_TEXTS = 256  # no answer needs more, so larger batches run at low priority
 _load_session = cache(open_onnx_session)
+type FloatArray = NDArray[np.float32]
+
+_MAX_BATCH_TOKENS = 512  # including padding; larger batches leave the CPU cache and run at half the speed
+_MAX_BATCH_PADDING = 12  # beyond this, starting another batch is cheaper
 
 
 class LocalEmbedder:
@@ -50,7 +55,7 @@ class LocalEmbedder:
     def embed_sync(self, texts: Sequence[str]) -> FloatArray:
         """Return the unit vectors of one or more texts, shape (texts, dimension)."""
         encodings = self._tokenizer.encode_batch([replace_surrogates(text) for text in texts])
-        return encode_and_pool([each.ids for each in encodings], self._forward, self._threads)
+        return _encode_and_pool([each.ids for each in encodings], self._forward, self._threads)
 
     def _forward(self, rows: list[list[int]]) -> FloatArray:
         token_ids, mask, segments = np.zeros((3, len(rows), max(map(len, rows))), dtype=np.int64)
@@ -84,3 +89,44 @@ def make_embedder(settings: Settings, store: TrafficStore | None = None, *, thre
 
     key = settings.openai_api_key.get_secret_value() if settings.openai_api_key else None
     return OpenAIEmbedder(config.base_url, key, config.model, config.dimension, store)
+
+
+def _encode_and_pool(
+    rows: Sequence[list[int]], forward: Callable[[list[list[int]]], FloatArray], threads: int = 1
+) -> FloatArray:
+    """Run an encoder in batches of similar length, and average each text's token vectors.
+
+    Args:
+        rows: The token IDs of each text.
+        forward: Maps unpadded rows to hidden states of shape (rows, longest row, dimension).
+        threads: How many batches run at once.
+
+    Returns:
+        Unit vectors in the order of `rows`, shape (rows, dimension).
+    """
+    vectors: dict[int, FloatArray] = {}
+
+    def encode(batch: list[int]) -> None:
+        for index, states in zip(batch, forward([rows[index] for index in batch]), strict=True):
+            vectors[index] = states[: len(rows[index])].mean(axis=0)
+
+    batches = list(_batch_by_length([len(row) for row in rows]))
+    if len(batches) == 1:
+        encode(batches[0])
+    else:
+        with ThreadPoolExecutor(threads, "embedder") as pool:
+            list(pool.map(encode, batches))
+    matrix = np.stack([vectors[index] for index in range(len(rows))])
+    return matrix / np.linalg.norm(matrix, axis=1, keepdims=True)
+
+
+def _batch_by_length(lengths: Sequence[int]) -> Iterator[list[int]]:
+    batch: list[int] = []
+    for index in sorted(range(len(lengths)), key=lambda index: lengths[index]):
+        padding = sum(lengths[index] - lengths[other] for other in batch)
+        if batch and (lengths[index] * (len(batch) + 1) > _MAX_BATCH_TOKENS or padding > _MAX_BATCH_PADDING):
+            yield batch
+            batch = []
+        batch.append(index)
+    if batch:
+        yield batch

@@ -7,9 +7,8 @@ from typing import Any
 
 from pydantic_core import to_json
 
-from memory.files.limits import check_storage
 from memory.files.originals import OriginalStore
-from memory.files.references import FileReferences
+from memory.files.references import FileReferences, check_storage
 from memory.jobs import NewJob, enqueue
 from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK, build_entity_job, enqueue_entity_job_if_idle

@@ -15,12 +15,12 @@ Messages that are imported in bulk share rows: see `memory.retrieval.windows`.
 import asyncio
 import logging
 import threading
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Generator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from datetime import UTC, date, datetime, time, timedelta
 from functools import partial
-from typing import Any, Self
+from typing import Any, Self, override
 from weakref import WeakValueDictionary
 
 from psycopg.errors import UniqueViolation
@@ -28,8 +28,7 @@ from psycopg_pool import ConnectionPool
 
 from memory.postgres import PostgresSource, ping
 from memory.retrieval import windows
-from memory.retrieval.mem0_embeddings import BlockingEmbedder, build_embedder_config
-from memory.retrieval.vector_collection import CollectionSpec, VectorCollection
+from memory.retrieval.vector_collection import CollectionSpec, PgVector, VectorCollection
 from parley.compat import disable_mem0_history, disable_mem0_spacy
 from parley.errors import RetrievalError, translate_errors
 from parley.identity import derive_id
@@ -50,6 +49,46 @@ _THREADS = ThreadPoolExecutor(16, "mem0")
 """Mem0's calls wait for the embedder, which needs asyncio's default threads, so they must not use those up."""
 
 type _Row = dict[str, Any]
+
+
+class BlockingEmbedder:
+    """Lets worker threads use an embedder that runs on `loop`."""
+
+    def __init__(self, embedder: Embedder, loop: asyncio.AbstractEventLoop) -> None:
+        self._embedder, self._loop = embedder, loop
+        self._batches: dict[int, Mapping[str, list[float]]] = {}
+
+    def embed(self, text: str) -> list[float]:
+        """Return a text's unit vector. Never call it on the loop's own thread. Raises `RetrievalError`."""
+        for batch in self._batches.copy().values():
+            if text in batch:
+                return batch[text]
+        return asyncio.run_coroutine_threadsafe(self._embedder.embed([text]), self._loop).result()[0]
+
+    @contextmanager
+    def cache_batch(self, vectors: Mapping[str, list[float]]) -> Generator[None]:
+        """Reuse these vectors, by text, until the block ends. Embedding a batch is faster than embedding each text."""
+        self._batches[id(vectors)] = vectors
+        try:
+            yield
+        finally:
+            del self._batches[id(vectors)]
+
+
+def _build_embedder_config(embedder: BlockingEmbedder) -> dict[str, Any]:
+    """Return the `embedder` section of Mem0's configuration. Mem0 takes a custom model through LangChain."""
+    from langchain.embeddings import Embeddings  # This import takes seconds.
+
+    class ParleyEmbeddings(Embeddings):
+        @override
+        def embed_query(self, text: str) -> list[float]:
+            return PgVector(embedder.embed(text))
+
+        @override
+        def embed_documents(self, texts: list[str]) -> list[list[float]]:
+            return [self.embed_query(text) for text in texts]
+
+    return {"provider": "langchain", "config": {"model": ParleyEmbeddings()}}
 
 
 class Mem0Recall:
@@ -310,7 +349,7 @@ def _create_client(pool: ConnectionPool, spec: CollectionSpec, embedder: Blockin
     client = mem0.Memory.from_config(
         {
             "vector_store": {"provider": "pgvector", "config": store},
-            "embedder": build_embedder_config(embedder),
+            "embedder": _build_embedder_config(embedder),
             # Mem0 requires an LLM, but never calls it with `infer=False`.
             "llm": {"provider": "openai", "config": {"api_key": "unused", "openai_base_url": "http://llm.invalid"}},
             "history_db_path": ":memory:",

@@ -13,8 +13,7 @@ from parley.ballots import Absence, Ballot, CountedBallot, Objection, Rating
 from parley.context import ContextCheck
 from parley.context_checks import list_joint_violations
 from parley.options import NO_OPINION, Candidate, Option
-from parley.outcomes import Outcome
-from parley.plan_findings import Blocker
+from parley.outcomes import Blocker, Outcome
 from parley.proposals import Proposal, format_option
 from parley.questions import Issue
 from parley.rooms.config import RoomConfig

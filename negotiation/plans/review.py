@@ -24,7 +24,7 @@ from parley.identity import derive_id
 from parley.llm.answers import ask_and_read, require_numbers
 from parley.llm.job import Job
 from parley.options import Candidate
-from parley.plan_findings import PlanAdvice, Suggestion
+from parley.outcomes import PlanAdvice, Suggestion
 from parley.ports import ChatMessage, ChatModel
 from parley.public.plans import BlockCause, ItemFinding, Omission, PlanReview, PlanStatus, PublicObjection, PublicQuote
 from parley.public.record import DecisionRecord

@@ -8,7 +8,7 @@ from parley.errors import LlmFailure
 from parley.events.base import Event
 from parley.messages import Message
 from parley.options import Candidate
-from parley.plan_findings import PlanAdvice
+from parley.outcomes import PlanAdvice
 from parley.questions import Issue
 from parley.results import Result
 from parley.rooms.config import CloseReason, RoomConfig

@@ -6,13 +6,15 @@
 - An item stands for a list of one, and a text for the number or object that it spells. The reverse holds too.
 """
 
+import json
 import re
+from collections.abc import Iterable
+from contextlib import suppress
 from difflib import get_close_matches
 from typing import Any
 
 from pydantic import ValidationError
 
-from parley.llm.loose_json import find_json, merge_fields
 from parley.llm.type_notation import JsonSchema, get_json_schema
 from parley.records import Value
 
@@ -20,6 +22,21 @@ _MAX_PROBLEMS = 8
 _MIN_SIMILARITY = 0.85  # "date" for "dates", "judgments" for "judgements"
 _ALL_BOLD = re.compile(r"^\*\*([^*]+)\*\*$")
 _BLANKS = ("", "null", "none", "n/a", "[]", "{}")
+_OPENING = re.compile(r"""(?:\[\s*)?\{\s*(?:["“”'\u2018/]|\w+\s*:|\Z)""")
+_COMMENT = r"//[^\n]*+|(?>/\*.*?\*/)"
+_TOKEN = re.compile(
+    rf"""
+      "(?P<string>(?:\\.|[^"\\])*+)"
+    | [“”](?P<curly>.*?)[“”](?=\s*[,:\]}}])
+    | ['\u2018](?P<single>(?:\\.|[^\\])*?)['\u2019](?=\s*[,:\]}}])
+    | (?P<key>\w++)(?=\s*:)
+    | (?P<ignored>{_COMMENT}|\s+|,(?=(?:\s|{_COMMENT})*+[\]}}]))
+    | \w+ | [^"“”'\u2018]
+    """,
+    re.DOTALL | re.VERBOSE,
+)
+_ESCAPE_OR_QUOTE = re.compile(r'\\.|"')
+_AS_JSON = {"True": "true", "False": "false", "None": "null", '"': '\\"', "\\'": "'", "\\_": "_"}
 
 
 def parse_answer[S: Value](text: str, schema: type[S]) -> S:
@@ -30,7 +47,7 @@ def parse_answer[S: Value](text: str, schema: type[S]) -> S:
     """
     require_storable(text)
     try:
-        fields = _Shaper(get_json_schema(schema)).shape_answer(find_json(text))
+        fields = _Shaper(get_json_schema(schema)).shape_answer(_find_json(text))
     except RecursionError:
         raise ValueError("the JSON is nested too deeply") from None
     return schema.model_validate(fields, extra="ignore")
@@ -168,7 +185,7 @@ def _is_blank(value: Any) -> bool:
 def _unpack(value: Any) -> Any:
     """Decode JSON that was sent as text, and take the item out of a list of one."""
     if isinstance(value, str) and value.lstrip().startswith(("{", "[")):
-        value = find_json(value) or value
+        value = _find_json(value) or value
     while isinstance(value, list) and len(value) == 1:
         value = value[0]
     return value
@@ -213,3 +230,57 @@ def _find_choice(value: Any, schema: JsonSchema) -> str | None:
 
 def _fold(name: str) -> str:
     return "".join(filter(str.isalnum, name.lower()))
+
+
+# --- Find JSON in prose, also if it is written like JavaScript or Python. What is cut off is never completed.
+
+
+def _find_json(text: str) -> list[Any]:
+    """Return the value that the whole text is, or else its outermost objects and lists of objects.
+
+    Raises:
+        ValueError: One of them is malformed or incomplete, or gives a field two values.
+    """
+    with suppress(json.JSONDecodeError):
+        return [_decode(text.strip().strip("`").removeprefix("json"))]
+    values, end = [], 0
+    while opening := _OPENING.search(text, end):
+        standard, end = _standardise(text, opening.start())
+        values.append(_decode(standard))
+    return values
+
+
+def merge_fields(pairs: Iterable[tuple[str, Any]]) -> dict[str, Any]:
+    """Build an object. Raises ValueError if a field has two values, since either may be the one that matters."""
+    fields: dict[str, Any] = {}
+    for name, value in pairs:
+        if fields.get(name) is None:
+            fields[name] = value
+        elif value not in (None, fields[name]):
+            raise ValueError(f"{name!r} has two values")
+    return fields
+
+
+def _decode(text: str) -> Any:
+    return json.loads(text, strict=False, object_pairs_hook=merge_fields)
+
+
+def _standardise(text: str, position: int) -> tuple[str, int]:
+    """Return the object or list at a position as standard JSON, and where it ends."""
+    tokens, depth = list[str](), 0
+    while token := _TOKEN.match(text, position):
+        position = token.end()
+        if token.lastgroup is None:
+            tokens.append(_translate(token))
+            depth += (token[0] in "[{") - (token[0] in "]}")
+        elif token.lastgroup == "ignored":
+            tokens.append(" ")
+        else:
+            tokens.append(f'"{_ESCAPE_OR_QUOTE.sub(_translate, token[token.lastgroup])}"')
+        if depth == 0:
+            return "".join(tokens), position
+    raise ValueError("the JSON is incomplete")
+
+
+def _translate(token: re.Match[str]) -> str:
+    return _AS_JSON.get(token[0], token[0])

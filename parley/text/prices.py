@@ -4,10 +4,28 @@ import re
 from decimal import Decimal
 
 from parley.attributes import Price, PriceUnit
-from parley.text.currencies import CURRENCIES, CURRENCY_PREFIXES
 from parley.text.numerals import digitise_numbers
 from parley.text.words import fold_text
 
+_CODES = "eur usd gbp chf inr jpy sek nok dkk pln czk huf cad aud nzd cny brl mxn zar sgd hkd krw aed thb"
+_SYMBOLS = {"€": "EUR", "$": "USD", "£": "GBP", "₹": "INR", "¥": "JPY", "rs": "INR", "rs.": "INR"}
+CURRENCY_PREFIXES = _SYMBOLS | {code: code.upper() for code in _CODES.split()}
+CURRENCIES: dict[str, str | None] = {
+    **CURRENCY_PREFIXES,
+    "euro": "EUR",
+    "dollar": "USD",
+    "buck": "USD",
+    "pound": "GBP",
+    "quid": "GBP",
+    "pfund": "GBP",
+    "franc": "CHF",
+    "franken": "CHF",
+    "rupee": "INR",
+    "yen": "JPY",
+    "zł": "PLN",
+    "zloty": "PLN",
+    **dict.fromkeys(("kr", "kronor", "kroner", "crown", "peso")),  # the country is unknown
+}
 _SCALES = {"k": 1000, "m": 1_000_000, "lakh": 100_000, "crore": 10_000_000}
 _PER = r"(?:\b(?:per|an?|each|every|pro|im|die) |/ ?)"
 _UNITS: dict[PriceUnit, str] = {  # periods come first: "per person per night" is a nightly price

@@ -1,19 +1,69 @@
-"""Run a story against a server through the public HTTP API, and check the result."""
+"""Run a story through the public HTTP API, narrate it in the terminal, and check what the API returned."""
 
+import re
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
+from itertools import cycle
 from pathlib import Path
 
 from pydantic import ValidationError
 from rich.console import Console
+from rich.table import Column, Table
+from rich.text import Text
 
 from parley.client import Client, ClientError, Timeouts
-from parley.client.models import RoomState, VoteOut
+from parley.client.models import ChatOut, DecisionRecord, RoomState, VoteOut
 from scenarios.consent import opt_in
-from scenarios.demo.checks import check_answer, check_room, check_vote
-from scenarios.demo.narration import Narrator
-from scenarios.demo.story import Story
+from scenarios.demo.story import Expectation, Story, StoryPerson
 
 _MESSAGE_ID = "first-question"  # Fixed, so that a repeated run does not store the question twice.
+_SPEAKER_WIDTH = 14
+_COLOURS = ("cyan", "yellow", "green", "magenta", "blue", "red")
+
+
+# --- Terminal output of a demo run. User content is printed as plain text, never as markup or control codes.
+
+
+def strip_control_characters(text: str) -> str:
+    """Remove control characters except tab and newline, so that user content cannot move the cursor."""
+    return re.sub(r"[\x00-\x08\x0b-\x1f\x7f-\x9f]", "", text)
+
+
+class Narrator:
+    """Prints the steps of a demo run, with one colour per person."""
+
+    def __init__(self, story: Story, console: Console) -> None:
+        self._console = console
+        self._colours = dict(zip(story.members, cycle(_COLOURS)))
+
+    def print_heading(self, title: str) -> None:
+        """Print a section heading."""
+        self._console.print()
+        self._console.rule(_plain(title, "bold"), align="left", style="dim")
+
+    def print_line(self, text: str, style: str = "") -> None:
+        """Print plain text in a Rich style."""
+        self._console.print(_plain(text, style))
+
+    def print_row(self, label: str, text: str, person: str = "", width: int = _SPEAKER_WIDTH) -> None:
+        """Print text beside a label, which gets the colour of the person with this ID."""
+        row = Table.grid(Column(width=width), Column(), padding=(0, 1))
+        row.add_row(_plain(label, f"bold {self._colours.get(person, '')}"), _plain(text))
+        self._console.print(row)
+
+    def print_record(self, record: DecisionRecord) -> None:
+        """Print a decision record, without the section that repeats the debate."""
+        self.print_heading("The record")
+        self.print_line(record.headline, "bold")
+        self.print_line(record.count)
+        for section in (each for each in record.sections if each.name != "positions"):
+            self.print_line(section.title, "bold green")
+            for line in section.lines:
+                self.print_row("-", line, width=1)
+
+
+def _plain(text: str, style: str = "") -> Text:
+    return Text(strip_control_characters(text), style=style)
 
 
 def run_story(story: Story, base_url: str, out: Path, console: Console, timeouts: Timeouts | None = None) -> int:
@@ -185,3 +235,38 @@ def _describe_vote(vote: VoteOut, winner: str) -> str:
     if not sentences or vote.scores[winner] < max(vote.scores.values()):
         sentences.append(f"First choice: {vote.label}.")
     return " ".join(sentences)
+
+
+def check_answer(person: StoryPerson, reply: ChatOut, *, is_offline: bool) -> Iterator[str]:
+    """Check a twin's answer to its person's question. An LLM need not use the expected words."""
+    if reply.missing_sources or not (reply.answer.strip() and reply.evidence):
+        yield f"{person.name}'s twin did not answer from all of its evidence."
+    for word in person.names:
+        if is_offline and word.casefold() not in reply.answer.casefold():
+            yield f"{person.name}'s twin did not mention {word}."
+
+
+def check_room(expect: Expectation, room: RoomState, *, is_offline: bool) -> Iterator[str]:
+    """Check what the room decided and published. With an LLM, any result will do."""
+    published = room.model_dump_json().casefold()
+    yield from (f"The room shows the private words {x!r}." for x in expect.private if x.casefold() in published)
+    if room.verdict is None or room.verdict.winner is None:
+        yield "The room has no result."
+    elif room.verdict.llm_failure:
+        yield "The LLM gave no usable answer. Test it with: parley doctor"
+    elif is_offline:
+        label = room.verdict.winner.label.casefold()
+        if room.verdict.outcome != expect.outcome:
+            yield f"The outcome is {room.verdict.outcome}, not {expect.outcome}."
+        yield from (f"The result lacks {word}." for word in expect.chosen if word.casefold() not in label)
+        yield from (f"The result includes {word}." for word in expect.never_chosen if word.casefold() in label)
+        for task, person in expect.assigned.items():
+            if [x.candidates[0].id for x in room.verdict.winner.choices if task in x.issue.casefold()] != [person]:
+                yield f"The {task} did not go to {person}."
+
+
+def check_vote(person: StoryPerson, votes: Sequence[VoteOut], room: RoomState) -> Iterator[str]:
+    """Check that the graph has a person's ballot, once. Both must have been read as that person."""
+    counted = [{rating.option: rating.score for rating in ballot.ratings} for ballot in room.ballots]
+    if not counted or [vote.scores for vote in votes] != counted:
+        yield f"The graph does not have {person.name}'s ballot as it was counted."

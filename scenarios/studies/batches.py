@@ -1,24 +1,33 @@
 """Batches of simulated rooms: the unit of parallel work and of resuming a study."""
 
 import asyncio
+from collections.abc import Sequence
 from contextlib import AsyncExitStack
+from dataclasses import dataclass
 from functools import partial
 from random import Random
-from typing import Any, NamedTuple
+from types import UnionType
+from typing import Any, NamedTuple, override
 
+from negotiation.mediator import Briefing
 from negotiation.mediator_llm import build_mediator
-from parley.errors import RequestError
+from parley.ballots import Ballot
+from parley.errors import RequestError, VoteError
+from parley.messages import Message
+from parley.options import Candidate
 from parley.ports import ChatModel
+from parley.proposals import Proposal
+from parley.records import Value
+from parley.rooms.debate import Opening, Text
 from parley.settings import Settings
 from scenarios.simulation.liars import LIES, Liar
+from scenarios.simulation.policy import TwinPolicy
 from scenarios.simulation.room import simulate_room
 from scenarios.studies.condition import StudyCondition
-from scenarios.studies.guards import GuardedPolicy, call_mediator
-from scenarios.studies.plugins import PluginError
+from scenarios.studies.plugins import Plugin, PluginError
 from scenarios.studies.populations import SampledGroup, load_population
 from scenarios.studies.responses import ReplayingModel, ResponseStore
-from scenarios.studies.tables import StudyTables, TableBuilder
-from scenarios.studies.trial import Trial
+from scenarios.studies.tables import StudyTables, TableBuilder, Trial
 
 _LLM_ANSWER_S = 3600  # a slow model must give the same results as its saved responses
 
@@ -78,7 +87,7 @@ async def _run_room(condition: StudyCondition, group: SampledGroup, seed: int, m
             people[index] = GuardedPolicy(twin, policy, built, failures)
     mediator = build_mediator(model)
     if condition.mediator:
-        mediator = partial(call_mediator, condition.mediator, rng=Random(seed), model=model)
+        mediator = partial(_call_mediator, condition.mediator, rng=Random(seed), model=model)
     answer_s = _LLM_ANSWER_S if model else None
     run = await simulate_room(
         people, absent=absent, now=condition.now, mediator=mediator, answer_s=answer_s, llm=condition.llm, **request
@@ -89,3 +98,52 @@ async def _run_room(condition: StudyCondition, group: SampledGroup, seed: int, m
         if each.person not in absent:
             raise ValueError(f"{each.person} gave no valid answer: {each.reason}")
     return Trial.from_run(run, await group.measure_utilities(run))
+
+
+# --- Check what policies and mediators return. A room survives their failures, but a study must not hide them.
+
+
+async def _call_mediator(plugin: Plugin, briefing: Briefing, **offered: object) -> Text:
+    """Return the validated text of a mediator plugin, or raise `PluginError`. See `Plugin.call` for `offered`."""
+    with plugin.explain_errors():
+        return _validate(await plugin.call(briefing, **offered), Text)
+
+
+@dataclass
+class GuardedPolicy(TwinPolicy):
+    """Calls the `policy` that a plugin built, and keeps its `failures`. The audit still reads the honest twin."""
+
+    plugin: Plugin
+    policy: object
+    failures: list[PluginError]
+
+    @override
+    async def write_position(self, proposal: Proposal) -> Opening:
+        return await self._call("write_position", Opening, proposal)
+
+    @override
+    async def write_reply(self, proposal: Proposal) -> Message | None:
+        return await self._call("write_reply", Message | None, proposal)
+
+    @override
+    async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+        return await self._call("propose_days", dict, proposal)
+
+    @override
+    async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
+        return await self._call("cast_ballot", Ballot, proposal, lines)
+
+    async def _call(self, method: str, expected: type | UnionType, *arguments: object) -> Any:
+        try:
+            with self.plugin.explain_errors(f"failed in {method}()."):
+                return _validate(await getattr(self.policy, method)(*arguments), expected)
+        except PluginError as error:
+            self.failures.append(error)
+            raise VoteError(str(error)) from error
+
+
+def _validate(answer: object, expected: type | UnionType) -> Any:
+    """A plugin may have used `model_copy`, which does not validate."""
+    if not isinstance(answer, expected):
+        raise TypeError(f"it must return a {getattr(expected, '__name__', expected)}, not {type(answer).__name__}")
+    return answer.model_validate(answer.model_dump(warnings=False)) if isinstance(answer, Value) else answer

@@ -13,8 +13,7 @@ from pyarrow import csv, parquet
 from pydantic import JsonValue
 
 from scenarios.reporting import Figures
-from scenarios.studies.comparison import PairedDifference, compare_pairs, summarise_rooms
-from scenarios.studies.plots import plot_differences
+from scenarios.studies.comparison import PairedDifference, compare_pairs, plot_differences, summarise_rooms
 from scenarios.studies.study import Study, StudyArm
 from scenarios.studies.tables import COLUMNS, StudyTables
 

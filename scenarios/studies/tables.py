@@ -1,15 +1,21 @@
-"""The columns of a study's Parquet files."""
+"""What a study keeps of each room, which its metrics are given, and the columns of its Parquet files."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
 from math import isfinite
 from numbers import Real
 from statistics import fmean
+from typing import Self
 
 import numpy as np
 import pyarrow as pa
 
+from parley.ballots import CountedBallot
+from parley.messages import Message
+from parley.options import Option
+from parley.rooms.debate import Text
+from scenarios.simulation.room import RoomRun
 from scenarios.studies.plugins import Plugin, PluginError
-from scenarios.studies.trial import Trial
 
 type StudyTables = dict[str, pa.Table]
 """A table for each name in `COLUMNS`."""
@@ -28,6 +34,44 @@ COLUMNS = {
     "transcripts": {"room": _INTEGER, "number": _INTEGER, "speaker": _TEXT, "kind": _TEXT, "text": _TEXT},
 }  # fmt: skip
 """By table. Metrics are appended to `rooms`. The variant, swept parameters and seed are prepended to all."""
+
+
+@dataclass(frozen=True)
+class Trial:
+    """One finished room.
+
+    Attributes:
+        outcome: Such as `decided`, `tied` or `no_quorum`.
+        winner: The winning option's label, or "".
+        utilities: What the winner is really worth to each participant, from 0 to 1. All 0 without a winner.
+        ballots: By person, their reported ratings on the `options`, with the vetoes that passed the audit.
+        messages: The positions and replies, in order.
+        text: The mediator's text, if it passed the check and words the result.
+        llm_failures: The number of positions, ballots and texts for which the LLM gave no usable answer.
+    """
+
+    outcome: str
+    winner: str
+    utilities: Sequence[float]
+    options: Sequence[Option]
+    ballots: Mapping[str, CountedBallot]
+    messages: Sequence[Message]
+    text: Text | None
+    llm_failures: int
+
+    @classmethod
+    def from_run(cls, run: RoomRun, utilities: Sequence[float]) -> Self:
+        """Read a room's journal."""
+        return cls(
+            outcome=run.verdict.outcome,
+            winner=run.verdict.winner.label if run.verdict.winner else "",
+            utilities=utilities,
+            options=run.history.current.options,
+            ballots=run.ballots,
+            messages=run.history.debate.list_messages(),
+            text=run.history.debate.find_text(run.verdict.winner),
+            llm_failures=run.llm_failures,
+        )
 
 
 class TableBuilder:

@@ -1,4 +1,4 @@
-"""ASGI middleware that checks hosts and origins, limits request bodies and reports outages.
+"""ASGI middleware that checks hosts and origins, sets OWASP's security headers, limits bodies and reports outages.
 
 It wraps Ray Serve's HTTP proxy, so that a slow or oversized request never occupies a replica. It also wraps the
 application, for proxies that were started without it. Only the first instance that sees a request checks it.
@@ -11,13 +11,13 @@ from ipaddress import ip_address
 from pathlib import Path
 
 from starlette.middleware import Middleware
+from starlette.middleware.cors import CORSMiddleware
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from parley.errors import RequestError
 from parley.settings import ServeSettings, Settings, load_settings
 from serving.api.authentication import AuthenticationMiddleware, build_session_middleware
 from serving.api.bodies import BodyBuffer, DiskBuffer, MemoryBuffer
-from serving.api.headers import SecurityHeadersMiddleware, build_cors_middleware
 from serving.api.problems import build_error_response, build_unavailable_response
 
 _MB = 1024 * 1024
@@ -33,6 +33,16 @@ _CHECKED_KEY = "parley.gate"
 
 UPLOAD_BUFFER_DIR = "arriving"
 """The subfolder of the state folder that holds uploads in progress."""
+_HEADERS = {
+    b"cache-control": b"no-store",
+    b"content-security-policy": b"default-src 'none'; frame-ancestors 'none'",
+    b"cross-origin-opener-policy": b"same-origin",
+    b"cross-origin-resource-policy": b"same-origin",
+    b"referrer-policy": b"no-referrer",
+    b"strict-transport-security": b"max-age=31536000",  # browsers heed it over TLS only
+    b"x-content-type-options": b"nosniff",
+    b"x-frame-options": b"DENY",
+}
 
 
 def build_proxy_middleware() -> list[Middleware]:
@@ -50,7 +60,7 @@ def build_middleware(settings: Settings, *, on_disk: bool = True) -> list[Middle
     gate = Middleware(GateMiddleware, settings.serve, settings.folder / UPLOAD_BUFFER_DIR if on_disk else None)
     return [
         Middleware(SecurityHeadersMiddleware),
-        *build_cors_middleware(settings.serve),
+        *_build_cors_middleware(settings.serve),
         *build_session_middleware(settings),
         Middleware(AuthenticationMiddleware, settings),
         gate,
@@ -214,3 +224,34 @@ def _is_ip_address(name: str) -> bool:
     except ValueError:
         return False
     return True
+
+
+class SecurityHeadersMiddleware:
+    """Adds security headers to every response."""
+
+    def __init__(self, app: ASGIApp) -> None:
+        self._app = app
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Pass the request on, and add each header that the route has not set itself."""
+
+        async def send_with_headers(message: Message) -> None:
+            if message["type"] in ("http.response.start", "websocket.http.response.start"):
+                existing = list(message.get("headers", ()))
+                names = {name.lower() for name, _ in existing}
+                message["headers"] = [*existing, *(item for item in _HEADERS.items() if item[0] not in names)]
+            await send(message)
+
+        await self._app(scope, receive, send_with_headers)
+
+
+def _build_cors_middleware(settings: ServeSettings) -> list[Middleware]:
+    """Return CORS middleware for the configured origins, or an empty list if there are none.
+
+    Credentials are never allowed: a page sends its token in a header.
+    """
+    if not settings.cors_origins:
+        return []
+    exposed = ["Retry-After", "WWW-Authenticate", "Content-Disposition"]
+    origins = settings.cors_origins.lower().split(",")
+    return [Middleware(CORSMiddleware, origins, allow_methods=["*"], allow_headers=["*"], expose_headers=exposed)]

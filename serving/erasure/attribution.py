@@ -1,12 +1,16 @@
-"""Bring a person's files in line with their answers about which author they are."""
+"""Bring a person's files in line with their answers about authors, and restore what erased files had replaced."""
+
+from collections.abc import Collection
 
 from ingestion.events.speaker_answers import apply_answers
 from memory.erasure.rewrite import JournalRewrite
 from memory.files.originals import OriginalStore
 from memory.journal.speakers import SELF, UNNAMED, AnsweredFile, FileVoices
 from memory.postgres import parse_row
-from parley.events.twin import PreferenceStated
-from serving.erasure.restoration import restore_replaced
+from parley.events.imports import FilesLinked
+from parley.events.twin import Corrected, PreferenceStated, Retracted
+from parley.identity import derive_id, twin_address
+from parley.journal import select
 
 
 async def reattribute_files(
@@ -55,3 +59,26 @@ async def _list_wrong_events(
         kind = PreferenceStated.get_kind()
         ids += await rewrite.fetch_ids("file_events", **owner, files=[sha256], kind=kind, transactions=[])
     return ids
+
+
+async def restore_replaced(rewrite: JournalRewrite, person: str, erased: Collection[str]) -> None:
+    """Have the projections write again what a person's events with these IDs retract. Call it before blanking them.
+
+    If a message was edited once more, the later edit takes over the retraction instead.
+    """
+    stream, erased = twin_address(person), set(erased)
+    rulings = await rewrite.fetch_events("file_rulings", stream=stream)
+    affected, inherited = set[str](), dict[str | None, set[str]]()
+    for episode in select(rulings, Retracted):
+        event = episode.event
+        if str(episode.id) in erased:
+            affected.update(event.ids, event.restores)
+            inherited[event.item] = inherited.get(event.item, set()).union(event.ids).difference(event.restores)
+        elif event.item and event.ids and event.item in inherited:
+            await rewrite.replace(episode, event.replace(ids=sorted(inherited.pop(event.item).union(event.ids))))
+    corrections = [str(each.id) for each in select(rulings, Corrected) if not affected.isdisjoint(each.event.ids)]
+    for episode in await rewrite.load_events([*affected, *corrections]):
+        rewrite.restored[stream][str(episode.id)] = episode.event.kind
+    for link in select(rulings, FilesLinked):
+        if str(derive_id("episode", stream, f"document:{link.event.earlier}")) in erased:
+            await rewrite.blank([str(link.id)])

@@ -29,7 +29,7 @@ from parley.identity import project_address, room_address, twin_address
 from parley.journal import Draft, Episode, select, select_events
 from parley.posts import derive_post_id
 from parley.profile.withheld import fingerprint_texts
-from serving.erasure.attribution import reattribute_files
+from serving.erasure.attribution import reattribute_files, restore_replaced
 from serving.erasure.dependents import (
     blank_answer,
     erase_answers,
@@ -37,11 +37,9 @@ from serving.erasure.dependents import (
     erase_reasoning,
     remove_erased_keys,
 )
-from serving.erasure.payloads import dump_event, get_event_id
+from serving.erasure.payloads import SentenceRedactor, dump_event, get_event_id
 from serving.erasure.receipts import ErasureTarget, PendingErasure
-from serving.erasure.restoration import restore_replaced
 from serving.erasure.rooms import erase_citations, erase_notes, erase_participant, erase_sources
-from serving.erasure.sentences import SentenceRedactor
 
 _UUID = re.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _HAS_SEVERAL_SENTENCES = (

@@ -1,13 +1,18 @@
-"""Traversal of JSON payloads, so that erasure also finds text in fields that are added later."""
+"""Traversal and redaction of JSON payloads, so that erasure also finds text in fields that are added later."""
 
-from collections.abc import Callable, Iterator, Mapping
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from enum import Enum
 from typing import Any, TypeAliasType, cast, get_args
 
 from parley.events.base import Event
 from parley.records import Value
+from parley.text.quotation import split_quotable
+from parley.text.words import PIECE
 
 type Payload = dict[str, Any]
+_MIN_DISTINCTIVE_WORDS = 3  # A shorter sentence, such as "Yes.", means something else in another context.
+_TEXT_FIELDS = frozenset(("text", "content", "quote", "title", "why", "own_words", "rewrite", "context"))
 
 
 def dump_event(event: Event) -> Payload:
@@ -91,3 +96,59 @@ def collect_strings(value: object) -> list[str]:
 def get_event_id(evidence_id: str) -> str:
     """Return the event ID of an evidence ID, which is either `EVENT` or `EVENT:PART`."""
     return evidence_id.partition(":")[0]
+
+
+class SentenceRedactor:
+    """Matches the sentences of some texts.
+
+    Pass `near=True` for the message or file that they came from. Elsewhere matching is stricter: short sentences are
+    ignored, and "I like tea" does not match "I like tea cakes".
+
+    Attributes:
+        words: The longest word of each sentence, for cheap pre-filtering.
+    """
+
+    def __init__(self, texts: Iterable[str]) -> None:
+        sentences = {part.strip() for text in texts for part in split_quotable(text) if re.search(r"\w", part)}
+        longest: set[str] = {max(PIECE.findall(sentence), key=len) for sentence in sentences}
+        self.words = sorted(longest)
+        escaped = {each: r"\s+".join(map(re.escape, each.split())) for each in sorted(sentences, key=len, reverse=True)}
+        near = [pattern + r"(?!\w)" * each[-1].isalnum() for each, pattern in escaped.items()]
+        far = [
+            pattern + r"(?! *\w)" * each[-1].isalnum()
+            for each, pattern in escaped.items()
+            if len(each.split()) >= _MIN_DISTINCTIVE_WORDS
+        ]
+        self._patterns = {
+            is_near: re.compile(rf"(?<!\w)(?:{'|'.join(patterns) or '(?!)'})")
+            for is_near, patterns in ((True, near), (False, far))
+        }
+
+    def redact(self, payload: Payload, *, near: bool) -> Payload:
+        """Return a copy of the payload with the sentences blanked in its text fields.
+
+        Set `near` for the message or file that the sentences came from, where matching is less strict.
+        """
+
+        def blank(field: str, text: str) -> str:
+            return (
+                self._patterns[near].sub(lambda hit: " " * len(hit[0].encode()), text)
+                if field in _TEXT_FIELDS
+                else text
+            )
+
+        return map_strings(payload, blank)
+
+    def find_spans(self, data: bytes, *, near: bool) -> list[tuple[int, int]]:
+        """Return the byte ranges [start, end) of the sentences in UTF-8 data.
+
+        Set `near` for the message or file that the sentences came from, where matching is less strict.
+        """
+        if not any(word.encode() in data for word in self.words):
+            return []
+        text = data.decode(errors="surrogateescape")
+
+        def offset(chars: int) -> int:
+            return len(text[:chars].encode(errors="surrogateescape"))
+
+        return [(offset(hit.start()), offset(hit.end())) for hit in self._patterns[near].finditer(text)]

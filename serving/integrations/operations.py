@@ -23,7 +23,6 @@ from serving.schemas.chat import ChatIn, ChatOut
 from serving.schemas.problems import convert_validation_error
 from serving.schemas.rooms import ActionOut, PreviewIn, RoomIn, RoomState
 from serving.services import (
-    actions,
     briefs,
     chat,
     context,
@@ -238,7 +237,7 @@ OPERATIONS = {
         "Cancel a room or a plan permanently, even if it has closed. This also cancels its calendar events.",
     ),
     "record_action": AgentOperation(
-        actions.record_action,
+        room_lifecycle.record_action,
         "adds",
         "Record what was done about a decision. Members see it. To call it off, use cancel_room.",
     ),

@@ -14,7 +14,7 @@ from itertools import batched
 from actors.directory import TwinHandle
 from actors.twin import Twin
 from memory.journal.events import PostgresJournal
-from memory.notifications.conflicts import ConflictStore
+from memory.notifications.inbox import ConflictStore
 from parley.batching import BATCH_SIZE
 from parley.errors import RequestError, VoteError
 from parley.events.room import ResultReached, Submitted

@@ -19,7 +19,7 @@ from serving.schemas.ingestion import UploadOut, UploadStatus
 from serving.schemas.invitations import SignInEmailIn, SignInIn
 from serving.schemas.people import ImportOut
 from serving.schemas.settings import ServerOut
-from serving.services import auth, calendars, ingestion, messages, monitoring, portability, rooms, sessions, uploads
+from serving.services import calendars, ingestion, messages, monitoring, portability, rooms, sessions, uploads
 from serving.services.chat import send_message, stream_message
 from serving.services.openai_compat import completions
 from serving.services.openai_compat.schemas import Completion, CompletionIn
@@ -138,7 +138,7 @@ async def get_metrics(replica: ReplicaDep, access: AccessDep, request: Request) 
 
 async def get_server(replica: ReplicaDep, access: AccessDep, request: Request) -> ServerOut:
     """Renew the cookie."""
-    server = await auth.get_server(replica, access)
+    server = await sessions.get_server(replica, access)
     if server.auth.has_session:
         request.session["id"] = access.caller.session
     return server

@@ -6,14 +6,16 @@ import signal
 import subprocess
 import sys
 import time
+from collections.abc import Mapping
+from contextlib import suppress
 
 import httpx
+import psutil
 
-from parley.processes import ProcessId, ServerFailed, make_private
+from parley.processes import ProcessId, ServerFailed, list_process_tree, make_private
 from parley.settings import REPOSITORY, Settings
 from serving.downloads import download_dependencies
 from serving.runtime import record
-from serving.runtime.progress import StartProgress, measure_memory
 from serving.runtime.ray_node import remove_local_ray
 from serving.runtime.record import ServerInfo, find_server, find_supervisor
 
@@ -23,6 +25,11 @@ _STORES_TIMEOUT_S = 45.0
 _UNRESPONSIVE_AFTER_S = 180.0  # long enough for a busy machine to restart Ray
 _DATA_FOLDERS = ("postgres", "graph", "originals", "arriving", "mem0", "stories")
 _RUNTIME_FILES = (record.PID_FILE, record.LOG_FILE, record.ERROR_FILE, record.LOCK_FILE, record.RAY_TOKEN_FILE)
+STALLED_AFTER_S = 180.0
+MAX_START_S = 1800.0
+"""Ends the wait for processes that crash and restart for ever, which looks like progress."""
+
+_STEP_BYTES = 16 * 1024 * 1024
 
 
 def start_server(settings: Settings) -> ServerInfo:
@@ -160,3 +167,45 @@ def reset_state(settings: Settings) -> None:
     for pattern in (*_RUNTIME_FILES, "parley.log*"):
         for file in settings.folder.glob(pattern):
             file.unlink()
+
+
+def measure_memory(root: int) -> dict[int, int]:
+    """Return the resident memory in bytes of process `root` and each of its descendants, by pid."""
+    sizes: dict[int, int] = {}
+    for pid in list_process_tree(root):
+        with suppress(psutil.Error):
+            sizes[pid] = psutil.Process(pid).memory_info().rss
+    return sizes
+
+
+class StartProgress:
+    """Follows a start by the memory of its processes.
+
+    Starting means launching processes and loading modules and models, so memory grows until the server is up.
+    CPU time would not do: an idle Ray keeps using it.
+
+    Args:
+        now: When the wait began, in seconds of a monotonic clock.
+    """
+
+    def __init__(self, now: float) -> None:
+        self._began = self._advanced = now
+        self._peaks: dict[int, int] = {}
+        self._total = 0
+
+    def check(self, now: float, memory: Mapping[int, int]) -> str | None:
+        """Record a sample from `measure_memory`; return why to stop waiting, or None to go on.
+
+        Args:
+            now: The current time, in seconds of a monotonic clock.
+            memory: Memory use in bytes, by process ID.
+        """
+        for pid, size in memory.items():
+            self._peaks[pid] = max(size, self._peaks.get(pid, 0))
+        if (total := sum(self._peaks.values())) >= self._total + _STEP_BYTES:
+            self._total, self._advanced = total, now
+        if now - self._advanced > STALLED_AFTER_S:
+            return f"has made no progress for {STALLED_AFTER_S:.0f} s"
+        if now - self._began > MAX_START_S:
+            return f"is still not ready after {MAX_START_S / 60:.0f} minutes"
+        return None

@@ -1,9 +1,11 @@
 """Operations to chat with a twin."""
 
 import asyncio
+import logging
 import uuid
 from collections.abc import AsyncGenerator, AsyncIterator, Sequence
 from contextlib import aclosing
+from textwrap import shorten
 from typing import NamedTuple
 
 from actors.chat.conversation import make_answer_channel
@@ -12,25 +14,42 @@ from actors.twin import Twin
 from ingestion.events.normalise import ChatTurnInput
 from parley.answers import Answer
 from parley.clock import next_timestamp
+from parley.decisions import ExplainedDecision
 from parley.errors import RequestError, TwinError
 from parley.events.chat import ButtonCall, MessageSent
+from parley.events.room import ResultReached
 from parley.extraction import Author
-from parley.identity import derive_id, is_planner_id, make_chat_key, make_planner_id, new_transaction, twin_address
+from parley.identity import (
+    derive_id,
+    is_planner_id,
+    make_chat_key,
+    make_planner_id,
+    new_transaction,
+    parse_owner,
+    twin_address,
+)
 from parley.journal import select_events
 from parley.llm.cause import bind_cause
 from parley.log import bind_scope
+from parley.text.quotation import quote_text
 from serving.auth.access import Access
 from serving.auth.payers import build_request_cause
-from serving.auth.rules import can_ask_twin, if_present, in_project
+from serving.auth.rules import can_ask_twin, if_present, in_project, in_room
+from serving.auth.tokens import Caller
 from serving.replica import Replica
+from serving.room_index import load_listed_room
 from serving.schemas.base import StreamEvent, Uid
 from serving.schemas.chat import ChatIn, ChatOut, ChatToken
 from serving.schemas.problems import Problem
-from serving.services.chat_reasons import write_reasons
+from serving.services.decisions import explain_decisions
 from serving.services.operation import operation
 from serving.services.projects import require_member
 
 _CAN_CHAT = can_ask_twin("uid") & if_present(in_project, "body.project")
+log = logging.getLogger(__name__)
+
+_MAX_EXPLAINED = 3  # An answer that cites more is a list.
+_MAX_REASONS, _MAX_QUESTION_CHARS = 5, 80
 
 
 class ChatThread(NamedTuple):
@@ -207,3 +226,51 @@ async def _read_until_done(reply: asyncio.Task[Answer], tokens: AsyncIterator[st
         if (token := next_token.result()) is None:
             return
         yield token
+
+
+# --- Add the reasons for the decisions that a chat answer cites, as it is delivered. People can take their words back,
+# and a chat keeps its answers. So these reasons are not stored.
+
+
+async def write_reasons(answer: Answer, sender: str, replica: Replica, access: Access) -> str:
+    """Return the paragraphs to append to an answer, with what the caller may see in those rooms now. Often empty.
+
+    Args:
+        sender: The ID of the person or planner who asked. Without sign-in, a person gets only their own rights.
+    """
+    cited = [each.id for each in answer.evidence if each.source == "decision"]
+    if len(cited) > _MAX_EXPLAINED:
+        return ""
+    if cited and access.caller.owner and not is_planner_id(sender):
+        access = Access(Caller(sender, sender), replica.adapters.postgres, replica.adapters.journal, replica.limiter)
+    text = ""
+    for id in cited:
+        try:
+            text += "".join(map(_word_reasons, await _load_decision(id, replica, access)))
+        except RequestError:  # The room is gone, or the caller may no longer read it.
+            continue
+        except TwinError as error:
+            log.warning("an answer lacks the reasons for a decision", exc_info=error)
+            return f"{text}\n\nI could not look up the reasons just now."
+    return text
+
+
+async def _load_decision(id: str, replica: Replica, access: Access) -> list[ExplainedDecision]:
+    closing = await replica.adapters.journal.find_by_id(id)
+    if closing is None or not isinstance(closing.event, ResultReached):
+        return []
+    await access.require(in_room("id"), id=parse_owner(closing.stream))
+    project = (await load_listed_room(replica.adapters.journal, parse_owner(closing.stream))).asked.project
+    decisions = await replica.adapters.decisions.list_decisions(project, None)
+    return await explain_decisions(project, [each for each in decisions if each.id == id], replica, access)
+
+
+def _word_reasons(decision: ExplainedDecision) -> str:
+    question = quote_text(shorten(decision.question, _MAX_QUESTION_CHARS, placeholder="…"))
+    if decision.overturned:  # Its record would argue for what no longer holds.
+        return f"\n\nParts of {question} have been replaced. Its room has the reasons of the time."
+    lines = [f"Wording: {quote_text(decision.wording)}"] if decision.wording else []
+    lines += decision.reasons[:_MAX_REASONS]
+    if not lines:
+        return f"\n\nThe record of {question} shows you no reason but the vote."
+    return "\n- ".join([f"\n\nWhy, from the record of {question} (not kept in this chat):", *lines])

@@ -8,8 +8,7 @@ from pydantic import Field
 
 from memory.journal.registry import Person
 from memory.notifications.addresses import AddressStore
-from memory.notifications.conflicts import ConflictStore
-from memory.notifications.inbox import NOTIFICATION_KINDS, InboxStore
+from memory.notifications.inbox import NOTIFICATION_KINDS, ConflictStore, InboxStore
 from parley.errors import RequestError, VoteError
 from parley.identity import parse_owner
 from parley.settings.groups import EMAIL_PATTERN

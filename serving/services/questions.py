@@ -34,12 +34,11 @@ from serving.services.conflicts import REOPEN, ask_about_conflict, ask_to_reopen
 from serving.services.decisions import confirm_supersession
 from serving.services.operation import operation
 from serving.services.participants import add_participant, remove_participant
-from serving.services.replacements import set_replacement
 from serving.services.room_lifecycle import close_room, reopen_room
 from serving.services.room_messages import send_position, withdraw_room_message
 from serving.services.room_submissions import answer_room
 from serving.services.seats import name_waiting
-from serving.services.speakers import set_speaker
+from serving.services.speakers import set_replacement, set_speaker
 from serving.services.stale_limits import STALE_NOTICE, find_stale_limits
 from serving.views.profile_view import load_evidence
 

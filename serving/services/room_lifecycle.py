@@ -1,18 +1,25 @@
-"""Operations to close a room, and to reopen it."""
+"""Operations to close a room, to reopen it, and to record what was done about its decision."""
 
+from negotiation.state import RoomHistory
+from parley.clock import next_timestamp
 from parley.errors import RequestError
+from parley.events.room import ActionRecorded
+from parley.identity import derive_id, new_transaction, room_address
+from parley.journal import Draft
 from parley.rooms.config import check_deadline
 from parley.rooms.submissions import CloseRequested, Reopened
 from serving.auth.access import Access
 from serving.auth.rules import in_room, manages_room
 from serving.replica import Replica
 from serving.schemas.base import Uid
-from serving.schemas.rooms import CloseIn, ReopenIn, SubmissionOut
+from serving.schemas.rooms import ActionIn, ActionOut, CloseIn, ReopenIn, SubmissionOut
 from serving.services.operation import operation
 from serving.services.room_submissions import submit
-from serving.services.rooms import load_history
+from serving.services.rooms import load_history, load_room_events
+from serving.views.room_view import list_actions
 
 _PLAIN_CLOSING, _PLAIN_REOPENING = CloseIn(), ReopenIn()
+_MAX_ACTIONS = 100
 
 
 @operation(manages_room("id"), limit="rooms")
@@ -40,3 +47,23 @@ async def reopen_room(replica: Replica, access: Access, id: Uid, body: ReopenIn 
     waits = history.get_config().wait_for_people or body.closes_at is not None
     reopening = Reopened(person=access.caller.person, closes_at=body.closes_at, stays_open=is_organiser and waits)
     return await submit(reopening, history, replica, reopener=access)
+
+
+@operation(manages_room("id"))
+async def record_action(replica: Replica, access: Access, id: Uid, body: ActionIn) -> ActionOut:
+    """Record what was done about a decision. It changes nothing else, and repeating it has no effect."""
+    episodes = await load_room_events(id, replica)
+    if RoomHistory(episodes).status != "closed":
+        raise RequestError("The room is not closed.", 409, "Record an action once it has a decision.")
+    last, action = episodes[-1], ActionRecorded(status=body.status, note=body.note, person=access.caller.person)
+    if last.event == action:
+        return list_actions([last])[0]
+    if len(list_actions(episodes)) >= _MAX_ACTIONS:
+        raise RequestError(f"A room keeps at most {_MAX_ACTIONS} actions.", 409, "Add a project note instead.")
+    draft = Draft(
+        stream=room_address(id),
+        key=f"action:{derive_id('action', last.version, action.model_dump_json()).hex}",
+        occurred_at=next_timestamp(replica.adapters.clock, last.occurred_at),
+        event=action,
+    )
+    return list_actions(await replica.adapters.journal.append([draft], new_transaction()))[0]

@@ -1,4 +1,4 @@
-"""Operations of built-in sign-in."""
+"""Operations that describe the server and the caller, and those of built-in sign-in."""
 
 import logging
 import re
@@ -14,18 +14,23 @@ from pydantic import ValidationError
 from memory.accounts.sessions import SignInToken
 from memory.journal.registry import Person
 from memory.notifications.addresses import AddressStore
+from negotiation.rules.registry import list_rules
 from parley.errors import RequestError
 from parley.identity import derive_id
 from serving.auth.access import Access
-from serving.auth.rules import ANY_PERSON, PUBLIC, is_self
+from serving.auth.rules import ANY_PERSON, PUBLIC, SIGNED_IN, is_self
 from serving.auth.sessions import LINK_MINUTES, issue_sign_in_link, new_session_id, read_sign_in_token
+from serving.auth.tokens import LOCAL_ISSUER
 from serving.notifications.mailer import Mailer, MailError
 from serving.replica import Replica
 from serving.runtime.record import find_base_url
 from serving.schemas.base import Uid
 from serving.schemas.invitations import LinkTokenIn, ScannableLink, SignInChoices, SignInEmailIn, SignInIn, draw_qr_code
+from serving.schemas.people import CallerOut
 from serving.schemas.problems import convert_validation_error
+from serving.schemas.settings import AuthSettingsOut, ServerOut
 from serving.services.invitations import find_link_base, load_invited_room
+from serving.services.monitoring import probe_llm
 from serving.services.operation import operation
 
 log = logging.getLogger(__name__)
@@ -130,3 +135,50 @@ def _make_person(name: str, timezone: str) -> Person:
         return Person(uid=f"{'-'.join(words)[:40] or 'person'}-{secrets.token_hex(4)}", name=name, timezone=timezone)
     except ValidationError as cause:
         raise convert_validation_error(cause) from cause
+
+
+@operation(PUBLIC)
+async def get_server(replica: Replica, access: Access) -> ServerOut:
+    """Get how to sign in, the LLM in use and the voting rules. It also renews a session cookie."""
+    model = replica.adapters.llm.name
+
+    llm, budget = await probe_llm(replica)
+    return ServerOut(
+        auth=await _describe_sign_in(replica, access),
+        model=model,
+        llm=llm,
+        llm_budget=budget,
+        voting_rules=list_rules(),
+    )
+
+
+async def _describe_sign_in(replica: Replica, access: Access) -> AuthSettingsOut:
+    auth = replica.settings.auth.model_dump(include={"issuer", "audience", "client_id"})
+    if auth["issuer"] == LOCAL_ISSUER:
+        caller = await access.identify()
+        auth |= {
+            "has_session": bool(caller.session),
+            "needs_setup": replica.settings.share and not await replica.sessions.list_operators(),
+            "sends_email": replica.settings.smtp.host is not None,
+        }
+    return AuthSettingsOut(required=auth["issuer"] is not None, **auth)
+
+
+@operation(SIGNED_IN)
+async def get_me(replica: Replica, access: Access) -> CallerOut:
+    """Get your identity, roles, projects and invitations."""
+    caller, adapters = access.caller, replica.adapters
+    rights = await access.load_rights()
+    return CallerOut(
+        person=caller.person,
+        registered=bool(await adapters.registry.list_people([caller.person or ""])),
+        owner=caller.owner,
+        operator=caller.operator,
+        may_create_projects=rights.may_create_projects,
+        may_invite=rights.may_invite,
+        plans=sorted(caller.plans),
+        awaiting_admission=sorted(caller.claimed_plans - caller.plans),
+        planner_id=caller.planner_id if caller.claimed_plans else None,
+        projects=[project.id for project in await access.list_projects()],
+        invitations=await replica.memberships.list_invitations(caller.person or ""),
+    )

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from actors.directory import Directory
 from memory.jobs import NewJob
-from memory.notifications.conflicts import ConflictStore
+from memory.notifications.inbox import ConflictStore
 from memory.text_queue.store import TextQueue
 from parley.identity import parse_owner
 from parley.journal import Episode

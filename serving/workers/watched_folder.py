@@ -6,7 +6,7 @@ import time
 from pathlib import Path
 
 from ingestion.folders import format_path, list_files
-from memory.files.limits import StorageFull
+from memory.files.references import StorageFull
 from memory.journal.uploads import NewFile, NewUpload
 from parley.errors import SyncError
 from parley.identity import TransactionId, derive_id

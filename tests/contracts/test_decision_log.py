@@ -2,9 +2,8 @@
 
 import pytest
 
-from graph.decisions import DecisionGraph, LogPage, join_pages
+from graph.decisions import DecisionGraph, LogPage, ProjectLog, join_pages
 from graph.graphiti_graph import GraphitiGraph
-from graph.project_log import ProjectLog
 from parley.decisions import LogEntry, LoggedDecision, Supersession
 from serving.decision_sources import DecisionQuery, select_sources
 from tests.contracts.test_fact_graph import day

@@ -8,8 +8,7 @@ from rich.console import Console
 
 from parley.client import Client
 from parley.client.models import RoomState
-from scenarios.demo.checks import check_answer, check_room, check_vote
-from scenarios.demo.runner import run_story
+from scenarios.demo.runner import check_answer, check_room, check_vote, run_story
 from scenarios.demo.story import Expectation, list_stories, load_story
 from scenarios.temporary_server import temporary_server
 from tests.e2e.server import RunningServer

@@ -11,8 +11,8 @@ import pytest
 from memory.accounts.accounts import AccountChange, AccountStore
 from memory.accounts.sessions import SessionStore, SignInToken
 from memory.files.folder import FolderStore
-from memory.files.limits import StorageFull
 from memory.files.originals import OriginalStore
+from memory.files.references import StorageFull
 from memory.journal.connections import ConnectionKey, ConnectionStore
 from memory.journal.documents import DocumentStore
 from memory.journal.registry import Person

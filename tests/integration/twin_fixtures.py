@@ -15,9 +15,9 @@ from graph.graphiti_graph import GraphitiGraph
 from ingestion.events.normalise import ChatTurnInput, build_message_draft
 from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionPipeline
+from memory.journal.leases import PostgresSnapshots
 from memory.journal.registry import Person as Registered
 from memory.journal.registry import Project
-from memory.journal.snapshots import PostgresSnapshots
 from memory.journal.uploads import FileKey, FileStatus, NewFile, NewUpload
 from memory.retrieval.mem0_recall import Mem0Recall
 from parley.extraction import Author

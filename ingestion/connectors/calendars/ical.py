@@ -1,14 +1,22 @@
-"""Connector for iCal subscription URLs."""
+"""Connector for iCal subscription URLs, and the snapshots in which any live calendar is imported."""
 
 import asyncio
+import hashlib
+import re
 from collections.abc import Mapping
+from datetime import datetime
 from typing import Any
+from uuid import uuid4
 
-from ingestion.connectors.base import FetchResult, parse_config
-from ingestion.connectors.calendars.snapshots import LiveCalendarConfig, build_snapshot
+from pydantic import Field, SecretStr
+
+from ingestion.connectors.base import ConnectorConfig, FetchedFile, FetchResult, parse_config, retryable_error
 from ingestion.connectors.calendars.transport import parse_url, send_request
+from ingestion.parsers.base import ParseOptions, RejectedInputError
+from ingestion.parsers.calendars.ics import LIVE_HEADER, IcsParser
 from ingestion.parsers.documents.text import decode_text
 from parley.ports import Clock
+from parley.profile.calendars import derive_live_id
 from parley.settings import CalendarSettings
 
 
@@ -31,3 +39,42 @@ class IcalConnector:
         response = await send_request(self._settings, "GET", address, {"Accept": "text/calendar, */*"})
         text, _ = decode_text(params.name, response.body)
         return await asyncio.to_thread(build_snapshot, self.kind, params.name, text, cursor, self._clock.now())
+
+
+class LiveCalendarConfig(ConnectorConfig):
+    """A name such as "Work", which is shown and so cannot be a URL, and the secret URL."""
+
+    name: str = Field(max_length=100, pattern=r"^[^/\r\n]+$")
+    url: SecretStr
+
+
+def build_snapshot(kind: str, name: str, text: str, cursor: Mapping[str, Any], now: datetime) -> FetchResult:
+    """Return the calendar as a file if it has changed, and once a week so that recurrences are expanded further.
+
+    Args:
+        kind: The connector's kind. With `name`, it identifies the calendar.
+        name: The connection's name.
+        text: The whole calendar in iCalendar format.
+        cursor: The cursor of the previous result, which holds the calendar's digest. Empty on the first fetch.
+
+    Raises:
+        RejectedInputError: If it cannot be parsed.
+        IngestionError: If it is incomplete, since its missing events would count as deleted.
+    """
+    unfolded = re.sub(r"\n[ \t]", "", re.sub(r"\r\n?", "\n", text)).strip()
+    first, *lines = unfolded.split("\n")
+    if first.strip().upper() != "BEGIN:VCALENDAR":
+        raise RejectedInputError("malformed", "The URL does not lead to a calendar.", "Use its iCal (.ics) link.")
+    if not unfolded.upper().endswith("END:VCALENDAR"):
+        raise retryable_error("The calendar server sent an incomplete calendar")
+    # Feeds may repeat their secret URL, and many reorder and restamp their events for every request.
+    body = "\n".join(x for x in lines if not re.match(r"(?i)(METHOD|SOURCE|URL|X-ORIGINAL-URL)[:;]", x))
+    parts = sorted(re.split(r"(?:BEGIN|END):VEVENT", re.sub(r"(?m)^DTSTAMP.*\n", "", body)))
+    digest = hashlib.sha256(f"{now:%G-%V}{parts}".encode()).hexdigest()
+    files: tuple[FetchedFile, ...] = ()
+    if digest != cursor.get("digest"):
+        # Imports are keyed by content, so a return to earlier contents needs a file of its own.
+        data = f"{LIVE_HEADER}{derive_live_id(kind, name)}\nX-PARLEY-FETCH:{uuid4()}\n{body}\n".encode()
+        IcsParser().parse(name, data, ParseOptions(now=now))  # An unreadable calendar must not count as fresh.
+        files = (FetchedFile(name=f"{kind}/{name}.ics", media_type="text/calendar", data=data),)
+    return FetchResult(files=files, cursor={"digest": digest, "read_at": now.isoformat()})

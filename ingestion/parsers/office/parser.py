@@ -1,17 +1,18 @@
 """Parse Microsoft Office, OpenDocument and RTF files. They are opened only in the sandbox."""
 
+import html
 import mimetypes
 import re
 from collections import Counter
 
-from ingestion.parsers.archives import is_zip, list_members
+from ingestion.parsers.archives import Archive, is_zip, list_members
 from ingestion.parsers.base import ParsedDocument, ParseOptions
 from ingestion.parsers.documents.extracted import build_extracted_document
 from ingestion.parsers.documents.table import build_table_document
 from ingestion.parsers.documents.text import get_suffix
 from ingestion.parsers.office.appearance import MARGINS
-from ingestion.parsers.office.properties import read_last_author, read_timestamps
 from ingestion.parsers.sandbox import ResourceLimits, run_sandboxed
+from ingestion.parsers.text_builder import clean_line
 
 READ_SUFFIXES = (".docx", ".docm", ".dotx", ".odt", ".rtf", ".pptx", ".pptm", ".ppsx", ".xlsx", ".xlsm", ".ods")
 # The others are recognised only to be refused with advice: we cannot tell what they hide.
@@ -22,6 +23,10 @@ _UNREAD_PARTS = {
     "Sets of reviewers' comments": re.compile(r"\w+/comments(?:\d*|/\w+)\.xml"),
     MARGINS: re.compile(r"word/(?:header|footer)\d*\.xml"),
 }
+_HEAD_BYTES = 262_144
+_XML_TIME = re.compile(rb"<(?:dcterms:created|dcterms:modified|meta:creation-date|dc:date)\b[^<>]*>([\w:.+-]{10,40})<")
+_XML_NAME = re.compile(r"<(dc:creator|cp:lastModifiedBy)\b[^<>]*>([^<>]{1,200})</")
+_RTF_DAY = re.compile(rb"\\(?:creatim|revtim) ?\\yr(\d{4}) ?\\mo(\d\d?) ?\\dy(\d\d?)")
 
 
 class OfficeParser:
@@ -46,3 +51,27 @@ class OfficeParser:
         members = list_members(name, data)
         unread = Counter(what for what, part in _UNREAD_PARTS.items() for member in members if part.fullmatch(member))
         return document.with_skipped(result["skipped"] | unread)
+
+
+def read_timestamps(name: str, data: bytes) -> list[str]:
+    """Return the times in the properties of an Office Open XML, OpenDocument or RTF file, in ISO 8601."""
+    if not is_zip(data):
+        days = _RTF_DAY.findall(data[:_HEAD_BYTES])
+        return [f"{int(year)}-{int(month):02}-{int(day):02}" for year, month, day in days]
+    return [stamp.decode() for stamp in _XML_TIME.findall(_read_properties(name, data))]
+
+
+def read_last_author(name: str, data: bytes) -> str:
+    """Return who last saved an Office Open XML or OpenDocument file. Empty if it has no author, like a template."""
+    names = dict(_XML_NAME.findall(_read_properties(name, data).decode(errors="replace") if is_zip(data) else ""))
+    if "dc:creator" not in names:
+        return ""
+    return clean_line(html.unescape(names.get("cp:lastModifiedBy", names["dc:creator"])))
+
+
+def _read_properties(name: str, data: bytes) -> bytes:
+    archive = Archive(name, data)
+    parts = [
+        archive.read_head(part, _HEAD_BYTES) for part in archive.names() if part in ("docProps/core.xml", "meta.xml")
+    ]
+    return b"".join(parts)

@@ -7,8 +7,13 @@ from typing import Any
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
 from ingestion.parsers.documents.markup import drop_media, get_meta, is_html, iter_json_ld, parse_html
 from ingestion.parsers.json_fields import get_str
-from ingestion.parsers.profiles.careers import CareerBuilder, CareerEntry
-from ingestion.parsers.profiles.periods import CareerPeriod, parse_range, parse_single_period
+from ingestion.parsers.profiles.careers import (
+    CareerBuilder,
+    CareerEntry,
+    CareerPeriod,
+    parse_range,
+    parse_single_period,
+)
 from ingestion.parsers.text_builder import TextBuilder, clean_line, clean_text
 
 _MAX_ELEMENTS = 30_000  # a long profile has about 10,000

@@ -1,32 +1,48 @@
 """The A2A methods. The SDK's default handler keeps running tasks in one process; here, rooms' actors run them."""
 
+import json
 import logging
+import re
 from collections.abc import AsyncGenerator, Generator
 from contextlib import contextmanager
-from typing import NoReturn, override
+from dataclasses import replace
+from importlib.metadata import version
+from typing import Any, NoReturn, override
 
 from a2a import types
+from a2a.helpers import get_data_parts, get_message_text, new_data_part
 from a2a.server.context import ServerCallContext
 from a2a.server.events import Event
 from a2a.server.request_handlers import RequestHandler, validate_request_params
+from a2a.server.request_handlers.response_helpers import agent_card_to_dict
 from a2a.server.routes import create_jsonrpc_routes
+from a2a.types import AgentCapabilities, AgentCard, AgentInterface, AgentSkill, Message, Role, Task
 from a2a.utils import errors
+from a2a.utils.errors import ContentTypeNotSupportedError, InvalidParamsError, UnsupportedOperationError
 from fastapi import Request, Response
 
 from parley.errors import RequestError, TwinError
+from parley.identity import derive_id
 from serving.auth.access import Access
-from serving.integrations.a2a.messages import handle_message
 from serving.integrations.a2a.tasks import OPEN_STATES, list_tasks, load_task
-from serving.integrations.agent_operation import OperationCall
+from serving.integrations.agent_operation import AgentOperation, OperationCall
+from serving.integrations.operations import INSTRUCTIONS, OPERATIONS, get_operation
 from serving.replica import Replica
 from serving.schemas.problems import Problem
+from serving.services.projects import list_accessible_projects
 from serving.services.room_submissions import cancel_room
-from serving.services.rooms import wait_for_room
+from serving.services.rooms import get_room, wait_for_room
 
 log = logging.getLogger(__name__)
 
 MAX_WAIT_S = 300
 """After this time, a blocking call or a stream ends with the task still working."""
+_STARTS_TASK = ("open_room", "submit_plan")
+_MEDIA_TYPES = ("application/json", "text/plain")
+_USAGE = (
+    'Send one data part, {"skill": ID, ...arguments}; the arguments are typed as in /openapi.json. Text alone is put '
+    "to all members of your project as a question or a proposal."
+)
 
 
 async def handle_request(request: Request, replica: Replica, access: Access) -> Response:
@@ -60,7 +76,7 @@ class _Handler(RequestHandler):
         self, params: types.SendMessageRequest, context: ServerCallContext
     ) -> types.Task | types.Message:
         with _convert_errors():
-            result = await handle_message(params.message, self._call)
+            result = await _handle_message(params.message, self._call)
             if isinstance(result, types.Message) or params.configuration.return_immediately:
                 return result
             return await self._wait(result.id) if result.status.state in OPEN_STATES else result
@@ -71,7 +87,7 @@ class _Handler(RequestHandler):
         self, params: types.SendMessageRequest, context: ServerCallContext
     ) -> AsyncGenerator[Event]:
         with _convert_errors():
-            yield (result := await handle_message(params.message, self._call))
+            yield (result := await _handle_message(params.message, self._call))
             for event in await self._wait_for_updates(result) if isinstance(result, types.Task) else ():
                 yield event
 
@@ -133,3 +149,111 @@ class _Handler(RequestHandler):
             *artifacts,
             types.TaskStatusUpdateEvent(task_id=task.id, context_id=task.context_id, status=task.status),
         ]
+
+
+# --- Carry out the operation that an A2A message asks for, once. The SDK runs a repeated message again. Here, the
+# caller and the message ID are the operation's idempotency key, which covers concurrent copies and crashes. A receipt
+# in Postgres also stops a late copy from undoing later changes.
+
+
+async def _handle_message(message: Message, call: OperationCall) -> Task | Message:
+    """Return the task that a message starts or continues, or else a message with the operation's result.
+
+    Raises:
+        A2AError: The message cannot be read, or its task has ended.
+        RequestError: The operation failed, or the message ID was used for other content (409).
+    """
+    key = derive_id("a2a", call.access.caller.subject, message.message_id).hex
+    skill, values = await _read_request(message, call)
+    operation, call = get_operation(skill), replace(call, key=key)
+    arguments = operation.parse_arguments(values)
+    if operation.effect == "reads" or skill == "ask_twin":  # a twin repeats its stored answer
+        return _reply(message, key, (await operation.run(arguments, call)).model_dump(mode="json"))
+    receipts = call.replica.receipts
+    receipt = await receipts.claim(key, _hash_content(message))
+    if receipt.done:
+        return await load_task(receipt.task, call) if receipt.task else _reply(message, key, {"repeated": True})
+    if message.task_id and (await load_task(message.task_id, call)).status.state not in OPEN_STATES:
+        raise UnsupportedOperationError("The task has ended. Leave out `taskId`, and name it in `referenceTaskIds`.")
+    result = (await operation.run(arguments, call)).model_dump(mode="json")
+    task, context = (result["room_id"], message.context_id) if skill in _STARTS_TASK else (message.task_id, "")
+    await receipts.complete(key, task, context)
+    return await load_task(task, call) if task else _reply(message, key, result)
+
+
+async def _read_request(message: Message, call: OperationCall) -> tuple[str, dict[str, Any]]:
+    """Return the skill and its arguments. The text and the referenced task fill those that the data leaves out."""
+    if any(part.WhichOneof("content") not in ("text", "data") for part in message.parts):
+        raise ContentTypeNotSupportedError("Send text and data parts, not files.")
+    if not re.fullmatch(r"[ -~]{0,200}", message.context_id):
+        raise InvalidParamsError("`contextId` may have at most 200 printable ASCII characters.")
+    data, text = get_data_parts(message.parts), get_message_text(message)
+    if data[1:] or not all(isinstance(each, dict) for each in data):
+        raise InvalidParamsError('Send one data part: {"skill": ID, ...arguments}.')
+    values: dict[str, Any] = data[0] if data else await _address_text(message, call)
+    skill, referenced = str(values.pop("skill", "")), next(iter(message.reference_task_ids), "")
+    if message.task_id and skill in _STARTS_TASK:
+        raise UnsupportedOperationError("This starts a new task. Leave out `taskId`, or move it to `referenceTaskIds`.")
+    implied = dict.fromkeys(("text", "question", "topic"), text)
+    implied |= {"revises": referenced, "room_id": message.task_id or referenced}
+    fields = get_operation(skill).arguments.model_fields
+    return skill, {name: value for name, value in implied.items() if value and name in fields} | values
+
+
+async def _address_text(message: Message, call: OperationCall) -> dict[str, Any]:
+    """Text alone revises the plan that it references. Otherwise it is a question for all members."""
+    for room in message.reference_task_ids[:1]:
+        await load_task(room, call)  # reports a missing room as a missing task
+        state = await get_room(call.replica, call.access, room)
+        if state.review:
+            return {"skill": "submit_plan", "project": state.project, "title": f"Version {state.review.version + 1}"}
+    projects = await list_accessible_projects(call.replica, call.access)
+    projects = [each for each in projects if each.id == message.context_id] or projects
+    if len(projects) != 1:
+        raise InvalidParamsError('Set `contextId` to the ID of one of your projects: {"skill": "list_projects"}.')
+    return {"skill": "open_room", "project": projects[0].id, "participants": projects[0].members}
+
+
+def _hash_content(message: Message) -> str:
+    content = [get_data_parts(message.parts), get_message_text(message), message.task_id, *message.reference_task_ids]
+    return derive_id("content", message.message_id, json.dumps(content, sort_keys=True)).hex
+
+
+def _reply(message: Message, key: str, data: dict[str, Any]) -> Message:
+    return Message(
+        message_id=key, context_id=message.context_id or key, role=Role.ROLE_AGENT, parts=[new_data_part(data)]
+    )
+
+
+# --- The agent card: one skill per operation.
+
+
+def build_agent_card(url: str, *, needs_token: bool) -> dict[str, Any]:
+    """Return the agent card of the JSON-RPC endpoint at `url`, as JSON."""
+    agent = AgentCard(
+        name="Parley",
+        description=f"{INSTRUCTIONS} {_USAGE}",
+        version=version("parley"),
+        supported_interfaces=[
+            AgentInterface(url=url, protocol_binding="JSONRPC", protocol_version=each) for each in ("1.0", "0.3")
+        ],
+        capabilities=AgentCapabilities(streaming=True, push_notifications=False),
+        default_input_modes=_MEDIA_TYPES,
+        default_output_modes=_MEDIA_TYPES,
+        skills=[_describe_skill(*each) for each in OPERATIONS.items()],
+    )
+    agent.security_schemes["bearer"].http_auth_security_scheme.scheme = "Bearer"
+    if needs_token:
+        agent.security_requirements.add().schemes["bearer"].SetInParent()
+    return agent_card_to_dict(agent)
+
+
+def _describe_skill(name: str, operation: AgentOperation) -> AgentSkill:
+    fields = operation.arguments.model_fields
+    return AgentSkill(
+        id=name,
+        name=name.replace("_", " ").capitalize(),
+        description=f"{operation.description} Arguments: {', '.join(fields) or 'none'}.",
+        tags=["group decisions", operation.effect],
+        examples=[json.dumps({"skill": name} | {key: "..." for key, each in fields.items() if each.is_required()})],
+    )

@@ -14,7 +14,7 @@ router = APIRouter(include_in_schema=False)
 @router.get("/.well-known/agent-card.json")
 async def get_agent_card(request: Request, replica: ReplicaDep) -> dict[str, Any]:
     """Get the document from which A2A clients discover the endpoint and its skills."""
-    module = await asyncio.to_thread(import_module, "serving.integrations.a2a.agent_card")
+    module = await asyncio.to_thread(import_module, "serving.integrations.a2a.handler")
     return module.build_agent_card(f"{request.base_url}a2a", needs_token=replica.settings.auth.issuer is not None)
 
 

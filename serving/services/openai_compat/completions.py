@@ -1,14 +1,18 @@
 """The /v1 operations, for OpenAI clients such as Open WebUI, LibreChat and the `openai` package."""
 
+import json
+import re
 import uuid
-from collections.abc import AsyncGenerator
+from collections.abc import AsyncGenerator, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
 from pydantic import ValidationError
 
+from actors.twin import Twin
 from parley.errors import RequestError
 from parley.events.imports import EntitiesFound
+from parley.events.twin import PreferenceStated
 from parley.identity import GUEST_SUFFIX, SELF_SUFFIX, derive_id, twin_address
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, can_ask_model
@@ -17,13 +21,29 @@ from serving.schemas.base import StreamEvent
 from serving.schemas.chat import ChatIn, ChatOut
 from serving.schemas.problems import convert_validation_error
 from serving.services.chat import fetch_answer, resolve_thread, store_message, stream_answer
-from serving.services.openai_compat.client_tasks import answer_client_task, strip_client_context
-from serving.services.openai_compat.edits import digest_history, digest_user_messages, find_replaced_events
-from serving.services.openai_compat.responses import CompletionBuilder
-from serving.services.openai_compat.schemas import Completion, CompletionIn, TwinModel, TwinModels
+from serving.services.openai_compat.schemas import (
+    Completion,
+    CompletionBuilder,
+    CompletionIn,
+    CompletionMessage,
+    TwinModel,
+    TwinModels,
+)
 from serving.services.operation import operation
 
 _RETRY_WINDOW = timedelta(minutes=10)
+_INSTRUCTION_LENGTH = 600  # Leading characters that are searched for an instruction.
+_TITLE_WORDS, _TAGS, _TAG_LETTERS = 6, 3, 5
+_TASK_OUTPUT = r"\b(?:title|tags|follow.up (?:questions|prompts))\b"
+_CONVERSATION = r"\b(?:this|the|our|following|above|past) (?:\w+ )?(?:conversation|chat|dialog(?:ue)?|discussion)\b"
+_COMMAND = r"(?:^|[.,:\n]|\bto|\bplease)\W*(?:generate|create|provide|write|give|suggest|analy[sz]e|summari[sz]e)\b"
+_INSTRUCTION = re.compile(
+    rf"{_COMMAND}[^.]*?(?:{_TASK_OUTPUT}[^.]*?{_CONVERSATION}|{_CONVERSATION}.*?\btitle\b)", re.I | re.S
+)
+_OPEN_WEBUI_PREFIX = "### Task:"
+_TASK_KINDS = re.compile(r"title|tags|follow.up|quer(?:y|ies)|autocomplet", re.I)
+_QUOTED_USER_MESSAGE = re.compile(r"^(?:<chat_history>|\|\|>)? ?(?:user|human): ?\n?(.+)", re.I | re.M)
+_SEARCHED_TURNS = 200
 
 
 class _ModelNotFoundError(RequestError):
@@ -116,3 +136,94 @@ async def _derive_message_id(uid: str, session_id: str, body: CompletionIn, repl
             if last.event.role != "twin" or all(isinstance(each.event, EntitiesFound) for each in since):
                 return last_id
     return f"{digest}-{digest_history(body.messages)}-{await journal.head(twin_address(uid))}"
+
+
+# --- Recognises the prompt templates that chat clients send as "user", such as requests for a title. These requests are
+# answered from their own text, and reach neither a twin nor the LLM.
+
+
+def strip_client_context(text: str) -> str:
+    """Remove the documents that Open WebUI prepends, so that they are not learned as preferences."""
+    if not (text.startswith(_OPEN_WEBUI_PREFIX) and "</context>" in text):
+        return text
+    return re.sub("</?user_query>", "", text.rpartition("</context>")[2]).strip()
+
+
+def answer_client_task(messages: Sequence[CompletionMessage], task: str) -> str | None:
+    """Answer a client's automatic request, or return None if a person wrote the last message.
+
+    Args:
+        task: The X-OpenWebUI-Task header, or an empty string.
+    """
+    system = [message.text for message in messages if message.role in ("system", "developer")]
+    last = strip_client_context(messages[-1].text)
+    instruction = last if task or last.startswith(_OPEN_WEBUI_PREFIX) else None
+    # In an ongoing conversation a system message is not a task, even if it mentions titles.
+    for text in [last, *(system if len(messages) - len(system) <= 1 else ())]:
+        if instruction is None and _INSTRUCTION.search(text[:_INSTRUCTION_LENGTH]):
+            instruction = text
+    if instruction is None:
+        return None
+    kind = _TASK_KINDS.search(f"{task} {instruction[:_INSTRUCTION_LENGTH]}")
+    key, value = _build_task_result(kind[0].lower() if kind else "title", _find_opening_words(messages))
+    if "JSON" in instruction or instruction.startswith(_OPEN_WEBUI_PREFIX):
+        return json.dumps({key: value}, ensure_ascii=False)
+    return value if isinstance(value, str) else ", ".join(value)
+
+
+def _find_opening_words(messages: Sequence[CompletionMessage]) -> list[str]:
+    """Return the words of the first user message, whether it is quoted in the request or precedes it."""
+    quoted = _QUOTED_USER_MESSAGE.search(messages[-1].text)
+    first = quoted[1] if quoted else next((message.text for message in messages if message.role == "user"), "")
+    return re.findall(r"\w[\w'-]*", first[:_INSTRUCTION_LENGTH])
+
+
+def _build_task_result(kind: str, words: list[str]) -> tuple[str, str | list[str]]:
+    """Return a JSON key and value. Suggestions stay empty: a click would record them as the person's words."""
+    if kind == "title":
+        return "title", " ".join(words[:_TITLE_WORDS]) or "Chat with a twin"
+    if kind == "tags":
+        keywords = dict.fromkeys(word.capitalize() for word in words if len(word) >= _TAG_LETTERS)
+        return "tags", sorted(keywords, key=len, reverse=True)[:_TAGS] or ["General"]
+    if kind == "autocomplet":
+        return "text", ""
+    return "follow_ups" if kind.startswith("follow") else "queries", []
+
+
+# --- Recognise an edit in OpenAI's protocol, which has no message IDs: the same history, another last message.
+
+
+def digest_user_messages(messages: Sequence[CompletionMessage]) -> str:
+    """Identify what the user has written so far. A message's ID starts with this."""
+    return derive_id("chat", *(message.text for message in messages if message.role == "user")).hex
+
+
+def digest_history(messages: Sequence[CompletionMessage]) -> str:
+    """Identify the conversation before the last message. A message's ID contains this."""
+    return derive_id("history", *(each.text for each in messages[:-1] if each.role != "system")).hex[:16]
+
+
+async def find_replaced_events(
+    uid: str, session_id: str, messages: Sequence[CompletionMessage], replica: Replica
+) -> list[str]:
+    """Return the IDs of the owner's earlier versions of the last message, and of the entries extracted from them.
+
+    The history must be one that the session has seen. Otherwise every message of a client that sends no history
+    would look like an edit of the first.
+    """
+    journal = replica.adapters.journal
+    turns = await journal.read_turns(uid, session_id, _SEARCHED_TURNS)
+    sent = {turn.event.message_id: turn for turn in turns if turn.event.role == "person"}
+    previous, current = digest_user_messages(messages[:-1]), digest_user_messages(messages)
+    if not any(message_id.startswith(previous) for message_id in sent):
+        return []
+    history = digest_history(messages)
+    replaced = {
+        turn.transaction_id: str(turn.id)
+        for message_id, turn in sent.items()
+        if history in message_id and not message_id.startswith(current)
+        if (await replica.twin(uid).call(Twin.reply, session_id, message_id)).kind
+        != "command"  # also waits for its extraction
+    }
+    entries = await journal.read_kinds(twin_address(uid), [PreferenceStated]) if replaced else []
+    return [*replaced.values(), *(str(entry.id) for entry in entries if entry.transaction_id in replaced)]

@@ -10,7 +10,7 @@ from actors.chat.job import build_answerer
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from actors.twin import Twin
-from graph.project_log import ProjectLog
+from graph.decisions import ProjectLog
 from graph.projection import build_project_facts
 from graph.succession import Succession
 from ingestion.events.drafts import UploadContext
@@ -37,7 +37,7 @@ from parley.ports import ChatModel, NewMemory
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.records import Entity, Fact, Memory
 from parley.text.quotation import sanitise_name
-from scenarios.simulation.files import build_file_drafts
+from scenarios.simulation.profile_twin import build_file_drafts
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from serving.decision_entries import list_room_entries
 from tests.encoders import RememberingEmbedder

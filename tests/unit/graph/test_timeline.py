@@ -3,7 +3,9 @@
 from datetime import UTC, datetime
 from itertools import permutations
 
-from graph.timeline import FactInterval, compute_end_times, resolve_duplicates
+from graph.changes import select_changed
+from graph.timeline import FactInterval, compute_end_times
+from tests.contracts.test_fact_graph import make_fact
 
 
 def day(number: int) -> datetime:
@@ -53,5 +55,6 @@ def test_precedence_orders_simultaneous_facts() -> None:
 
 
 def test_highest_priority_duplicate_wins() -> None:
-    first, second = make_interval("a", 3, evidence_id="e1"), make_interval("a", 3, evidence_id="e2")
-    assert resolve_duplicates([first, second]) == resolve_duplicates([second, first]) == {"a": second}
+    first, second = (make_fact("LIKES", "hills", day(3), evidence=id) for id in ("e1", "e2"))
+    for order in permutations([first, second]):
+        assert list(select_changed(order, {}).values()) == [second]

@@ -15,7 +15,7 @@ from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import build_document_drafts
 from ingestion.parsers.assistants.exports import split_conversations
 from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError
-from ingestion.parsers.office.properties import read_last_author
+from ingestion.parsers.office.parser import read_last_author
 from ingestion.parsers.registry import parse_file
 from ingestion.unpacking import Unpacker
 from memory.journal.speakers import AnsweredFile

@@ -12,10 +12,9 @@ from PIL import ExifTags, Image
 from actors.profile.citations import cite_entries
 from actors.profile.validity import resolve_entries
 from ingestion.extraction.offline.extractor import OfflineExtractor
-from ingestion.parsers.file_dates import date_document
 from ingestion.parsers.media import pictures
-from ingestion.parsers.office.properties import read_timestamps
-from ingestion.parsers.registry import parse_file
+from ingestion.parsers.office.parser import read_timestamps
+from ingestion.parsers.registry import date_document, parse_file
 from parley.extraction import Extraction, SourceText
 from tests.unit.ingestion.test_items import ANA
 from tests.unit.ingestion.test_replies import REPORTED, read_reply

@@ -7,7 +7,7 @@ from unittest.mock import AsyncMock
 
 import pytest
 
-from graph.project_log import ProjectLog
+from graph.decisions import ProjectLog
 from graph.succession import END_OF_TIME, Succession
 from negotiation.context.reader import ContextReader
 from negotiation.visibility import Reader

@@ -14,6 +14,7 @@ from pydantic.alias_generators import to_pascal
 
 from actors.chat.job import ANSWER
 from actors.chat.llm import DetectedCommand
+from actors.chat.tool_calls import call_tools
 from actors.matching.job import MATCH
 from ingestion.extraction.job import EXTRACT
 from ingestion.extraction.schema import ExtractionResponse
@@ -24,7 +25,6 @@ from parley.errors import LlmUnusable
 from parley.llm.cached import CachedModel
 from parley.llm.parser import parse_answer, require_storable
 from parley.llm.quotes import copy_quote
-from parley.llm.tool_calling import call_tools
 from parley.log import bind_scope
 from parley.ports import ChatMessage, ChatModel, Tool
 from parley.records import Value

@@ -13,8 +13,8 @@ from hypothesis import strategies as st
 from ingestion.parsers import archives
 from ingestion.parsers.base import ParsedDocument, RejectedInputError, StructuredFact
 from ingestion.parsers.profiles import linkedin
+from ingestion.parsers.profiles.careers import CareerPeriod, parse_period, parse_range
 from ingestion.parsers.profiles.linkedin import LinkedInExportParser
-from ingestion.parsers.profiles.periods import CareerPeriod, parse_period, parse_range
 from ingestion.parsers.registry import find_parser, parse_file
 from parley.profile.work import Skill
 from tests.unit.parsers.builders import get_title, make_parse_options

@@ -16,8 +16,7 @@ from ingestion.parsers.registry import parse_file
 from parley.client import Client, Timeouts
 from parley.client.sse import ServerEvent, parse_events
 from scenarios.demo import command, runner
-from scenarios.demo.narration import strip_control_characters
-from scenarios.demo.runner import run_story
+from scenarios.demo.runner import run_story, strip_control_characters
 from scenarios.demo.story import Story, list_stories, load_story
 from tests.cli import run_cli
 

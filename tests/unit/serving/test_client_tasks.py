@@ -2,9 +2,8 @@
 
 import pytest
 
-from serving.services.openai_compat.client_tasks import answer_client_task, strip_client_context
-from serving.services.openai_compat.responses import find_unsent
-from serving.services.openai_compat.schemas import CompletionMessage
+from serving.services.openai_compat.completions import answer_client_task, strip_client_context
+from serving.services.openai_compat.schemas import CompletionMessage, find_unsent
 
 HISTORY = "\n<chat_history>\nUSER: I love sailing.\nASSISTANT: Noted.\n</chat_history>"
 TITLE = "Provide a concise, 5-word-or-less title for the conversation."

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import AsyncGenerator
 
-from serving.notifier import JournalNotifier
+from serving.replica import JournalNotifier
 
 
 async def emit(address: str) -> AsyncGenerator[str]:

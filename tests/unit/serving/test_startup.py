@@ -16,7 +16,7 @@ from ray.exceptions import ActorDiedError
 from parley.processes import ProcessId, ServerFailed
 from parley.settings import Settings
 from serving.runtime import lifecycle
-from serving.runtime.progress import MAX_START_S, STALLED_AFTER_S, measure_memory
+from serving.runtime.lifecycle import MAX_START_S, STALLED_AFTER_S, measure_memory
 from serving.runtime.record import ServerInfo
 from serving.supervision import driver
 from serving.supervision.backends import PortReservation
