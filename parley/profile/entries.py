@@ -14,11 +14,10 @@ from parley.profile.decisions import Decision
 from parley.profile.food import Allergy
 from parley.profile.money import PriceLimit
 from parley.profile.ratings import Manner
-from parley.profile.scope import Scope
+from parley.profile.scope import Scope, name_category
 from parley.profile.unread import Unread, UnreadSentence
 from parley.profile.values import ProfileValue
 from parley.records import Span, Value
-from parley.text.words import list_content_words
 
 Change = Literal[
     "confirm",
@@ -40,7 +39,6 @@ EntryStatus = Literal["suggested", "confirmed"]
 EntryOrigin = Literal["form", "llm", "offline"]
 
 MAX_UNCONFIRMED_AGE = timedelta(days=365)
-_CATEGORY_NAMES = {"food": "food", "meal": "food", "drink": "drink", "hotel": "lodging", "accommodation": "lodging"}
 
 
 def _choose_default_audience(fields: dict[str, Any]) -> Audience:
@@ -163,7 +161,7 @@ class Statement(Value):
         if self.is_vital:
             return self
         if isinstance(self.value, PriceLimit) and scope.occasion:  # One purpose has one key, however it was entered.
-            category = _CATEGORY_NAMES.get(" ".join(list_content_words(scope.occasion)).removesuffix("s"))
+            category = name_category(scope.occasion)
             scope = scope.replace(occasion=None) if category else scope
             return self.replace(value=self.value.replace(category=category), scope=scope)
         return self.replace(scope=scope.replace(project=None) if self.value.disclosure == "food" else scope)

@@ -7,7 +7,7 @@ from pydantic import Field
 
 from parley.attributes import Phrase
 from parley.records import Value
-from parley.text.words import collect_stems
+from parley.text.words import collect_stems, list_content_words
 
 type Fit = Literal["yes", "no", "unclear"]
 type Fits = Mapping[str, Mapping[str, Fit]]
@@ -15,6 +15,8 @@ type Fits = Mapping[str, Mapping[str, Fit]]
 
 QUESTION = "?"
 """In place of a subject's ID: the question as a whole, and any option that is added to it later."""
+
+_CATEGORY_NAMES = {"food": "food", "meal": "food", "drink": "drink", "hotel": "lodging", "accommodation": "lodging"}
 
 
 class Scope(Value):
@@ -49,3 +51,8 @@ class Scope(Value):
     def qualify(self, text: str) -> str:
         """Add the occasion to a text that does not name it."""
         return f"{text} (for {self.occasion})" if self.occasion and self.occasion not in text else text
+
+
+def name_category(purpose: str) -> str | None:
+    """Return the category of purchases that a budget's purpose is the whole of: "hotels" is one, and "lunch" is not."""
+    return _CATEGORY_NAMES.get(" ".join(list_content_words(purpose)).removesuffix("s"))

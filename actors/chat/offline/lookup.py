@@ -14,6 +14,7 @@ from actors.profile.validity import is_outdated, list_stand_ins
 from parley.profile.conditions import TextConstraint
 from parley.profile.entries import ProfileEntry
 from parley.profile.food import Allergy, Diet
+from parley.profile.scope import name_category
 from parley.profile.tastes import Preference
 from parley.profile.values import ProfileValue
 from parley.records import Evidence
@@ -189,7 +190,7 @@ class ProfileLookup:
         named, general = list[ProfileEntry](), list[ProfileEntry]()
         for entry in self.request.profile.current:
             if entry.value.type == "price_limit":
-                is_category = entry.value.merge_purpose(topic) == (entry.value, None)
+                is_category = entry.value.category and entry.value.category == name_category(topic)
                 if is_category or collect_stems(topic) & collect_stems(self.request.describe(entry)):
                     named.append(entry)
                 elif not entry.scope.occasion and entry.value.category in (None, *find_categories(topic)):
