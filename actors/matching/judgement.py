@@ -284,7 +284,7 @@ class _AnswerReader:
         if timed is None:
             return judged
         combined = add_up([judged, timed])
-        return combined and combined._replace(by_llm=True)
+        return combined and combined._replace(by_llm=True, explanation=judged.explanation or combined.explanation)
 
     def _resolve(self, citations: Sequence[int]) -> list[PromptEvidence]:
         require_numbers(citations, self._evidence, "evidence")

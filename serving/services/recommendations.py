@@ -274,7 +274,7 @@ async def _present_advice(advice: Advice, uid: str, replica: Replica) -> Recomme
         proposal=advice.proposal,
         explanation=rating.explanation or _join_reasons(rating.reasons),
         certainty="From the project's context." if breaks_context else describe_certainty(rating),
-        evidence=[*evidence, *map(_cite_context, cited.values())],
+        evidence=[*{each.quote: each for each in evidence}.values(), *map(_cite_context, cited.values())],
         unknowns=[*(check.question for check in advice.checks if check.question), *rating.unknowns, *doubts],
         status="violated" if is_violated else "unknown" if doubts else rating.status,
         context=list(advice.context),
