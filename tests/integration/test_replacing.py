@@ -26,6 +26,7 @@ from serving.services.messages import correct_message, list_messages, post_messa
 from serving.services.profiles import add_entries, correct_entry
 from serving.services.projects import admit_planner
 from serving.workers.hosts import Hosts
+from tests.fakes.events import AT
 from tests.fakes.twin_handle import make_handle
 from tests.integration.test_roles import act_as
 from tests.integration.twin_fixtures import TwinHarness, open_harness
@@ -84,7 +85,7 @@ async def club(
     tmp_path: Path, fresh_database: str, falkordb_socket: str, monkeypatch: pytest.MonkeyPatch
 ) -> AsyncIterator[Club]:
     async def erase_from_journal(target: ErasureTarget) -> None:
-        await harness.adapters.postgres.run(lambda link: JournalErasure(JournalRewrite(link), Mock()).erase(target))
+        await harness.adapters.postgres.run(lambda link: JournalErasure(JournalRewrite(link), Mock(), AT).erase(target))
 
     async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
         club = Club(harness, fresh_database)

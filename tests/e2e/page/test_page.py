@@ -117,6 +117,7 @@ def create_project(deployment: Deployment, tab: Tab) -> None:
     tab.type("New note", NOTE)
     tab.press("Add")
     tab.expect_text(NOTE)
+    tab.expect_text(f"Added by {STORY.people[0].name}")
     admit_and_remove_planner(deployment, tab)
     for person in STORY.people[1:]:
         friend = friends[person.id]
