@@ -279,7 +279,8 @@ async def test_mcp_planner_workflow_and_access_control(
         assert "peanuts" not in (await call_tool(mcp_client, "ask_twin", **asking))["answer"]
         for tool, arguments in {"open_room": ROOM, "get_room": room, "record_action": room, "ask_twin": asking}.items():
             assert "403" in await call_expecting_error(stranger, tool, **arguments)
-        await call_tool(mcp_client, "cancel_room", **room)  # frees the day for other tests
+        await call_tool(mcp_client, "cancel_room", **room)
+        await call_tool(mcp_client, "get_room", **room, wait_s=50)  # Only now is the day free for other tests.
 
 
 async def test_mcp_planner_sees_a_best_guess_until_people_answer_their_cards(

@@ -16,7 +16,7 @@ def test_excerpt_is_available_only_from_own_files(client: ApiClient) -> None:
 
 
 def test_sessions_are_listed_newest_first_without_guests(client: ApiClient) -> None:
-    host, guest = client.create_group("listed", {"host": {}, "guest": {}})
+    host, guest = client.create_group("sessions-listed", {"host": {}, "guest": {}})
     answer = client.ask(host, "First?", session_id="a/b")["answer"]
     client.ask(host, "Second?", session_id="c")
     for session in ("a/b", "theirs"):

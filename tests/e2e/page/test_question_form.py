@@ -122,8 +122,8 @@ def test_the_assumption_is_reversed_in_the_preview_and_after_the_result(
 @pytest.mark.slow
 def test_tasks_get_a_period_and_rules_and_then_a_timeline(server: RunningServer, client: ApiClient, tab: Tab) -> None:
     notes = {"notes.md": "I can work at most 10 hours a week."}
-    people = client.create_group("page-tasks", {"rae": notes, "sol": notes})
-    tab.open_as(people[0], f"{server.url}/#/projects/page-tasks")
+    people = client.create_group("page-timeline", {"rae": notes, "sol": notes})
+    tab.open_as(people[0], f"{server.url}/#/projects/page-timeline")
     tab.type("What shall we decide?", "Split: sand the boat (12 h), then paint it (14 h)")
     tab.press("Continue")
     tab.expect_text("over which period?")
