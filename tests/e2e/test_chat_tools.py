@@ -26,7 +26,7 @@ def test_a_room_is_listed_explained_and_erased(client: ApiClient) -> None:
     assert "no such room" in use(client, outsider, "explain_decision", room=room)["answer"]
 
     client.http.put(f"/rooms/{room}/votes/{ines}", json={"option": "sushi"}).raise_for_status()
-    wait_for(lambda: client.room(room)["round"] > 1, "the vote is counted")
+    client.api.wait_for_room(room)
     assert '"sushi": 5 of 5' in use(client, ines, "explain_decision", room=room)["answer"]
     assert "buttons" not in str(client.profile(ines))
 
@@ -73,7 +73,7 @@ def test_a_vote_on_several_issues_is_explained_as_it_was_marked(client: ApiClien
     client.wait_for_verdict(room)
     answers = {"food": {"pi": "yes", "su": "if_need_be"}, "film": {"al": "no", "up": "yes"}}
     client.http.put(f"/rooms/{room}/votes/{people[0]}", json={"answers": answers}).raise_for_status()
-    wait_for(lambda: "Up" in (client.room(room)["winner"] or "") and client.room(room)["round"] > 1, "it is counted")
+    assert "Up" in client.api.wait_for_room(room).winner
     ballot = use(client, people[0], "explain_decision", room=room)["answer"].partition("your own input:")[2]
     for line in ('Pizza": 5 of 5', 'Sushi": 3 of 5', 'Alien": 0 of 5', 'satay": ruled out (Allergic to peanut'):
         assert line in ballot

@@ -69,7 +69,8 @@ class Tab:
         expect(self.page.locator("main[aria-busy]")).to_have_count(0)
 
     def unfold(self, title: str) -> None:
-        self.page.get_by_role("heading", name=title, exact=True).click()
+        """Open a card once it is folded. A click on one that is about to fold itself would close it."""
+        self.page.locator("details:not([open]) > summary").get_by_role("heading", name=title, exact=True).click()
 
     def type(self, label: str, text: str) -> None:
         self.page.get_by_label(label).and_(self.page.locator(_REACHABLE)).last.fill(text)

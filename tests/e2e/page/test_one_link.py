@@ -104,6 +104,7 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
     omar.press("Send confirmation link")
     omar.page.goto(find_link(mail.wait_for("omar@example.org", "Confirm")))
     omar.press("Confirm my address")
+    omar.expect_text("Your address is confirmed.")
 
     correct_the_name(pia, "Pia Smith")
     answer(pia, "Yes", "Yes", "If need be")
@@ -114,7 +115,7 @@ def test_four_phones_decide_with_one_link(shared: RunningServer, mail: MailServe
     pia.expect_text("Friday leads")
     nina.expect_text("3 have answered")
     nina.page.reload()
-    nina.expect_text("Sent")
+    expect(nina.page.get_by_text("Sent", exact=True)).to_be_visible()
     inspect(nina, "votes")
     nina.press("Change when it closes")
     nina.type("How many are you?", "4")

@@ -150,7 +150,7 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
     tab.press("Continue")
     tab.type("How many are you?", "")
     tab.press("Ask the group")
-    tab.expect_text("leads")
+    expect(tab.record).to_contain_text("leads")
     tab.press("Close the vote")
     tab.press("Close it now")
     tab.expect_text("Closed by the organiser")

@@ -27,14 +27,14 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     for uid in others:
         for search in page.get_by_label("Find a person").all():  # if the server has many people
             search.fill(uid.title())
-        page.get_by_label(uid.title(), exact=True).check()
+        page.locator(f"[name=member][value={uid}]").check()  # Other tests have namesakes.
     tab.press("Save")
     expect(page.get_by_role("radio", name="Speak for me")).to_be_checked()
     tab.check_layout("sharing", height=1400)
     expect(page.get_by_label("I cannot have any peanut")).to_have_value("mediator")
     page.get_by_label("I love curry.").select_option(label="Only my twin")
+    expect(page.locator("#kept").get_by_label("I love curry.")).to_have_value("self")
     page.get_by_text("Only your twin knows").click()
-    expect(page.get_by_label("I love curry.")).to_have_value("self")
     expect(page.get_by_label("I love pizza.")).to_have_value("group")
     expect(page.get_by_text("trains stop at ten")).to_have_count(0)
     page.get_by_role("radio", name="Show me first").check()
