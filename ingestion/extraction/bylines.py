@@ -22,12 +22,13 @@ _MARKUP = re.compile(r"(?<=\]\()[^()\n]*|\*(?! )|(?<=\S)\*|[\[\]\ufeff]|\b_+|_+\
 _METADATA = re.compile(
     r"""^(?:#\+|:)?(?:authors?|(?:source|url)(?=\W+http)) ?[:=](?:\n- )?[ "']*(\w[^"<(\n]{0,120})""", re.I | re.M
 )
+_INTRODUCTION = re.compile(r"^(?:\w+[,!.] )?(?i:my name is|\W*about the author)\W+([A-Z]\w+ [A-Z][\w-]+)", re.M)
 _BODY = re.compile(
     r"""[-+*>•] |["“„«]|```|\d+[.)] |[^@]{160,}$|.*\u3002"""  # A list, a quotation, code or a paragraph
     r"|(?!#)(?:(?=.* [^\W\dA-Z]{2})[^@]*[.!?]$|.*\bI[ '][a-z])"  # A sentence
 )
 _SEPARATOR = re.compile(
-    r"""[,;|·•()<"\t\u2013\u2014]| [-/&] | {3,}"""
+    r"""[,;|·•()<"\t\u2013\u2014]| [-/&] | {3,}|['\u2019]s (?=[A-Z])"""
     r"| (?:[a-z]{2} )?(?:[A-Z]\w+ (?=\d\d?, ))?[\d+]+"  # A number, or a date such as "on May 3, 2026"
 )
 _MAIL = re.compile(r"[\w.+-]{1,64}@[\w-]+\.[\w.-]+")
@@ -70,6 +71,8 @@ def find_byline(text: str, person: Author) -> Byline:
         ]
     if (greeted and signed.name) or any(word in greeted for each in shown for word in split_words(each.name)):
         return signed
+    edges = "\n".join(lines[:3] + _split_lines(text[-_EDGE_CHARS:])[-2:])
+    shown += map(Byline, _INTRODUCTION.findall(edges))
     return max(shown, key=lambda each: each.is_declared, default=signed)
 
 
@@ -130,7 +133,7 @@ def _read_names(line: str, person: Author, *, may_be_rare: bool = False) -> list
     A name starts with a common given name. After a label, or if it `may_be_rare`, uncommon words are enough.
     """
     names: list[Byline] = []
-    for part in _SEPARATOR.split(line):
+    for part in _SEPARATOR.split(re.sub(r"^[# ]*([A-Z]{3,}), (\w+)$", r"\2 \1", line)):  # As in "HALL, Ben".
         words = part.strip("#-=~. ").replace(":", ": ").split()
         shape = "".join(map(_classify_word, words))
         for start in range(min(len(words), _MAX_LEAD_WORDS + 1)):

@@ -24,6 +24,8 @@ LAYOUTS = [
     "# Food: a history\n\nGuest post by {name}\n\n{words}",
     "# Essen\n\nVon {name}\n\n{words}",
     "By {name}\n\nHi everyone,\n\n{words}",
+    "Hi, my name is {name}. {words}",
+    "# Food\n\n{words}\n\nAbout the author: {name} is a welder in Leeds.",
     "Par {name}\n\n{words}",
     "Titel: Essen\nVerfasser: {name}\n\n{words}",
     "---\ntags:\n  - food\ncreator: {name}\n---\n\n{words}",
@@ -95,6 +97,11 @@ def test_own_document_is_read_at_once(layout: str) -> None:
 )
 def test_own_note_that_names_others_is_read_at_once(note: str) -> None:
     assert list_allergies(parse("a.md", note.format(WORDS))) == [WORDS]
+
+
+@pytest.mark.parametrize(("other", "own"), [("HALL, Ben", "SOUSA, Ana"), ("# Ben Hall's CV", "# Ana Sousa's CV")])
+def test_name_may_be_inverted_or_possessive(other: str, own: str) -> None:
+    assert [list_allergies(parse("a.md", f"{head}\n\n{WORDS}")) for head in (other, own)] == [[], [WORDS]]
 
 
 def test_letter_may_be_signed_with_a_nickname() -> None:
