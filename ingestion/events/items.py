@@ -5,7 +5,7 @@ IDs and keys depend only on the source and content, never on the order of import
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from functools import cache, cached_property
 
 from ingestion.claims import ClaimHistory
@@ -15,6 +15,7 @@ from ingestion.events.chunking import Wordpieces, split_passages
 from ingestion.events.drafts import UploadContext, build_draft, build_preference_draft, shorten_key
 from ingestion.events.names import normalize_name
 from ingestion.events.replies import EarlierMessage, add_context, link_replies, order_oldest_first
+from ingestion.events.statements import build_document_source
 from ingestion.events.versions import ItemVersion, hash_parts
 from ingestion.extraction.privacy import find_private_spans, opens_with_secrecy_request
 from ingestion.parsers.base import CalendarEvent, Item, ParsedDocument, StructuredFact
@@ -35,6 +36,7 @@ class DocumentItems:
 
     def __init__(self, document: ParsedDocument, upload: UploadContext, wordpieces: Wordpieces) -> None:
         self._document, self._upload, self._wordpieces = document, upload, wordpieces
+        self._written_at = build_document_source(document, upload).written_at
         self.authorship = DocumentAuthorship(document, upload)
         self._stored_as_own, self._stored_as_context = set[str](), set[str]()
         self._requests_secrecy = cache(opens_with_secrecy_request)
@@ -157,7 +159,7 @@ class DocumentItems:
         return first == 0 < index
 
     def _get_time(self, item: Item) -> datetime:
-        return item.at or _get_document_time(self._document, self._upload)
+        return item.at or self._written_at
 
     def _get_dated_by(self, item: Item) -> DatedBy:
         if not (item.at or self._document.dated):
@@ -171,10 +173,6 @@ def add_origin(text: SourceText, source: str, title: str) -> SourceText:
     return text.replace(context=context, to_assistant=source == "assistant", is_tweet=source == "twitter")
 
 
-def _get_document_time(document: ParsedDocument, upload: UploadContext) -> datetime:
-    return to_aware_datetime(document.dated, upload.timezone) if document.dated is not None else upload.uploaded_at
-
-
 # --- structured facts
 
 
@@ -184,14 +182,14 @@ def build_fact_versions(
     """Yield a version for each structured fact, as corrected in `claims`. A later import of its field replaces it."""
     if not (document.stated and DocumentAuthorship(document, upload).owns_fields):
         return
-    data = document.text.encode()
+    data, whole = document.text.encode(), build_document_source(document, upload)
     for fact in document.stated:
         quote = data[fact.start : fact.end].decode()
         name = f"stated:{document.source}:{fact.slot}"
-        since, until = (_to_midnight(day, upload) for day in (fact.since, fact.until))
+        since, until = (to_aware_datetime(day, upload.timezone) if day else None for day in (fact.since, fact.until))
         stated_at = until or NEVER  # An export in which a job has ended is the later one.
         revision = Revision(item=name, digest=_hash_fact(fact), stated_at=stated_at, read_at=upload.uploaded_at)
-        start = since or _get_document_time(document, upload)
+        start = since or whole.written_at
         statement = Statement(
             value=fact.value,
             quote=quote,
@@ -199,7 +197,7 @@ def build_fact_versions(
             stated_at=start,
             valid_from=start,
             valid_until=until,
-            dated_by="header" if since or document.dated else "upload",
+            dated_by="header" if since else whole.dated_by,
         )
         span = Span(document=upload.sha256, start=fact.start, end=fact.end)
         place = f"{shorten_key(name, 200)}:{revision.digest}"
@@ -212,10 +210,6 @@ def _hash_fact(fact: StructuredFact) -> str:
     if isinstance(fact.value, Preference):
         return hash_parts(fact.value.subject, fact.value.score)
     return hash_parts(fact.value.model_dump_json(), fact.since, fact.until)
-
-
-def _to_midnight(day: date | None, upload: UploadContext) -> datetime | None:
-    return None if day is None else to_aware_datetime(day, upload.timezone)
 
 
 # --- calendars

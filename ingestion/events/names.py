@@ -81,24 +81,16 @@ def _simplify(name: str) -> str:
     return " ".join(words) or name
 
 
-def _filter_by_name(authors: Iterable[str], names: Iterable[str]) -> frozenset[str]:
-    wanted = {normalize_name(name) for name in names}
-    return frozenset(
-        author for author in authors if any(normalize_name(name) in wanted for name in split_author(author))
-    )
-
-
 def match_authors(authors: Iterable[str], names: Sequence[str]) -> frozenset[str]:
     """Match authors by name. If both "Ana" and "~Ana" match, keep only the exact spelling."""
-    matches, wanted = _filter_by_name(authors, names), {_exact_name_key(name) for name in names}
-    exact_names = {name for author in matches for name in map(_exact_name_key, split_author(author)) if name in wanted}
-    taken = {normalized for _, normalized in exact_names}
-    return frozenset(
-        author
-        for author in matches
-        if any(_exact_name_key(name) in exact_names for name in split_author(author))
-        or not any(normalize_name(name) in taken for name in split_author(author))
-    )
+    keys = {author: set(map(_exact_name_key, split_author(author))) for author in authors}
+    exact = set(map(_exact_name_key, names)) & {key for each in keys.values() for key in each}
+    wanted, taken, matches = set(map(normalize_name, names)), {name for _, name in exact}, set[str]()
+    for author, own in keys.items():
+        spellings = {name for _, name in own}
+        if own & exact or (spellings & wanted and not spellings & taken):
+            matches.add(author)
+    return frozenset(matches)
 
 
 def _exact_name_key(name: str) -> tuple[bool, str]:

@@ -25,11 +25,8 @@ _NOTE_CONTEXT = "A note on one calendar event"
 
 def build_document_source(document: ParsedDocument, upload: UploadContext) -> SourceText:
     """Return the whole text, dated by its header or else by its upload."""
-    if document.dated is None:
-        return SourceText(text=document.text, written_at=upload.uploaded_at, dated_by="upload")
-    return SourceText(
-        text=document.text, written_at=to_aware_datetime(document.dated, upload.timezone), dated_by="header"
-    )
+    at = to_aware_datetime(document.dated, upload.timezone) if document.dated else upload.uploaded_at
+    return SourceText(text=document.text, written_at=at, dated_by="header" if document.dated else "upload")
 
 
 def collect_sources(document: ParsedDocument, upload: UploadContext) -> list[SourceText]:
@@ -87,10 +84,8 @@ def _list_distinct_notes(document: ParsedDocument) -> list[CalendarNote]:
 
 def _place_in_calendar(extracted: ExtractedStatement, note: CalendarNote) -> ExtractedStatement:
     """Notes are shared with nobody, so neither is what they state."""
-    statement = extracted.statement.make_private()
-    return ExtractedStatement(
-        statement=statement, source=0, start=note.start + extracted.start, end=note.start + extracted.end
-    )
+    start, end = note.start + extracted.start, note.start + extracted.end
+    return ExtractedStatement(statement=extracted.statement.make_private(), source=0, start=start, end=end)
 
 
 def outlasts_event(statement: Statement) -> bool:
