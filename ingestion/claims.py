@@ -1,20 +1,21 @@
 """Keep a file that is read again from undoing what its person has corrected. All imported text passes through here.
 
-A correction holds for the claim, in any file and in any words, until the person says it anew: in a later message, or in
-other words in a document of a later date. A sentence that they have corrected is not interpreted again.
+A correction holds for the claim, in any file and in any words, until the person says it anew: in a later message or
+diary entry, or in other words in a document of a later date. A corrected sentence is not interpreted again.
 """
 
 from collections import ChainMap, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 
+from ingestion.events.attribution import find_provenance
 from ingestion.events.drafts import build_draft
 from ingestion.events.versions import hash_parts
 from parley.events.imports import NEVER, TextImported
 from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
 from parley.extraction import Author, ExtractedStatement, SourceText
 from parley.journal import Draft, Episode
-from parley.profile.claims import identify_claim
+from parley.profile.claims import fingerprint_claim, identify_claim
 from parley.profile.entries import Correction, DatedBy, Statement
 from parley.profile.unread import Unread
 from parley.profile.withheld import LocatedSentence, fingerprint_sentence, fingerprint_statements, locate_sentences
@@ -26,13 +27,13 @@ _MIN_WORDS = 3  # A shorter line, such as "Thai food", means something else unde
 class ClaimHistory:
     """What a person has stated and corrected, from their `events` of the `PROFILE_KINDS`, oldest first."""
 
-    def __init__(self, author: Author, events: Sequence[Episode]) -> None:
-        self._author = author
+    def __init__(self, author: Author, events: Sequence[Episode], now: datetime) -> None:
+        self._author, self._now = author, now
         self._stated, self._corrected = dict[str, Statement](), dict[str, Statement]()  # by journal ID
         self._requests, self._discarded = dict[str, Episode[Forgotten]](), set[str]()
         for episode in events:
             self._apply(episode)
-        self._silenced, self._newly_silenced = dict[str, datetime](), set[str]()
+        self._silenced, self._newly_silenced = dict[str, datetime](), dict[str, datetime]()
         for request in self._requests.values():
             self._apply_request(request.event, request.occurred_at)
         self._unshared = dict[str, datetime]()  # like `_silenced`, for what was ended or made private
@@ -90,17 +91,22 @@ class ClaimHistory:
         sentences = locate_sentences(source.own_text, source.own_bytes[0])
         since = _get_known_time(source.written_at, source.dated_by)
         settled = [each for each in sentences if self._is_settled(each, since)]
-        result = list(self._repeat_entries(settled, source.written_at))
+        result = list(self._repeat_entries(settled, source)) if settled else []
         for each in found:
             quoted = [x for x in sentences if x.start < each.end and each.start < x.end]
             statement = each.statement.replace(sentences=[x.fingerprint for x in quoted])
             earlier = [entry for x in quoted if x in settled for entry in self._list_entries(x.fingerprint)]
+            if has_new_words := any(x not in settled for x in quoted):
+                earlier = [entry for entry in earlier if entry.value.disclosure == statement.value.disclosure]
             if statement.is_unread:
-                kept = None if all(x in settled for x in quoted) else each.statement
+                kept = each.statement if has_new_words else None
             else:
                 kept = self._add_missed_limit(statement, earlier) if earlier else self.apply_corrections(statement)
             if kept:
                 result.append(each.replace(statement=kept))
+        for index, each in enumerate(result):
+            if any(x in self._newly_silenced for x in each.statement.sentences) and not each.statement.is_unread:
+                result[index] = each.replace(statement=each.statement.hide_words(self._author.timezone))
         return result
 
     def _list_entries(self, sentence: str) -> list[Statement]:
@@ -114,36 +120,49 @@ class ClaimHistory:
         times = [each.stated_at for each in later if identify_claim(each) != identify_claim(entry)]
         return max([*times, entry.correction.at if entry.correction else NEVER])
 
-    def _is_silenced(self, sentence: str, since: datetime) -> bool:
-        return self._silenced.get(sentence, NEVER) > since
+    def _is_lifted(self, entry: Statement) -> bool:
+        is_contradicted = self._find_correction_time(entry.replace(correction=None)) > NEVER
+        return _is_taken_back(entry) or entry.unused or is_contradicted
+
+    def _needs_question(self, entry: Statement, day: datetime) -> bool:
+        """Whether a lifted limit stands under a new date, on or after the day on which it was lifted."""
+        is_limit = entry.is_vital if _is_removed(entry) else entry.value.is_hard and self._is_lifted(entry)
+        return is_limit and day > max(entry.stated_at, self._find_correction_time(entry) - timedelta(days=1))
 
     def _is_settled(self, sentence: LocatedSentence, since: datetime) -> bool:
-        if sentence.words > 1 and self._is_silenced(sentence.fingerprint, since):
+        if sentence.words > 1 and self._silenced.get(sentence.fingerprint, NEVER) > since:
             return True
         times = map(self._find_correction_time, self._list_entries(sentence.fingerprint))
         return sentence.words >= _MIN_WORDS and max(times, default=NEVER) > since
 
-    def _repeat_entries(self, settled: Sequence[LocatedSentence], written_at: datetime) -> Iterator[ExtractedStatement]:
-        places = {each.fingerprint: each for each in settled}
+    def _repeat_entries(self, settled: Sequence[LocatedSentence], source: SourceText) -> Iterator[ExtractedStatement]:
+        """A date may have moved. So a sentence is new only if it also stands under a date before its correction."""
+        dates = [(0, NEVER if source.dated_by == "upload" else source.written_at)]
+        dates += find_provenance(source, self._author, self._now.date()).entries
+        places, days = {each.fingerprint: each for each in settled}, defaultdict[str, list[datetime]](list)
+        for each in settled:
+            days[each.fingerprint].append(next(day for start, day in reversed(dates) if start <= each.start))
         entries = {(identify_claim(x), x.wording): (x, places[key]) for key in places for x in self._list_entries(key)}
         for entry, place in entries.values():
-            if _is_removed(entry):
-                continue
-            copy = _date_like(entry, entry, written_at)
-            if place.fingerprint in self._silenced:
-                copy = copy.hide_words(self._author.timezone)
+            copy = entry.hide_words(self._author.timezone) if place.fingerprint in self._silenced else entry
+            first, last = min(days[place.fingerprint]), max(days[place.fingerprint])
+            copies = [] if _is_removed(entry) else [_date_like(copy, entry, max(source.written_at, last))]
+            is_lasting = entry.was_ended or not entry.valid_until
+            if is_lasting and self._is_lifted(entry) and first < self._find_correction_time(entry) < last:
+                copy = copy.replace(stated_at=last, dated_by="header", valid_from=last, valid_until=None)
+                copies = [copy.replace(was_ended=False, unused=False, correction=Correction(change="use", at=last))]
+            elif self._needs_question(entry, last):
+                copies.append(_ask_about(copy))
             start = min([place.start, *(places[each].start for each in entry.sentences[:-1] if each in places)])
-            yield ExtractedStatement(statement=copy, source=0, start=start, end=place.end)
+            yield from (ExtractedStatement(statement=each, source=0, start=start, end=place.end) for each in copies)
 
     def _add_missed_limit(self, statement: Statement, earlier: Sequence[Statement]) -> Statement | None:
         """A new reading of a corrected sentence counts only if it finds another hard limit there."""
         if not statement.value.is_hard or any(each.key == statement.key for each in earlier):
             return None
         statement = statement.inherit_privacy(earlier)
-        for each in earlier:
-            is_contradicted = self._find_correction_time(each.replace(correction=None)) > NEVER
-            if each.value.is_hard and (_is_taken_back(each) or each.unused or is_contradicted):  # It may be that one.
-                return _ask_about(statement) if statement.is_vital else None
+        if any(each.value.is_hard and self._is_lifted(each) for each in earlier):  # It may be that one.
+            return _ask_about(statement) if statement.is_vital else None
         return self.apply_corrections(statement)
 
     def apply_corrections(self, statement: Statement) -> Statement | None:
@@ -156,22 +175,26 @@ class ClaimHistory:
         statement = statement.inherit_privacy(each for each in known if each.correction and each.confidential)
         last = max(reversed(known), key=self._find_correction_time, default=None)
         if last and self._find_correction_time(last) > since:
-            may_be_new = statement.is_vital and not unchanged and statement.dated_by != "message"
-            return self._follow(statement, last, may_be_new=may_be_new)
-        if sentences and all(self._is_silenced(each, since) for each in sentences) and not known:
-            return _ask_about(statement) if statement.is_vital else None
+            is_reworded = statement.is_vital and not unchanged and self._is_lifted(last)
+            is_redated = statement.is_dated and self._needs_question(last, statement.stated_at)
+            may_be_new = statement.dated_by != "message" and (is_reworded or is_redated)
+            return _ask_about(statement) if may_be_new else self._follow(statement, last)
+        line, claim = max(statement.sentences[-1:] or sentences, default=""), fingerprint_claim(statement)
+        silenced = [self._silenced.get(each, NEVER) for each in (line, claim)]
+        if not known and max(silenced) > since:
+            is_doubtful = statement.is_vital and min(silenced) <= since  # Either the words or the claim are new.
+            return _ask_about(statement) if is_doubtful else self._silence(statement, max(silenced))
         if unchanged and since == NEVER and not (statement.is_vital and statement.is_dated):
             return _date_like(statement, max(unchanged, key=lambda each: each.stated_at), statement.stated_at)
         return statement
 
-    def _follow(self, statement: Statement, corrected: Statement, *, may_be_new: bool) -> Statement | None:
+    def _silence(self, statement: Statement, at: datetime) -> None:
+        self._newly_silenced |= dict.fromkeys(fingerprint_statements([statement]) - self._silenced.keys(), at)
+
+    def _follow(self, statement: Statement, corrected: Statement) -> Statement | None:
         """Give a statement the corrections of its claim. Only words that the person saw get a wider audience."""
-        if may_be_new and (_is_taken_back(corrected) or not corrected.correction):
-            return _ask_about(statement)
         if _is_removed(corrected):
-            self._newly_silenced |= fingerprint_statements([statement]) - self._silenced.keys()
-            self._silenced = dict.fromkeys(self._newly_silenced, self._find_correction_time(corrected)) | self._silenced
-            return None
+            return self._silence(statement, self._find_correction_time(corrected))
         copy = statement.replace(unused=corrected.unused, correction=corrected.correction).restrict(corrected.audience)
         if _is_taken_back(corrected):
             copy = copy.revise(copy.replace(valid_until=corrected.valid_until))
@@ -186,7 +209,7 @@ class ClaimHistory:
         """Build the event that withholds the sentences in which this reading has found a removed claim, if any."""
         if not (sentences := sorted(self._newly_silenced)):
             return []
-        key, at = f"silenced:{hash_parts(*sentences)}", max(self._silenced[each] for each in sentences)
+        key, at = f"silenced:{hash_parts(*sentences)}", max(self._newly_silenced.values())
         return [build_draft(self._author, key, at, Forgotten(silenced=tuple(sentences)))]
 
     def blank_text(self, text: str, written_at: datetime, dated_by: DatedBy) -> str:
@@ -195,7 +218,7 @@ class ClaimHistory:
 
     def blank_draft[D: Draft](self, draft: D, *, is_shared: bool = False) -> D:
         """Blank those sentences in a chunk's or a message's event and, if it `is_shared`, ended and private ones."""
-        event, hidden = draft.event, ChainMap(self._silenced, self._unshared if is_shared else {})
+        event, hidden = draft.event, ChainMap(self._silenced, self._newly_silenced, self._unshared if is_shared else {})
         if not (hidden and isinstance(event, TextImported)):
             return draft
         since = _get_known_time(draft.occurred_at, event.dated_by)

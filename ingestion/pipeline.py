@@ -53,7 +53,7 @@ from memory.text_queue.store import TextQueue, add_texts
 from parley.errors import IngestionError, RequestError, SyncError
 from parley.events.base import ByteRange
 from parley.events.imports import ChunkImported, DocumentImported, ItemImported
-from parley.events.twin import PreferenceStated
+from parley.events.twin import Forgotten, PreferenceStated
 from parley.extraction import Author, ExtractedStatement, SourceText
 from parley.identity import twin_address
 from parley.journal import Draft, Episode, select, select_events
@@ -152,11 +152,9 @@ class IngestionPipeline:
         except RejectedInputError as rejection:
             advice = f" {rejection.what_to_do}" if rejection.what_to_do else ""
             await documents.dead_letter_file(job, rejection.code, f"{rejection}{advice}")
-        except RequestError as rejection:  # it was erased meanwhile, or holds what cannot be stored
+        except RequestError as error:  # it was erased meanwhile, or holds what cannot be stored
             await documents.references.delete_unreferenced([job.sha256])
-            return await self._retry_or_dead_letter(
-                job, "unreadable", f"It could not be read: {type(rejection).__name__}."
-            )
+            return await self._retry_or_dead_letter(job, "unreadable", f"It could not be read: {type(error).__name__}.")
         except SyncError as error:
             return await self._retry_or_dead_letter(job, "store_unavailable", str(error))
         except Exception as error:
@@ -192,9 +190,8 @@ def preview_file(
         answers=answers,
     )
     drafts = build_document_drafts(document, upload, stores.wordpieces, ChunkBoundaries(stores.tokens))
-    return document.source, summarize_contents(
-        document, upload, DocumentItems(document, upload, stores.wordpieces), drafts
-    )
+    items = DocumentItems(document, upload, stores.wordpieces)
+    return document.source, summarize_contents(document, upload, items, drafts)
 
 
 @dataclass
@@ -247,7 +244,8 @@ class _FileImport:
             new.sort(key=lambda item: (item.thread, item.at.timestamp() if item.at else 0))
         for batch in batched(new, _DRAFTS_PER_COMMIT if is_bulk else _ITEMS_PER_COMMIT):
             await self._append_items(batch, items, own, is_bulk=is_bulk)
-        await self._pass_known(known, items)
+        for batch in batched(known, _DRAFTS_PER_COMMIT):  # They cost nothing more, unless a project may lack them.
+            await self._append_versions([items.build_version(item, ()) for item in batch if upload.project], len(batch))
         facts = list(build_fact_versions(document, upload, self.claims))
         await self._append_versions(facts, len(document.stated))
         store = ReplacementStore(self.stores.journal, self.job.person, ZoneInfo(upload.timezone), upload.uploaded_at)
@@ -257,8 +255,9 @@ class _FileImport:
 
     async def _find_statements(self, sources: Sequence[SourceText], author: Author, *, is_deferred: bool) -> None:
         """If extraction `is_deferred` to the queue, only the entries of corrected sentences are known now."""
-        events = await self.stores.journal.read_kinds(twin_address(author.uid), PROFILE_KINDS)
-        self.claims = ClaimHistory(author, events)
+        kinds = (Forgotten,) if self.source == "calendar" and not sources else PROFILE_KINDS
+        events = await self.stores.journal.read_kinds(twin_address(author.uid), kinds)
+        self.claims = ClaimHistory(author, events, self.job.uploaded_at)
         distinct = sorted(dict.fromkeys(sources), key=lambda source: source.written_at)
         if distinct and not is_deferred:
             is_ahead, texts = await self._queue.has_waiting(), list[SourceText]()
@@ -412,14 +411,6 @@ class _FileImport:
                 (known if settled and items.identify(item) in settled else new).append(item)
         return known, new
 
-    async def _pass_known(self, known: Sequence[Item], items: DocumentItems) -> None:
-        """Known items cost nothing more, unless a project may still lack them."""
-        for batch in batched(known, _DRAFTS_PER_COMMIT):
-            if self.job.project:
-                await self._append_versions([items.build_version(item, ()) for item in batch], len(batch))
-            else:
-                await self._report_progress(len(batch))
-
     async def _is_bulk(self, own: Sequence[Item]) -> bool:
         """Web pages have no useful order. An interrupted import stays bulk, however little is left of it."""
         if len(own) > _MAX_MESSAGES_AT_ONCE and all(item.kind != "page" for item in own):
@@ -452,14 +443,12 @@ class _FileImport:
     async def _append_versions(
         self, versions: Sequence[ItemVersion], count: int, after: AfterAppend | None = None
     ) -> None:
-        if not count:
-            return
-        versions = [ItemVersion(each.revision, [*map(self.claims.blank_draft, each.drafts)]) for each in versions]
-        stream, scope = twin_address(self.job.person), list_item_ids(versions)
-        decide = partial(reconcile_versions, versions)
-        self._track_version(await self.stores.journal.reconcile(stream, scope, decide, self.job.transaction_id, after))
-        if self.job.project:
-            await self._share_versions(versions)
+        if versions := [ItemVersion(each.revision, [*map(self.claims.blank_draft, each.drafts)]) for each in versions]:
+            journal, stream, scope = self.stores.journal, twin_address(self.job.person), list_item_ids(versions)
+            decide = partial(reconcile_versions, versions)
+            self._track_version(await journal.reconcile(stream, scope, decide, self.job.transaction_id, after))
+            if self.job.project:
+                await self._share_versions(versions)
         await self._report_progress(count)
 
     async def _share_versions(self, versions: Sequence[ItemVersion]) -> None:

@@ -2,6 +2,7 @@
 
 from parley.profile.entries import Profile, ProfileEntry, Statement
 from parley.profile.tastes import Opinion, Preference
+from parley.profile.withheld import fingerprint_sentence
 
 
 def identify_claim(statement: Statement) -> tuple[object, ...]:
@@ -12,6 +13,11 @@ def identify_claim(statement: Statement) -> tuple[object, ...]:
         case _:
             content = value.model_dump_json().casefold()
     return statement.key, statement.is_ending, content
+
+
+def fingerprint_claim(statement: Statement) -> str:
+    """Hash its claim, so that an erased one can be recognised in other words."""
+    return fingerprint_sentence(str(identify_claim(statement)))
 
 
 def list_outdated(profile: Profile) -> list[ProfileEntry]:

@@ -28,6 +28,7 @@ from parley.events.twin import (
 from parley.identity import project_address, room_address, twin_address
 from parley.journal import Draft, Episode, select, select_events
 from parley.posts import derive_post_id
+from parley.profile.claims import fingerprint_claim
 from parley.profile.withheld import fingerprint_texts
 from serving.erasure.attribution import reattribute_files, restore_replaced
 from serving.erasure.dependents import (
@@ -58,7 +59,7 @@ _KEPT_OF_PERSON = (
 )
 _KEPT_BY_TWINS = "Each participant's own votes and disclosure log, in their own twin."
 _KEPT_IN_OTHER_UPLOADS = "A file that you imported more than once, until its other imports are undone too."
-_KEPT_AS_HASH = "A hash of each sentence, so that it is left out if you import its file again."
+_KEPT_AS_HASH = "A hash of each sentence and entry, so that it is left out if you import its file again."
 _DELIVERED = "Whatever people have read, and the decisions that webhooks, mailboxes and calendars have received."
 
 
@@ -269,11 +270,12 @@ class JournalErasure:
                 await self._redact_event(episode, sentences, near=_is_near(episode, origin))
             await self._redact_files(sentences, get_file_hash(event))
             if self._pending.holes:
-                around = event.statement.sentences if isinstance(event, PreferenceStated) else ()
+                stated = event.statement if isinstance(event, PreferenceStated) else None
+                around = (*stated.sentences, fingerprint_claim(stated)) if stated else ()
                 await self._silence(fingerprint_texts(quotes).union(around))
 
     async def _silence(self, sentences: Iterable[str]) -> None:
-        """Keep the sentences with these fingerprints out of later imports. Nothing is kept of what they claimed."""
+        """Keep the sentences and claims with these fingerprints out of later imports."""
         stream, event = twin_address(self._person), Forgotten(silenced=tuple(sorted(sentences)))
         key = f"silenced:{self._rewrite.transaction_id}"
         await self._rewrite.append(Draft(stream=stream, key=key, occurred_at=self._now, event=event))

@@ -86,7 +86,7 @@ class FileReader:
             self._stream, PROFILE_KINDS, await self._queue.list_keys(ids)
         )
         fold = self._fold(events)
-        texts = rebuild_texts(events, ids, ClaimHistory(self._author, events))
+        texts = rebuild_texts(events, ids, ClaimHistory(self._author, events, self._adapters.clock.now()))
         if gone := ids.difference(text.id for text in texts):
             await self._queue.mark(gone, "replaced")
         return fold, texts
@@ -120,7 +120,7 @@ class FileReader:
         upload = UploadContext.model_validate(dict(file) | fields, extra="ignore")
 
         def plan(events: Sequence[Episode]) -> list[Draft]:
-            claims = ClaimHistory(self._author, events)
+            claims = ClaimHistory(self._author, events, now)
             current = rebuild_texts(events, ids, claims)
             if [text.source.own_text for text in current] != [text.source.own_text for text in found]:
                 raise SyncError("part of the text was forgotten or erased while it was being read", retryable=True)

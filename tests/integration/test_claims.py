@@ -5,6 +5,7 @@ from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 import pytest_asyncio
@@ -15,6 +16,7 @@ from actors.profile.forms import Form
 from actors.twin import Twin
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.uploads import NewFile
+from parley.events.twin import PreferenceStated
 from parley.identity import new_transaction, person_group, project_address, twin_address
 from parley.ports import ChatMessage
 from parley.profile.entries import Change, ProfileEntry, Statement
@@ -78,7 +80,7 @@ class Member:
         elif form == "message":
             sent = {"date": f"{now:%Y-%m-%dT%H:%M:%S}", "date_unixtime": str(int(now.timestamp()))}
             name, data = "result.json", telegram(message(now.toordinal(), self.uid.title(), lines[0]) | sent)
-        elif form.endswith(".csv"):
+        elif "." in form:
             name, data = form, "\n".join(lines).encode()
         file = NewFile(name=name, media_type="text/plain", data=data, own=form == "page" or None)
         place = await receive(self.harness, self.uid, file, project)
@@ -142,7 +144,7 @@ async def test_a_source_with_one_more_line_undoes_nothing(ana: Member, first: st
     assert await ana.list_used() == REST
 
 
-@pytest.mark.parametrize("change", [each for each in CHANGES if each != "erase"])
+@pytest.mark.parametrize("change", CHANGES)
 @pytest.mark.parametrize("has_llm", [False, True])
 async def test_other_words_undo_nothing(ana: Member, change: str, has_llm: bool) -> None:
     await ana.upload("page", DIET, SAILING)
@@ -273,3 +275,58 @@ async def test_a_message_that_was_still_waiting_does_not_switch_it_on(ana: Membe
     drafts = plan_correction(ana.twin.memory.fold, entry.id, "do_not_use", "off", ana.wait())
     await ana.twin.memory.commit(drafts, new_transaction())
     assert await ana.list_used() == [] and len((await ana.twin.memory.profile()).entries) == 2
+
+
+@pytest.mark.parametrize("model", [None, Reader()])
+@pytest.mark.parametrize("change", [each for each in CHANGES if each != "erase"])
+async def test_a_new_diary_entry_says_it_anew(ana: Member, change: str, model: Reader | None) -> None:
+    diary = [f"## {ana.wait():%Y-%m-%d}", DIET]
+    await ana.upload("note", *diary)
+    await ana.change("vegetarian", change)
+    for words, expected in [(CHESS, REST[:1]), (DIET, [REST[0], "Vegetarian"]), (SAILING, [*REST, "Vegetarian"])]:
+        diary += [f"## {ana.wait():%Y-%m-%d}", words]
+        await ana.upload("note", *diary, model=model)
+        assert await ana.list_used() == expected and not (await ana.twin.memory.profile()).unread
+
+
+@pytest.mark.parametrize("has_llm", [False, True])
+@pytest.mark.parametrize("words", [NUTS, "Allergies:\n- peanuts"])
+@pytest.mark.parametrize("change", ["not_me", "not_any_more", "do_not_use"])
+async def test_an_allergy_with_a_later_date_is_asked_about(ana: Member, change: str, words: str, has_llm: bool) -> None:
+    await ana.upload("note", words)
+    await ana.change("peanut", change)
+    await ana.upload("dated", CHESS, words, model=Reader(claim("allergy", "peanuts", "peanut")) if has_llm else None)
+    assert await ana.list_used() == ["Loves chess"]
+    [question] = (await ana.twin.memory.profile()).unread
+    assert "peanut" in question.quote
+
+
+@pytest.mark.parametrize("change", REMOVALS)
+async def test_a_longer_line_adds_only_what_is_new(ana: Member, change: str) -> None:
+    await ana.upload("note", "Skills: Welding, Python")
+    await ana.change("welding", change)
+    await ana.upload("note", "Skills: Welding, Python, Chess")
+    assert await ana.list_used() == ["Good at Chess", "Good at Python"]
+    assert "Welding" not in (await ana.find("chess")).quote
+
+
+async def test_a_quote_may_reach_into_a_corrected_sentence(ana: Member) -> None:
+    await ana.upload("note", DIET)
+    await ana.change("vegetarian", "not_any_more")
+    both = f"{DIET} I love golf."
+    await ana.upload("note", both, model=Reader(claim("like", both, "golf"), claim("diet", both, "vegan")))
+    assert await ana.list_used() == ["Loves golf"]
+
+
+async def test_offline_extraction_is_told_the_project_of_an_upload(ana: Member) -> None:
+    project = await ana.harness.project(ana.uid, ana.uid)
+    await ana.upload("note", "I can work 2 hours a week on this project.", project=project)
+    assert (await ana.find("hours")).scope.project == project
+
+
+async def test_a_calendar_without_notes_loads_no_statements(ana: Member) -> None:
+    event = ["BEGIN:VEVENT", "UID:a", f"DTSTART:{ana.wait():%Y%m%d}T100000Z", "DURATION:PT1H", "END:VEVENT"]
+    journal = ana.harness.adapters.journal
+    with patch.object(journal, "read_kinds", wraps=journal.read_kinds) as read:
+        await ana.upload("a.ics", "BEGIN:VCALENDAR", "VERSION:2.0", *event, "END:VCALENDAR")
+    assert read.called and not [call for call in read.call_args_list if PreferenceStated in call.args[1]]
