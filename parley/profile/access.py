@@ -7,7 +7,7 @@ from pydantic import Field
 
 from parley.attributes import AccessFeature
 from parley.options import Candidate
-from parley.profile.base import CheckContext, Constraint, Edge, Finding, label_choices, make_key, quote_briefly
+from parley.profile.base import CheckContext, Constraint, Edge, Finding, label_choices, make_key
 from parley.profile.extracted import ExtractedClaim
 
 ACCESS_LABELS: dict[AccessFeature, str] = {
@@ -64,10 +64,6 @@ class AccessNeed(Constraint, title="Access need"):
     @override
     def explain_conflict(self, *, certain: bool) -> str:
         return f"needs {ACCESS_LABELS[self.need]}"
-
-    @override
-    def ask_about(self, candidate: Candidate, quote: str) -> str:
-        return f"Does {quote_briefly(candidate.label)} work for you, given that you need {ACCESS_LABELS[self.need]}?"
 
 
 class Accessibility(ExtractedClaim):

@@ -48,11 +48,12 @@ def build_check(entry: ProfileEntry, candidate: Candidate, finding: Finding) -> 
         if finding == "unknown" and isinstance(entry.value, PriceLimit):  # Neither the limit nor the price is certain.
             return ConstraintCheck(evidence_id=entry.id, status="met")
         finding = "unknown"
+    limit = entry.quote if entry.value.disclosure == "time" else entry.scope.qualify(entry.value.describe())
     return ConstraintCheck(
         evidence_id=entry.id,
         status="unknown" if finding == "unknown" else "violated",
         reason=entry.constraint.explain_conflict(certain=finding != "unknown")[:MAX_REASON_CHARS],
-        question="" if finding == "violated" else entry.constraint.ask_about(candidate, entry.quote),
+        question="" if finding == "violated" else ask_about_quote(candidate, limit),
     )
 
 

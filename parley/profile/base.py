@@ -144,10 +144,6 @@ class Constraint(BaseValue):
         """Say, after the person's name, why an option is ruled out, or may be if that is not `certain`."""
         return explain_unnamed_conflict(certain=certain)
 
-    def ask_about(self, candidate: Candidate, quote: str) -> str:
-        """Ask the person whether a candidate works for them. `quote` is how they stated the constraint."""
-        return ask_about_quote(candidate, quote)
-
 
 class Limit(Constraint):
     """A constraint that the person may call `soft`. It then lowers a rating, and never rules an option out."""

@@ -6,7 +6,6 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from parley.attributes import Phrase
-from parley.options import Candidate
 from parley.profile.base import (
     MAY_NOT_BE_FREE,
     NOT_FREE,
@@ -15,7 +14,6 @@ from parley.profile.base import (
     ConstraintTopic,
     DisclosureCategory,
     Edge,
-    ask_about_quote,
     make_key,
 )
 from parley.profile.description import capitalise
@@ -49,10 +47,6 @@ class Conditional(Constraint, title="Condition"):
     @override
     def explain_conflict(self, *, certain: bool) -> str:
         return "can do it only under a condition"
-
-    @override
-    def ask_about(self, candidate: Candidate, quote: str) -> str:
-        return ask_about_quote(candidate, f"{self.subject} only if {self.condition}")
 
 
 class TextConstraint(Constraint, title="Another hard limit"):
@@ -103,10 +97,6 @@ class TextConstraint(Constraint, title="Another hard limit"):
         if self.excludes:
             return f"rules out {', '.join(self.excludes)}"
         return super().explain_conflict(certain=certain)
-
-    @override
-    def ask_about(self, candidate: Candidate, quote: str) -> str:
-        return ask_about_quote(candidate, self.text)
 
 
 class Offer(BaseValue, title="Help I can give"):

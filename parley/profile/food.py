@@ -7,7 +7,7 @@ from pydantic import Field, model_validator
 
 from parley.attributes import DietName, Phrase
 from parley.options import Candidate
-from parley.profile.base import CheckContext, Edge, Finding, Limit, label_choices, make_key, quote_briefly
+from parley.profile.base import CheckContext, Edge, Finding, Limit, label_choices, make_key
 from parley.profile.description import capitalise, join_phrases
 from parley.profile.extracted import ExtractedClaim
 
@@ -57,10 +57,6 @@ class Allergy(Limit):
     @override
     def explain_conflict(self, *, certain: bool) -> str:
         return f"is allergic to {self.allergen}"
-
-    @override
-    def ask_about(self, candidate: Candidate, quote: str) -> str:
-        return f"Is {quote_briefly(candidate.label)} safe for you, given your allergy to {self.allergen}?"
 
 
 class Diet(Limit):
@@ -128,10 +124,6 @@ class Diet(Limit):
         if self.name == "alcohol_free" and not self.excludes:
             return "does not drink alcohol"
         return f"follows a {self._name_diet()}"
-
-    @override
-    def ask_about(self, candidate: Candidate, quote: str) -> str:
-        return f"Does {quote_briefly(candidate.label)} fit your {self._name_diet()}?"
 
     def _name_diet(self) -> str:
         name = f"{self.name.replace('_', '-')} diet" if self.name else "diet"

@@ -10,7 +10,7 @@ from pydantic import Field
 from parley.attributes import MAX_AMOUNT, Amount, Category, ConstraintStatus, Currency, Price, PriceUnit
 from parley.options import Candidate
 from parley.pricing import convert_price
-from parley.profile.base import CheckContext, Edge, Finding, Limit, make_key, quote_briefly
+from parley.profile.base import CheckContext, Edge, Finding, Limit, make_key
 from parley.profile.extracted import ExtractedClaim, parse_amount
 
 TOO_EXPENSIVE = "finds it too expensive"
@@ -61,11 +61,6 @@ class PriceLimit(Limit, title="Price limit"):
     @override
     def explain_conflict(self, *, certain: bool) -> str:
         return TOO_EXPENSIVE if certain else MAY_BE_TOO_EXPENSIVE
-
-    @override
-    def ask_about(self, candidate: Candidate, quote: str) -> str:
-        amount = f"{self.amount:f} {self.currency or ''}".strip()
-        return f"Is {quote_briefly(candidate.label)} within your limit of {amount} per {self.per}?"
 
     @override
     def check(self, candidate: Candidate, context: CheckContext) -> Finding | None:

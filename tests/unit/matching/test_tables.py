@@ -82,7 +82,7 @@ def test_every_term_is_read_as_itself_and_not_as_another_language() -> None:
 
 def test_an_unknown_asks_about_the_need_and_the_option() -> None:
     question = check(Allergy(allergen="peanut"), make_option("Ndole")).question
-    assert question == 'Is "Ndole" safe for you, given your allergy to peanut?'
+    assert question == 'Does "Ndole" work for you, given "Allergic to peanut"?'
 
 
 @pytest.mark.parametrize(
