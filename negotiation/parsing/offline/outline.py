@@ -225,7 +225,9 @@ class _Reader:
             return matching[-1]
         if len(waiting) == 1 and waiting[0].kind != "yes_no" and search(r"\d", items[0].label):
             return waiting[0]
-        self.outline.topics.append(IssueOutline("day", "time") if are_times else IssueOutline(UNNAMED, "one"))
+        headed = name_topic("".join(self.outline.headings[-1:]))
+        other = headed if are_prices and headed.kind == "budget" else IssueOutline(UNNAMED, "one")
+        self.outline.topics.append(IssueOutline("day", "time") if are_times else other)
         return self.outline.topics[-1]
 
     def _read_times(self, items: list[ListItem]) -> list[ListItem]:

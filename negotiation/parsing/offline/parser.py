@@ -256,7 +256,8 @@ class _IssueBuilder:
     def find_period(self, issues: Sequence[Issue]) -> Period | None:
         """Return the days that the question names, if it only shares out hours of work that have no fixed time."""
         if all(isinstance(each, AssignmentIssue) and each.hours and not each.is_fixed for each in issues):
-            return read_period(self._context, self._request)
+            after_hours = [topic.name.partition(")")[2] for topic in self._outline.topics if topic.kind == "task"]
+            return read_period(", ".join([self._context, *after_hours]), self._request)
         return None
 
     def find_unused(self, issues: Sequence[Issue]) -> Iterator[str]:
@@ -291,7 +292,8 @@ class _IssueBuilder:
 
     def _get_name(self, topic: IssueOutline) -> str:
         """A list that answers no question is named by its heading: "Dinner: soup or salad?"."""
-        heading, colon, _ = self._request.question.partition(": ")
+        own = (each for each in split_sentences(self._request.question) if f": {topic.source}" in each)
+        heading, colon, _ = next(own, self._request.question).partition(": ")
         name = name_topic(heading).name
         is_plain = len(name.split()) <= 3 and not any(map(self._request.find_participant, split_words(name)))
         return name if topic.name == UNNAMED and colon and is_plain else topic.name

@@ -313,3 +313,11 @@ async def test_a_room_takes_sixty_tasks_for_twelve_people() -> None:
     group = await Group.create(ben=BEN, **{f"p{number}": ANA for number in range(11)})
     tasks = [task(f"job {n}", 2, after=[f"job {n - 1}"] if n % 3 else []) for n in range(60)]
     assert len((await plan(group, *tasks)).verdict.timeline) == 60
+
+
+def test_a_period_may_follow_the_last_task() -> None:
+    question = "Who does design (10 h) and testing (5 h) over the next four weeks?"
+    request = RoomRequest(project="p", question=question, participants=["ana", "ben"])
+    period = build_room_config(request, ENVIRONMENT).proposal.period
+    assert period
+    assert period.end == NOW.date() + timedelta(weeks=4)
