@@ -12,6 +12,7 @@ from actors.profile.validity import get_category, stands_in
 from parley.options import Candidate
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.scope import QUESTION, Fit, Fits
+from parley.profile.tastes import Preference
 from parley.proposals import Proposal
 from parley.questions.time import TimeIssue
 from parley.schedule import load_zone, span_days
@@ -24,6 +25,8 @@ from parley.text.labels import (
     read_heading,
     read_label,
 )
+from parley.text.sentences import split_sentences
+from parley.text.times import parse_times
 from parley.text.words import collect_stems
 
 _EARLIEST, _LATEST = datetime(1000, 1, 1, tzinfo=UTC), datetime(9000, 1, 1, tzinfo=UTC)
@@ -59,6 +62,8 @@ def select_for_question(profile: Profile, proposal: Proposal, judged: Fits) -> P
     if not any(x.scope.occasion or get_category(x) or x.valid_until or x.begins_later for x in profile.current):
         return profile
     subjects = list(_list_subjects(proposal))
+    likely = _guess_period(proposal)
+    guessed = [each._replace(period=each.period or likely) for each in subjects]
     fits = {each.id: _find_fits(each, profile, proposal, subjects, judged) for each in profile.current}
     exceptions, entries = _list_exceptions(profile.entries), list[ProfileEntry]()
     for entry in profile.entries:
@@ -66,7 +71,8 @@ def select_for_question(profile: Profile, proposal: Proposal, judged: Fits) -> P
             entries.append(entry)
         elif set(fits[entry.id].values()) != {"no"}:
             stand_ins = [each for each in exceptions if stands_in(each, entry)]
-            entries.append(_apply_to_subjects(entry, stand_ins, subjects, fits, proposal.asked_at))
+            timed = guessed if isinstance(entry.value, Preference) else subjects
+            entries.append(_apply_to_subjects(entry, stand_ins, timed, fits, proposal.asked_at))
     return profile.replace(entries=entries)
 
 
@@ -110,7 +116,7 @@ def _apply_to_subjects(
     entry = entry.replace(exempt={id for id in fits[entry.id] if applies.get(id, "no") == "no"})
     if entry.doubt != "occasion":
         return entry
-    if fits[entry.id][QUESTION] == "yes":
+    if fits[entry.id][QUESTION] == "yes" and "unclear" not in applies.values():
         return entry.replace(doubt=None)
     return entry.replace(undoubted={id for id, fit in applies.items() if fit == "yes"})
 
@@ -139,13 +145,18 @@ def _match_words(occasion: str, rivals: Iterable[str], proposal: Proposal, issue
     Args:
         rivals: The other occasions that the person tells from this one, such as "dinner" beside "lunch".
     """
-    heading = read_heading(proposal.question)
+    question = proposal.question
+    if issue and f"{issue}:" in question.lower():  # In "Lunch: …? Dinner: …?", each heading is for its own list.
+        names = {each.name for each in proposal.issues} - {issue}
+        sentences = [question[start:end] for start, end in split_sentences(question, 0, len(question))]
+        question = " ".join(each for each in sentences if read_heading(each).lower() not in names)
+    heading = read_heading(question)
     option, asked = collect_stems(f"{issue} {subject.description}"), collect_stems(heading)
     own, others = collect_stems(occasion), [collect_stems(each) for each in rivals]
     others = [each for each in others if not (each <= own or own <= each)]
     if own <= asked and not any(each <= asked for each in others):
         return "yes"
-    whole = option | collect_stems(proposal.question)
+    whole = option | collect_stems(question)
     if own & whole:  # In the project "Choir", a rehearsal is a choir rehearsal.
         whole |= collect_stems(" ".join(proposal.context[-1:]))
     for words in (option, option | asked, whole):
@@ -172,6 +183,13 @@ def _list_subjects(proposal: Proposal) -> Iterator[_Subject]:
         for each in issue.list_subjects():
             period = _find_own_period(each.original, proposal.asked_at) or whole
             yield _Subject(issue.name, each.original, period, asked.union(each.attributes.categories))
+
+
+def _guess_period(proposal: Proposal) -> _Period:
+    """Return the days that a question mentions ("in March"), or else its moment. No limit is lifted on such a guess."""
+    zone, now = load_zone(proposal.timezone), proposal.asked_at
+    named = parse_times(read_heading(proposal.question), now.astimezone(zone).date(), zone).intervals
+    return next(((max(now, each.start), each.end) for each in named if each.end > now), (now, now + _INSTANT))
 
 
 def _find_own_period(candidate: Candidate, now: datetime) -> _Period | None:

@@ -132,12 +132,12 @@ def _seal_rating(rating: PrivateRating, avoidable_veto: Veto | None = None) -> R
 
 def _find_sum_limits(evaluation: Evaluation) -> dict[str, PriceLimit | Capacity]:
     """A room gets a limit only if it has something to add up."""
-    prices = 0
-    for issue in evaluation.issues.values():
-        priced = sum(bool(each.attributes.prices) for each in issue.list_subjects())
-        prices += priced if issue.picks_several else min(priced, 1)
     limits = dict[str, PriceLimit | Capacity]()
     for entry in evaluation.profile.constraints:
+        prices = 0
+        for issue in evaluation.issues.values():
+            priced = sum(bool(each.attributes.prices) for each in issue.list_subjects() if each.id not in entry.exempt)
+            prices += priced if issue.picks_several else min(priced, 1)
         if isinstance(entry.value, PriceLimit) and prices > 1:
             limits[entry.id] = entry.value
         if isinstance(entry.value, Capacity) and entry.value.per == "day" and evaluation.proposal.tasks:

@@ -118,7 +118,8 @@ def _check_together(evaluation: Evaluation, query: ConflictQuery) -> _Findings:
     subjects = [issue.find_subject(each) for issue in issues for each in issue.candidates]
     hours = [0 if proposal.period else task.hours or 0 for task in evaluation.proposal.tasks]  # dates spread them
     for entry in profile.constraints:
-        if entry.constraint.check_together(subjects, CheckContext(len(proposal.participants), hours)) != "met":
+        covered = [each for each in subjects if each.id not in entry.exempt]
+        if entry.constraint.check_together(covered, CheckContext(len(proposal.participants), hours)) != "met":
             findings[entry.id] = "unknown"
     for issue in issues:
         vetoes = [evaluation.find_avoidable_veto(issue, each) for each in issue.candidates]

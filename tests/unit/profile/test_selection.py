@@ -21,6 +21,7 @@ from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy, Diet
 from parley.profile.money import PriceLimit
 from parley.profile.scope import Scope
+from parley.profile.tastes import Preference
 from parley.profile.time import Availability
 from tests.profiles import NOW, make_entry, make_profile
 
@@ -152,3 +153,14 @@ async def test_words_decide_during_an_outage_and_nothing_is_asked_without_an_occ
     await check([budget(20), budget(5, "lunch", "job")], "Lunch?", *PRICES, model=model)
     model.complete.assert_not_called()
     assert await check(MEALS, "Where do we eat?", *PRICES, model=model) == ["met", "unknown", "unknown"]
+
+
+@pytest.mark.parametrize(("when", "days", "score"), [("", 0, -1), ("", 30, 1), (f" in March {NOW.year + 1}", 0, 1)])
+def test_a_passing_taste_counts_only_for_its_own_days(when: str, days: int, score: int) -> None:
+    start = NOW + timedelta(days=days)
+    lasting = make_entry(Preference(subject="hiking", score=1))
+    passing = make_entry(Preference(subject="hiking", score=-1), valid_from=start, valid_until=start + timedelta(7))
+    request = RoomRequest(project="choir", question=f"What do we do{when}: hiking or bowling?", participants=["ana"])
+    proposal = build_room_config(request, RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW)).proposal
+    profile = select_for_question(make_profile(*resolve_entries({"1": lasting, "2": passing}, NOW)), proposal, {})
+    assert [x.value for x in profile.current if "hiking" not in x.exempt] == [Preference(subject="hiking", score=score)]
