@@ -25,7 +25,7 @@ from parley.profile.description import join_phrases
 from parley.proposals import Proposal
 from parley.questions import Issue
 from parley.questions.assignment import AssignmentIssue
-from parley.rooms.submissions import MAX_SCORE, CardSkipped, Mark, Vote
+from parley.rooms.submissions import MAX_SCORE, CandidateAnswer, CardSkipped, Mark, Vote
 
 _MEDIATED_LABEL = "the mediator's proposal"
 _QUESTION_HINTS: dict[PendingReason, str] = {
@@ -293,7 +293,7 @@ def select_questions(
 
     found, limit = list[Question](), max(0, _MAX_PLAIN_QUESTIONS - len(required))
     if ending.winner is not None:
-        found += _ask_unknowns(inputs, ending.winner)
+        found += _ask_unknowns(inputs, ending.winner, submissions)
         if not ending.winner.wording:
             found += _ask_opinions(inputs, inputs.unfilled_issues, config.proposal.participants)
     elif ending.outcome in ("no_opinion", "no_candidates") and not ratings:
@@ -386,27 +386,25 @@ def _build_opinion_question(person: str, issue: Issue, asked: Proposal) -> Quest
     )
 
 
-def _ask_unknowns(inputs: TallyInput, winner: Option) -> Iterator[Question]:
+def _ask_unknowns(inputs: TallyInput, winner: Option, submissions: Submissions) -> Iterator[Question]:
     """Ask those whose twins cannot tell whether they are free: one "no" would rule the winner out."""
     whole = inputs.collect_ratings(winner)
+    answered = {(each.person, *mark.target) for each in submissions.select(CandidateAnswer) for mark in each.marks}
     for issue, candidate in inputs.proposal.list_parts(winner):
         for person in inputs.opinions.people:
             rating = inputs.opinions.find_rating(person, issue.name, candidate.id)
-            if rating is not None and rating.unknowns and not (winner.wording and whole[person].is_own):
-                yield _build_unknown_question(person, issue, candidate)
-
-
-def _build_unknown_question(person: str, issue: Issue, candidate: Candidate) -> Question:
-    subject = candidate.label if issue.judges_candidates else issue.name
-    return Question(
-        id=_derive_question_id(person, issue.name, candidate.id),
-        person=person,
-        kind="unknown",
-        text=f"Is “{subject}” possible for you?",
-        answers=(YES, NO),
-        issue=issue.name,
-        candidate=candidate.id,
-    )
+            is_open = rating and rating.unknowns and (person, issue.name, candidate.id) not in answered
+            if is_open and not (winner.wording and whole[person].is_own):
+                subject = candidate.label if issue.judges_candidates else issue.name
+                yield Question(
+                    id=_derive_question_id(person, issue.name, candidate.id),
+                    person=person,
+                    kind="unknown",
+                    text=f"Is “{subject}” possible for you?",
+                    answers=(YES, NO),
+                    issue=issue.name,
+                    candidate=candidate.id,
+                )
 
 
 # Answers to cards

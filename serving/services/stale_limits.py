@@ -8,7 +8,7 @@ from parley.outcomes import Question
 from parley.profile.entries import Change
 from serving.replica import Replica
 
-STALE_NOTICE = "You wrote that over a year ago. “Yes” ends this limit, and “no” confirms it."
+STALE_NOTICE = "You wrote that over a year ago. “Yes” ends what is quoted here for good, and “no” confirms it."
 
 _CHANGES: dict[str, Change] = {YES: "not_any_more", NO: "confirm"}
 

@@ -2,7 +2,9 @@
 
 from contextlib import closing
 
-from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options, wait_for
+import pytest
+
+from tests.e2e.server import ApiClient, RunningServer, assert_problem, get_winner, make_options, wait_for
 from tests.e2e.test_guests import Choir
 
 
@@ -76,3 +78,36 @@ def test_only_the_organiser_is_asked_for_a_seat(server: RunningServer) -> None:
             assert_problem(choir[name].http.post(f"/people/{choir.uid(name)}/answers", json=approval), status)
         answer(choir["ana"], choir.uid("ana"), "seat", "approve")
         assert choir.uid("gus") in choir.read(room)["participants"]
+
+
+@pytest.mark.parametrize("words", ["yes", "no"])
+def test_an_old_limit_is_asked_about_once(client: ApiClient, words: str) -> None:
+    project = f"old-limit-{words}"
+    ana, ben = people = client.create_group(project, {"ana": {}, "ben": {}})
+    client.upload(ana, {"diary.md": "---\ndate: 2021-05-14\n---\nI can't do Thursdays."})
+    client.ask(ben, "I can't do Fridays.")
+    room = client.decide(project, "Review: 4 March 2027 10:00 or 5 March 2027 10:00?", people)["room_id"]
+    [question] = client.api.list_room_questions(room, ana)
+    assert "over a year ago" in question.text
+    rounds = len(client.room(room)["history"])
+    client.api.answer_question(ana, question=question.id, answer=words)
+    wait_for(lambda: len(client.room(room)["history"]) > rounds, "the answer is counted")
+    client.wait_for_verdict(room)
+    assert not client.api.list_room_questions(room, ana)
+    later = client.decide(project, "Party: 11 March 2027 10:00 or 12 March 2027 10:00?", people)
+    assert bool(get_winner(later)) == (words == "yes")
+    assert not any(each.evidence for each in client.api.list_room_questions(later["room_id"], ana))
+
+
+@pytest.mark.parametrize(
+    ("project", "limits", "second"),
+    [
+        ("two-meals", "I can spend €15 on lunch. I can spend €60 on dinner.", "Dinner: steak (€55) or crab (€190)?"),
+        ("meal-budget", "I can spend at most €45.", "Budget: €40 or €44?"),
+    ],
+)
+def test_a_second_list_is_not_part_of_the_lunch(client: ApiClient, project: str, limits: str, second: str) -> None:
+    people = client.create_group(project, {"ana": {"a.md": limits}, "ben": {"a.md": "I love soup. I love steak."}})
+    room = client.decide(project, f"Lunch: sushi (€130) or soup (€12)? {second}", people)
+    assert "soup" in room["headline"]
+    assert not room["verdict"]["provisional"]
