@@ -4,7 +4,6 @@ Only posts are read, and the `group` wordings of those who let their twin speak.
 exactly like one that does not know.
 """
 
-import json
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -17,10 +16,10 @@ from pydantic import Field
 from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
 from parley.decisions import LoggedDecision
-from parley.llm.answers import ask_and_read, require_numbers
+from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
 from parley.messages import Source
-from parley.ports import ChatMessage, ChatModel
+from parley.ports import ChatModel
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.hours import compute_working_hours
 from parley.profile.tastes import Leaning, Preference
@@ -201,10 +200,7 @@ async def _answer_with_llm(model: ChatModel, name: str, question: str, allowed: 
         return _Reply()
     sources = dict(enumerate(allowed, 1))
     data = {"name": name, "statements": {n: each.text for n, each in sources.items()}, "question": question}
-    messages = [
-        ChatMessage(role="system", content=_INQUIRY_PROMPT),
-        ChatMessage(role="user", content=json.dumps(data, ensure_ascii=False)),
-    ]
+    messages = compose_prompt(_INQUIRY_PROMPT, data)
 
     def read(reply: InquiryReply) -> _Reply:
         require_numbers(reply.cites, sources, "statement")
@@ -312,10 +308,7 @@ async def _compare_with_llm(model: ChatModel, request: ComparisonRequest) -> Com
         "decisions": {n: each.model_dump(include={"question", "result", "items"}) for n, each in decisions.items()},
         "statements": {n: {"by": names[each.person], "words": each.text} for n, each in quotes.items()},
     }
-    messages = [
-        ChatMessage(role="system", content=_COMPARISON_PROMPT),
-        ChatMessage(role="user", content=json.dumps(data, ensure_ascii=False)),
-    ]
+    messages = compose_prompt(_COMPARISON_PROMPT, data)
     return await ask_and_read(model, messages, ComparedViews, partial(_read_views, quotes, decisions))
 
 

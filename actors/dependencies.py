@@ -7,7 +7,7 @@ from typing import Protocol
 from actors.chat.interface import AnswerGenerator
 from actors.chat.workspace import Workspace
 from graph.decisions import ProjectLog
-from memory.journal.registry import Project
+from memory.journal.registry import Person, Project
 from parley.errors import RetrievalError
 from parley.events.chat import ChatTurn
 from parley.extraction import PreferenceExtractor
@@ -67,29 +67,10 @@ class Principal:
     timezone: str
 
 
-class PersonDetails(Protocol):
-    """The part of a person record that a twin needs."""
-
-    @property
-    def name(self) -> str:
-        """The display name."""
-        ...
-
-    @property
-    def aliases(self) -> tuple[str, ...]:
-        """Other names under which the person appears in imported files."""
-        ...
-
-    @property
-    def timezone(self) -> str:
-        """The IANA time zone name."""
-        ...
-
-
 class PeopleLookup(Protocol):
     """Read access to people and their project memberships."""
 
-    async def get_person(self, uid: str) -> PersonDetails:
+    async def get_person(self, uid: str) -> Person:
         """Return the person's current details."""
         ...
 

@@ -17,11 +17,11 @@ from actors.profile.disclosure import DisclosurePolicy
 from actors.rating.checks import build_bare_request, list_match_options
 from parley.errors import LlmError, RetrievalError
 from parley.estimates import Estimate
-from parley.llm.answers import ask_and_read, require_numbers
+from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
 from parley.messages import MAX_MESSAGE_LENGTH, Message, MessageKind, Source
 from parley.options import REFUSED_BELOW, Candidate
-from parley.ports import ChatMessage, ChatModel
+from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
 from parley.profile.tastes import Preference
 from parley.proposals import Proposal
@@ -77,7 +77,7 @@ async def _write(model: ChatModel, prompt: str, data: Mapping[str, object], entr
         return speech.text.strip()
 
     content = json.dumps({**data, "entries": numbered}, ensure_ascii=False, separators=(",", ":"))
-    messages = [ChatMessage(role="system", content=prompt), ChatMessage(role="user", content=content)]
+    messages = compose_prompt(prompt, content)
     return await ask_and_read(model, messages, Speech, read)
 
 

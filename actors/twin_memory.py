@@ -138,7 +138,7 @@ class TwinMemory:
         """Catch up without waiting for an LLM. Offline, that includes reading the waiting messages."""
         await self.catch_up()
         if self._dependencies.model is None:
-            await self._try_reading(self.fold.unextracted)
+            await self._try_reading(self.fold.state.unextracted)
         await self._retract_unposted()
         await self.withdraw_restricted()
 
@@ -185,7 +185,7 @@ class TwinMemory:
         """Try to read the waiting messages, and return whether any text is left, so the profile may lack a limit."""
         is_importing = await self._dependencies.is_importing(self.principal.uid)
         await self.read_ahead_of_queue()
-        return is_importing or bool(self.fold.unextracted)
+        return is_importing or bool(self.fold.state.unextracted)
 
     async def read_messages(self, event_ids: Sequence[str]) -> None:
         """Record what these chat messages, posts and choices state, unless that has been done. Raises LlmError."""
@@ -205,14 +205,14 @@ class TwinMemory:
             return ProfileUpdate()
         if states_nothing:
             await self._try_reading([str(message.id)], states_nothing=True)
-        elif self.fold.unextracted:
+        elif self.fold.state.unextracted:
             await self.read_ahead_of_queue()
         return await self.recorder.report(str(message.id))
 
     async def read_ahead_of_queue(self) -> None:
         """Catch up for work that needs the LLM anyway, and would have to be repeated once the queue has drained."""
         await self.catch_up()
-        await self._try_reading(self.fold.unextracted)
+        await self._try_reading(self.fold.state.unextracted)
         await self._retract_unposted()
 
     async def _try_reading(self, event_ids: Sequence[str], *, states_nothing: bool = False) -> None:
@@ -254,7 +254,7 @@ class TwinMemory:
         """
         await self.refresh()
         in_chat = {str(each.id) for each in self.mailbox.unanswered}  # Their answer tells whether they state anything.
-        if waiting := [id for id in self.fold.unextracted if id not in in_chat]:
+        if waiting := [id for id in self.fold.state.unextracted if id not in in_chat]:
             await self._dependencies.queue_messages(self.principal.uid, waiting)
         if batch and batch[-1].version > self.fold.position:
             raise SyncError(f"{self._stream} has no event {batch[-1].version} yet", retryable=True)
@@ -299,7 +299,7 @@ class TwinMemory:
     async def _update_profile_memories(self) -> None:
         """Bring the memories of the person's writing style and of their values up to date."""
         uid = self.principal.uid
-        style = describe_style(self.fold.style, self.principal.name)
+        style = describe_style(self.fold.state.style, self.principal.name)
         if style:
             await self._replace_memory(make_style_memory_id(uid), style)
         if self.fold.state.account.has_begun:
@@ -341,13 +341,13 @@ class TwinMemory:
     async def voice(self) -> StyleTally:
         """Return up-to-date statistics of the person's writing style."""
         await self.catch_up()
-        return self.fold.style
+        return self.fold.state.style
 
     async def profile(self) -> Profile:
         """Return the profile, without waiting for what an LLM has yet to read."""
         await self.refresh()
-        if self.fold.unextracted:  # A crash may have left a chat message unanswered, which `observe` passes over.
-            await self._dependencies.queue_messages(self.principal.uid, self.fold.unextracted)
+        if self.fold.state.unextracted:  # A crash may have left a chat message unanswered, which `observe` passes over.
+            await self._dependencies.queue_messages(self.principal.uid, self.fold.state.unextracted)
         return self.fold.profile
 
     async def build_profile_without(self, entries: Collection[str]) -> Profile:
@@ -373,7 +373,7 @@ class TwinMemory:
         for each in evidence:
             if each.source == "profile" and each.id not in values:
                 continue
-            quote = remove_withheld(each.quote, self.fold.silenced)
-            if quote.strip() and each.id.partition(":")[0] not in self.fold.forgotten:
+            quote = remove_withheld(each.quote, self.fold.state.silenced)
+            if quote.strip() and each.id.partition(":")[0] not in self.fold.state.forgotten:
                 kept.append(each.replace(quote=quote))
         return kept

@@ -113,7 +113,6 @@ class DecisionGraph:
             relation=relation,
             target=target,
             text=text,
-            slot="",
             valid_at=decision.valid_at,
             invalid_at=decision.invalid_at,
             evidence_id=decision.id,

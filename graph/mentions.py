@@ -22,7 +22,6 @@ def build_mention_facts(group: str, episode: Episode, event: EntitiesFound) -> l
             relation=Relation.MENTIONS,
             target=entity,
             text=f"{source.name} mentions {entity.name}",
-            slot="",
             valid_at=episode.occurred_at,
             evidence_id=str(episode.id),
             attributes={"kind": "mention", "type": str(entity.attributes["type"])},

@@ -122,7 +122,6 @@ def build_twin_fact(person: str, name: str) -> Fact:
         relation=Relation.HAS_TWIN,
         target=twin(person, name),
         text=f"{name} has a digital twin",
-        slot="",
         valid_at=EPOCH,
         evidence_id=twin_address(person),
     )
@@ -169,16 +168,11 @@ def _describe_statement(name: str, statement: Statement, edge: Edge) -> str:
 
 def _build_end_marker(fact: Fact, key: str) -> Fact:
     """Build a fact of zero duration in another slot, which ends the fact before it there."""
-    return Fact(
-        group=fact.group,
-        source=fact.source,
+    return fact.replace(
         relation=_RELATION_BY_KEY_PREFIX.get(key.partition(":")[0], Relation.DEALBREAKER),
         target=topic(fact.target.name),
-        text=fact.text,
         slot=key,
-        valid_at=fact.valid_at,
         invalid_at=fact.valid_at,
-        evidence_id=fact.evidence_id,
         attributes=fact.attributes | {PRECEDENCE: -1},
     )
 
@@ -197,7 +191,6 @@ def _build_preference_facts(owner: Entity, episode: Episode, statement: Statemen
         relation=Relation.MENTIONS,
         target=fact.target,
         text=f"{source.name} mentions {fact.target.name}",
-        slot="",
         valid_at=statement.valid_from,
         evidence_id=str(episode.id),
     )
@@ -262,7 +255,6 @@ def _build_authored_fact(group: str, author: Entity, episode: Episode, file: Fil
         relation=Relation.AUTHORED,
         target=document(file.sha256, file.name),
         text=f"{author.name} shared the document {file.name}",
-        slot="",
         valid_at=episode.occurred_at,
         evidence_id=str(episode.id),
     )
@@ -363,7 +355,6 @@ def _build_revision_facts(episode: Episode[RoomOpened]) -> list[Fact]:
         relation=Relation.REVISES,
         target=proposal(derive_id("proposal", submitted.plan.revises).hex),
         text=f"version {submitted.plan.version} of a plan",
-        slot="",
         valid_at=episode.occurred_at,
         evidence_id=str(episode.id),
     )
@@ -404,7 +395,6 @@ def _build_vote_facts(
         relation=Relation.ON,
         target=proposal(proposal_id),
         text=f"a vote of {voter.name}",
-        slot="",
         valid_at=episode.occurred_at,
         evidence_id=evidence,
     )

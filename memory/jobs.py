@@ -137,9 +137,8 @@ FROM procrastinate_jobs
 
 async def count_jobs(connection: AsyncConnection[Any]) -> JobCounts:
     """Count unfinished jobs by state."""
-    row = await (await connection.execute(COUNT_JOBS)).fetchone()
-    assert row is not None, "an aggregate always has a row"
-    return JobCounts(waiting=row[0], later=row[1], running=row[2])
+    [(waiting, later, running)] = await (await connection.execute(COUNT_JOBS)).fetchall()
+    return JobCounts(waiting=waiting, later=later, running=running)
 
 
 _CLEAR_DEDUPE_KEYS = "UPDATE procrastinate_jobs SET queueing_lock = NULL WHERE status = 'doing'"

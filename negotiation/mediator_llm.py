@@ -12,12 +12,12 @@ from pydantic import Field
 from negotiation.mediator import Briefing, Mediator
 from parley.attributes import Category, OptionAttributes, Price, PriceUnit
 from parley.identity import derive_id
-from parley.llm.answers import ask_and_read
+from parley.llm.answers import ask_and_read, compose_prompt
 from parley.llm.job import Job
 from parley.llm.quotes import copy_quote
 from parley.messages import Message
 from parley.options import MAX_PROPOSAL_LENGTH, Candidate, Choice, Option, make_option
-from parley.ports import ChatMessage, ChatModel
+from parley.ports import ChatModel
 from parley.profile.extracted import parse_amount
 from parley.proposals import Proposal
 from parley.questions import Issue
@@ -124,10 +124,7 @@ async def write_text(model: ChatModel, briefing: Briefing) -> Text:
     """Write a decision and its record in one call. Raises LlmError."""
     prompt = [_MEDIATE, _PROPOSE if briefing.may_propose else _EXPLAIN, *([_REVISE] if briefing.review else [])]
     data = {name: value for name, value in _present(briefing).items() if value}
-    messages = [
-        ChatMessage(role="system", content="\n\n".join(prompt)),
-        ChatMessage(role="user", content=json.dumps(data, ensure_ascii=False, separators=(",", ":"))),
-    ]
+    messages = compose_prompt("\n\n".join(prompt), json.dumps(data, ensure_ascii=False, separators=(",", ":")))
     return await ask_and_read(model, messages, MediatorText, partial(_read_text, briefing))
 
 

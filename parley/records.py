@@ -105,7 +105,7 @@ class Fact(Value):
     relation: str  # one of graph.ontology.RELATIONS
     target: Entity
     text: str
-    slot: str
+    slot: str = ""
     valid_at: AwareDatetime
     invalid_at: AwareDatetime | None = None
     evidence_id: str  # a journal id

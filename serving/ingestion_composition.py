@@ -5,7 +5,7 @@ from functools import cache, lru_cache, partial
 
 from actors.profile.fold import ProfileFold
 from ingestion.connectors.base import Connector
-from ingestion.connectors.kinds import MissingConnector
+from ingestion.connectors.kinds import CONNECTOR_KINDS, MissingConnector
 from ingestion.pipeline import IngestionStores
 from memory.encoders.bpe import count_tokens
 from memory.encoders.tokenizer import WordPieceTokenizer
@@ -65,24 +65,17 @@ def load_connectors(settings: Settings) -> Mapping[str, Connector]:
         from ingestion.connectors.calendars.dav import CalDavConnector
 
         connectors.append(CalDavConnector(settings.calendars, settings.clock))
-    else:
-        connectors.append(MissingConnector("caldav", "caldav"))
     if has_extra("twitter"):
         from ingestion.connectors.twitter import TwitterConnector
 
         connectors.append(TwitterConnector(settings.twitter, settings.clock))
-    else:
-        connectors.append(MissingConnector("twitter", "twitter"))
     if has_extra("telegram"):
         from ingestion.connectors.telegram import TelegramConnector
 
         connectors.append(TelegramConnector(settings.telegram, settings.clock))
-    else:
-        connectors.append(MissingConnector("telegram", "telegram"))
     if has_extra("google-calendar"):
         from ingestion.connectors.google_calendar import GoogleCalendarConnector
 
         connectors.append(GoogleCalendarConnector(settings.google, settings.clock))
-    else:
-        connectors.append(MissingConnector("google_calendar", "google-calendar"))
-    return {each.kind: each for each in connectors}
+    installed = {each.kind: each for each in connectors}
+    return {kind: installed.get(kind) or MissingConnector(kind, kind.replace("_", "-")) for kind in CONNECTOR_KINDS}

@@ -205,7 +205,7 @@ class CommandRunner:
         """Load the owner's texts that are not entries. Of this message, only the part before the command counts."""
         stored = (await self.retrieval.load_namespace()).known
         memories = [*(stored | {memory.id: memory for memory in self.fresh}).values()]
-        excluded = {*self.fold.forgotten, *self.fold.statements, str(self.message.id)}
+        excluded = {*self.fold.state.forgotten, *self.fold.statements, str(self.message.id)}
         current = Evidence(
             id=str(self.message.id),
             source="chat",
@@ -245,7 +245,7 @@ class CommandRunner:
             targets += [
                 CommandTarget(key, text, frozenset([key]))
                 for key, text in sentences.items()
-                if key not in self.fold.silenced
+                if key not in self.fold.state.silenced
             ]
         elif self.command.action == "keep_private":
             unread = (each for each in self.fold.profile.unread if each not in self.recorded.unread)
@@ -293,7 +293,7 @@ class CommandRunner:
         if answer is None or len(self.turns) < 2:
             return set()
         previous = self.turns[-2]
-        if str(previous.id) in self.fold.forgotten:
+        if str(previous.id) in self.fold.state.forgotten:
             return set()
         if answer.evidence and not answer.recorded:
             return {key for each in answer.evidence for key in (each.id, *_split_sentences(each.quote))}
@@ -393,7 +393,7 @@ class CommandRunner:
             ids=ids,
             remainders=tuple(left),
             silenced=tuple(sorted(in_files | fingerprint_statements(entry for entry in entries if entry.source_file))),
-            projects=tuple(sorted(set(self.fold.projects.values()))) if files else (),
+            projects=tuple(sorted(set(self.fold.state.projects.values()))) if files else (),
             restorable=ids,
             copies=tuple(str(copy.id) for copy in copies),
         )
@@ -431,7 +431,7 @@ class CommandRunner:
         return CommandResult(await (await self.dependencies.open_workspace()).choose(self.request.asker, keys[0]))
 
     async def _undo(self) -> CommandResult:
-        buffer = self.fold.undo_buffer
+        buffer = self.fold.state.undo_buffer
         stored = await self.dependencies.journal.find_by_id(buffer.event) if buffer and self.request.can_undo else None
         if stored is None or not isinstance(stored.event, Forgotten):
             return CommandResult(Answer(text=_TOO_LATE))

@@ -288,7 +288,7 @@ def _precedes(turn: Episode[ChatTurn], message: Episode[MessageSent]) -> bool:
 
 
 def _allow_commands(request: AnswerRequest, message: Episode[MessageSent], fold: ProfileFold) -> AnswerRequest:
-    can_undo = fold.undo_buffer is not None and fold.undo_buffer.next_message in (None, str(message.id))
+    can_undo = fold.state.undo_buffer is not None and fold.state.undo_buffer.next_message in (None, str(message.id))
     return replace(request, command_text=_keep_own_words(message), can_undo=can_undo)
 
 

@@ -12,10 +12,10 @@ from zoneinfo import ZoneInfo
 
 from actors.chat.workspace import ToolResult
 from actors.profile.attribution import PROJECT
-from actors.profile.citations import format_day
 from graph.decisions import ProjectLog
 from parley.answers import PageLink
 from parley.decisions import LoggedDecision
+from parley.profile.description import format_day
 from parley.records import Evidence
 from parley.text.quotation import quote_text
 from parley.text.words import measure_overlap

@@ -21,7 +21,7 @@ from actors.profile.citations import introduce_author, normalise_text
 from parley.answers import AnswerKind, PageLink
 from parley.commands import Command
 from parley.errors import LlmTooLarge, LlmUnusable
-from parley.llm.answers import UNUSABLE, ask_and_read, request_repair, require_numbers
+from parley.llm.answers import UNUSABLE, ask_and_read, compose_prompt, request_repair, require_numbers
 from parley.llm.parser import require_storable
 from parley.llm.quotes import copy_quote
 from parley.ports import ChatMessage, ChatModel
@@ -164,7 +164,7 @@ async def select_with_llm(
 
 
 def _present_command(prompt: str, request: AnswerRequest) -> list[ChatMessage]:
-    return [ChatMessage(role="system", content=prompt), ChatMessage(role="user", content=request.command_text)]
+    return compose_prompt(prompt, request.command_text)
 
 
 class _CheckedOutput:

@@ -13,7 +13,6 @@ from actors.profile.citations import (
     cite_entries,
     cite_value,
     describe_entry,
-    format_day,
     format_period,
 )
 from actors.profile.validity import is_outdated, list_stand_ins
@@ -21,6 +20,7 @@ from actors.profile.voice import build_style_prompt
 from parley.ports import ChatMessage
 from parley.profile.account import ValueStatement
 from parley.profile.calendars import KnownBusy
+from parley.profile.description import format_day
 from parley.profile.entries import ProfileEntry
 from parley.records import Evidence
 from parley.text.quotation import sanitise_name

@@ -10,10 +10,10 @@ from pydantic import Field, ValidationError, create_model
 from actors.chat.interface import AnswerRequest, ToolRunner
 from actors.chat.prompt import encode_line, list_turns, select_evidence
 from actors.chat.tool_schemas import GUEST_TOOLS, OWNER_TOOLS
-from actors.profile.citations import format_day
 from parley.llm.answers import ask_and_read
 from parley.llm.parser import describe_problem
 from parley.ports import ChatMessage, ChatModel, Tool
+from parley.profile.description import format_day
 from parley.records import Value
 
 TOOLS_PROMPT = """\

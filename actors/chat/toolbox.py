@@ -22,11 +22,12 @@ from actors.chat.tool_schemas import (
 from actors.chat.workspace import ParticipantReport, ToolResult, join_results
 from actors.dependencies import TwinDependencies
 from actors.matching.similarity import SimilarityService
-from actors.profile.citations import cite_appointment, cite_entries, describe_entry, format_day
+from actors.profile.citations import cite_appointment, cite_entries, describe_entry
 from parley.answers import Answer
 from parley.ballots import Rating
 from parley.errors import RequestError, RetrievalError
 from parley.ports import Tool
+from parley.profile.description import format_day
 from parley.records import Evidence
 from parley.schedule import span_days
 from parley.text.quotation import quote_text

@@ -46,7 +46,7 @@ def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold,
         decisions=found.decisions,
         entry_ranks={evidence_id: rank for rank, evidence_id in enumerate(ranked)},
         history=view.build_history(found.turns),
-        style=fold.style,
+        style=fold.state.style,
     )
 
 
@@ -59,13 +59,13 @@ class _View:
         if projects is not None:
             self._hidden += [x for x in fold.profile.entries if x.private or x.scope.project not in (None, *projects)]
         secrets = [each for each in fold.statements.values() if each.is_unread and each.private and not self._is_owner]
-        self._withheld = fold.silenced | fingerprint_statements([*self._hidden, *secrets])
+        self._withheld = fold.state.silenced | fingerprint_statements([*self._hidden, *secrets])
         self.profile = self._select_profile(fold.profile if projects is None else fold.build_shared_profile(projects))
 
     def build_passages(self, found: Retrieved) -> list[ChatPassage]:
         """Return the retrieved texts that are not part of the profile, each once, best first."""
         fold = self._fold
-        excluded = {*fold.forgotten, *fold.statements, *(each.evidence_id for each in fold.profile.busy)}
+        excluded = {*fold.state.forgotten, *fold.statements, *(each.evidence_id for each in fold.profile.busy)}
         excluded |= {make_account_memory_id(fold.person), *fold.state.account.own}
         texts = [*found.evidence, *self._convert_facts(found), *found.surrounding]
         allowed = [each for each in texts if each.id.partition(":")[0] not in excluded]
@@ -88,7 +88,7 @@ class _View:
         """Return the turns without forgotten messages and without the answers that may repeat them."""
         return [
             ChatMessage(role="assistant" if turn.event.role == "twin" else "user", content=text)
-            for turn in drop_forgotten_turns(turns, self._fold.forgotten, self._withheld)
+            for turn in drop_forgotten_turns(turns, self._fold.state.forgotten, self._withheld)
             if (text := remove_withheld(turn.event.content, self._withheld))
         ]
 

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
+from parley.llm.answers import compose_prompt
 from parley.matching import PLAN_EVIDENCE_SCALE, MatchOption, MatchRequest, Passage
 from parley.ports import ChatMessage
 from parley.profile.claims import list_outdated, restore_reasons
@@ -130,7 +131,7 @@ def build_messages(prompt: str, request: MatchRequest, data: Mapping[str, object
     """Return a system `prompt`, then today's date and `data` as JSON."""
     today = _format_day(request.asked_at, request.timezone)
     content = json.dumps({"today": today, **data}, ensure_ascii=False, separators=(",", ":"))
-    return [ChatMessage(role="system", content=prompt), ChatMessage(role="user", content=content)]
+    return compose_prompt(prompt, content)
 
 
 def _present_entry(entry: ProfileEntry, request: MatchRequest) -> PromptEvidence:

@@ -1,7 +1,7 @@
 """Turn parts of a profile into citable evidence, and name the authors of evidence."""
 
 from collections.abc import Iterable
-from datetime import date, datetime, time, timedelta
+from datetime import datetime, time, timedelta
 from functools import lru_cache
 from zoneinfo import ZoneInfo
 
@@ -9,6 +9,7 @@ from parley.events.project import CONVERSATION
 from parley.profile.account import ValueStatement
 from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.decisions import Decision
+from parley.profile.description import format_day
 from parley.profile.entries import Profile, ProfileEntry, Statement
 from parley.profile.unread import UnreadSentence
 from parley.records import Evidence, Span
@@ -100,11 +101,6 @@ def introduce_author(evidence: Evidence) -> str:
     if evidence.whose == "unknown" and evidence.speaker is None:
         return "One of my files says"
     return f"{sanitise_name(evidence.speaker or '', 'Somebody')} {'shared' if evidence.whose == 'unknown' else 'wrote'}"
-
-
-def format_day(day: date) -> str:
-    """Format a day as in "Saturday 13 June 2026"."""
-    return f"{day:%A} {day.day} {day:%B %Y}"
 
 
 def format_period(start: datetime, end: datetime, zone: ZoneInfo) -> str:

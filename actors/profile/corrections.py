@@ -189,12 +189,12 @@ def _notify_projects(
 ) -> Iterator[Draft]:
     """Other twins read shared text from the project's stream, so it records which sentences are withheld."""
     for entry_id, statement in statements.items():
-        if entry_id in fold.projects:
+        if entry_id in fold.state.projects:
             has_ended = statement.valid_until is not None and statement.valid_until <= own.occurred_at
             hidden = [statement] if change == "not_me" or statement.private or has_ended else []
             fingerprints = tuple(sorted(fingerprint_statements(hidden)))
             event = SentencesWithheld(person=fold.person, cause=entry_id, fingerprints=fingerprints)
-            stream = project_address(fold.projects[entry_id])
+            stream = project_address(fold.state.projects[entry_id])
             yield Draft(stream=stream, key=f"{own.key}:{entry_id}", occurred_at=own.occurred_at, event=event)
 
 

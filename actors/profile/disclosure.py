@@ -121,14 +121,16 @@ class DisclosurePolicy:
 
     def is_posted(self, entry: ProfileEntry) -> bool:
         """Return whether an entry was drawn from a post to this project."""
-        return entry.source_file == CONVERSATION and self._fold.projects.get(entry.id) == self.project
+        return entry.source_file == CONVERSATION and self._fold.state.projects.get(entry.id) == self.project
 
     def list_posts(self) -> list[Source]:
         """Return the person's most relevant posts, except those that state what is outdated or was taken back."""
         if self.mode == "only_vote" or self._admits_guests or not self._posts:
             return []
         private = [entry for entry in self._fold.profile.entries if entry.private and entry.audience != "group"]
-        withheld = self._fold.silenced | fingerprint_statements([*private, *self.unused, *list_outdated(self.profile)])
+        withheld = self._fold.state.silenced | fingerprint_statements(
+            [*private, *self.unused, *list_outdated(self.profile)]
+        )
         posts = [each for each in self._posts if each.text and remove_withheld(each.text, withheld) == each.text]
         return posts[:_MAX_POSTS]
 

@@ -105,24 +105,24 @@ class FoldState(BaseModel):
     booking_version: int = 0
     booked_uids: frozenset[str] = frozenset()
     calendars: dict[str, CalendarSpan] = Field(default_factory=dict)
-    projects: dict[str, str] = Field(default_factory=dict)
+    projects: dict[str, str] = Field(default_factory=dict)  # with which each shared event was shared
     decisions: dict[str, Decision] = Field(default_factory=dict)
     replaced: _Replaced = Field(default_factory=_Replaced)
     corrected: dict[str, Change] = Field(default_factory=dict)
     ratings: tuple[AnswerRating, ...] = ()
-    style: StyleTally = StyleTally()
+    style: StyleTally = StyleTally()  # how the person writes
     last_quote: tuple[str, int] | None = None
     last_message: _LastMessage | None = None
     confidential_transactions: frozenset[str] = frozenset()
-    unextracted: tuple[str, ...] = ()
+    unextracted: tuple[str, ...] = ()  # messages, posts and choices that wait for extraction, oldest first
     set_aside: dict[str, int] = Field(default_factory=dict)  # unreadable messages, with their number of statements
     posts: dict[str, str] = Field(default_factory=dict)  # the `WordsPosted` that state each entry
     unposted: frozenset[str] = frozenset()  # entries that went with their post, and that the projections still hold
     has_deferred_items: bool = False
-    forgotten: frozenset[str] = frozenset()
-    silenced: frozenset[str] = frozenset()
+    forgotten: frozenset[str] = frozenset()  # events to forget, which the projections may still hold
+    silenced: frozenset[str] = frozenset()  # fingerprints of sentences that stay in a file but must not be quoted
     dismissed: frozenset[str] = frozenset()  # the fingerprints of unread sentences
-    undo_buffer: UndoBuffer | None = None
+    undo_buffer: UndoBuffer | None = None  # what the latest undoable "forget" command removed
     forgotten_version: int = 0  # of the latest event that forgot anything
     explained: dict[str, str] = Field(default_factory=dict)  # the latest `Explained` event since then, by room
     modes: dict[str, SpeakingMode] = Field(default_factory=dict)  # by project
@@ -175,36 +175,6 @@ class ProfileFold:
         return self.state.statements
 
     @property
-    def projects(self) -> Mapping[str, str]:
-        """The project that each shared event was shared with, by journal ID."""
-        return self.state.projects
-
-    @property
-    def style(self) -> StyleTally:
-        """How the person writes."""
-        return self.state.style
-
-    @property
-    def forgotten(self) -> frozenset[str]:
-        """IDs of events that the person asked to forget. The projections may still hold them."""
-        return self.state.forgotten
-
-    @property
-    def silenced(self) -> frozenset[str]:
-        """Fingerprints of sentences that remain in a file but must not be quoted."""
-        return self.state.silenced
-
-    @property
-    def unextracted(self) -> tuple[str, ...]:
-        """IDs of the messages, posts and choices that wait for extraction, oldest first."""
-        return self.state.unextracted
-
-    @property
-    def undo_buffer(self) -> UndoBuffer | None:
-        """What the latest undoable "forget" command removed, or None."""
-        return self.state.undo_buffer
-
-    @property
     def profile(self) -> Profile:
         """The whole profile, for its owner."""
         if self._profile is None:
@@ -224,7 +194,7 @@ class ProfileFold:
         """Return a guest's view: the entries shared with these projects, without private ones or any reason."""
         hidden = {entry_id for entry_id, each in self.statements.items() if each.private}
         shared = self._build_profile(
-            lambda entry_id: entry_id not in hidden and self.projects.get(entry_id) in projects
+            lambda entry_id: entry_id not in hidden and self.state.projects.get(entry_id) in projects
         )
         return shared.replace(entries=[entry.hide_reason() for entry in shared.entries])
 
@@ -263,7 +233,7 @@ class ProfileFold:
             return statements
         for entry_id, statement in list(statements.items()):
             secret = secrets.get(identify_claim(statement))
-            if secret is None or statement.confidential or entry_id in self.projects:
+            if secret is None or statement.confidential or entry_id in self.state.projects:
                 continue
             if statement.origin != "form" or statement.stated_at < secret.stated_at:
                 statements[entry_id] = statement.inherit_privacy([secret]).restrict(secret.audience)

@@ -258,18 +258,16 @@ def cite_memory(memory: Memory) -> Evidence:
     span = None
     if data.get("sha256") is not None and data.get("start") is not None:
         span = Span(document=data["sha256"], start=data["start"], end=data["end"], page=data.get("page"))
-    return Evidence.model_validate(
-        {
-            "id": f"{identity}:{data['part']}" if data.get("part") is not None else identity,
-            "source": data["source"],
-            "quote": memory.text,
-            "source_file": data.get("source_file"),
-            "valid_from": None if data.get("undated") else data.get("created_at"),
-            "span": span,
-            "whose": data["whose"],
-            "speaker": data.get("speaker"),
-            "score": memory.score,
-        }
+    return Evidence(
+        id=f"{identity}:{data['part']}" if data.get("part") is not None else identity,
+        source=data["source"],
+        quote=memory.text,
+        source_file=data.get("source_file"),
+        valid_from=None if data.get("undated") else data.get("created_at"),
+        span=span,
+        whose=data["whose"],
+        speaker=data.get("speaker"),
+        score=memory.score,
     )
 
 

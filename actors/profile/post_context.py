@@ -12,7 +12,7 @@ from parley.journal import Episode
 from parley.posts import PLANNER, make_withdrawal_key
 from parley.text.quotation import sanitise_name
 
-_CONTEXT_CHARS = 300
+_POST_CONTEXT_CHARS = 300
 _QUESTION_CHARS = 1000
 
 
@@ -45,7 +45,7 @@ class PostContext:
         if answered.speaker != parse_owner(post.stream):
             source = source.replace(question=answered.text[-_QUESTION_CHARS:])
             lines.pop()
-        context = (f"{each.name}: {' '.join(each.text[-_CONTEXT_CHARS:].split())}" for each in lines if each)
+        context = (f"{each.name}: {' '.join(each.text[-_POST_CONTEXT_CHARS:].split())}" for each in lines if each)
         return source.replace(context="\n".join(context))
 
     async def _load_line(self, id: str) -> _Line | None:

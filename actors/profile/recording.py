@@ -48,7 +48,7 @@ class Recorder:
 
     def is_unread(self, event_id: str) -> bool:
         """Return whether an event is pending or was set aside."""
-        return event_id in self._fold.unextracted or event_id in self._fold.state.set_aside
+        return event_id in self._fold.state.unextracted or event_id in self._fold.state.set_aside
 
     async def record(self, event_ids: Sequence[str], fence: Fence, *, states_nothing: bool = False) -> list[Episode]:
         """Extract the first of these unread events, a post together with the others of its project.
@@ -95,7 +95,7 @@ class Recorder:
 
     async def set_aside(self, event_ids: Sequence[str], fence: Fence) -> None:
         """Put those of these events that are pending on the person's list of unread text. Raises Fenced."""
-        pending = [await self._load(id) for id in event_ids if id in self._fold.unextracted]
+        pending = [await self._load(id) for id in event_ids if id in self._fold.state.unextracted]
         extraction = await self._extractor.mark_unread(await self._build_sources(pending), self._author)
         for number, source in enumerate(pending):
             report = ExtractionFinished(source=str(source.id), statements=0, is_set_aside=True)
@@ -127,7 +127,7 @@ class Recorder:
             else:
                 source = await self._build_source(each, each.event)
             if self._fold.state.forgotten_version > each.version:
-                source = source.replace(text=remove_withheld(source.text, self._fold.silenced))
+                source = source.replace(text=remove_withheld(source.text, self._fold.state.silenced))
             sources.append(source)
         return sources
 
@@ -205,9 +205,9 @@ class Recorder:
     async def _find_earlier_turns(self, session_id: str, version: int) -> list[Episode[ChatTurn]]:
         read = partial(self._journal.read_turns, self._person.uid, session_id)
         turns = await read(_CONTEXT_TURNS + 1)
-        if self._fold.forgotten or self._fold.silenced or any(turn.version > version for turn in turns):
+        if self._fold.state.forgotten or self._fold.state.silenced or any(turn.version > version for turn in turns):
             turns = await read(_SEARCHED_TURNS)
-        kept = drop_forgotten_turns(turns, self._fold.forgotten, self._fold.silenced)
+        kept = drop_forgotten_turns(turns, self._fold.state.forgotten, self._fold.state.silenced)
         return [turn for turn in kept if turn.version < version][-_CONTEXT_TURNS:]
 
 

@@ -18,7 +18,7 @@ from actors.profile.sentence_types import keep_statements
 from parley.errors import LlmError
 from parley.events.chat import ChatTurn
 from parley.journal import Episode
-from parley.llm.answers import ask_and_read, get_numbered
+from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
@@ -246,10 +246,7 @@ def _build_prompt(sentences: Sequence[TurnSentence], name: str) -> list[ChatMess
         for n, each in enumerate(sentences, 1)
     )
     fenced = "\n".join(line.replace("<", "\\u003c").replace(">", "\\u003e") for line in lines)
-    return [
-        ChatMessage(role="system", content=SYSTEM_PROMPT.format(name=name)),
-        ChatMessage(role="user", content=f"<said>\n{fenced}\n</said>"),
-    ]
+    return compose_prompt(SYSTEM_PROMPT.format(name=name), f"<said>\n{fenced}\n</said>")
 
 
 async def _generate_summary(model: ChatModel, sentences: Sequence[TurnSentence], name: str) -> SessionSummary:

@@ -26,11 +26,11 @@ def find_restricted(fold: ProfileFold, project: str, posts: Sequence[Source]) ->
     policy = DisclosurePolicy(fold, project)
     entries, unused = {each.id: each for each in policy.whole.entries}, {each.id for each in policy.unused}
     confided = [each for each in entries.values() if each.confidential]
-    withheld = fold.silenced | fingerprint_statements([*confided, *policy.unused])
+    withheld = fold.state.silenced | fingerprint_statements([*confided, *policy.unused])
     texts = {each.id: each.text for each in posts}
 
     def find_allowed(id: str, told: Told) -> Reach:
-        if id in fold.forgotten or id in unused or texts.get(id) == "":
+        if id in fold.state.forgotten or id in unused or texts.get(id) == "":
             return Reach.NOBODY
         if id in entries:
             is_made_bare = entries[id].confidential and fold.statements[id].wording != told.wording

@@ -100,15 +100,15 @@ class _VisibleText:
 
     def __init__(self, fold: ProfileFold, unused: Sequence[ProfileEntry], use: Use) -> None:
         profile = fold.profile
-        self._use, self._forgotten = use, fold.forgotten
+        self._use, self._forgotten = use, fold.state.forgotten
         settled = list_outdated(profile) + [entry for entry in profile.entries if entry.id in profile.corrected]
         narrow = [entry for entry in profile.entries if entry.is_narrow]  # They count only as entries.
-        self._withdrawn = fold.silenced | fingerprint_statements([*settled, *narrow])
+        self._withdrawn = fold.state.silenced | fingerprint_statements([*settled, *narrow])
         private = [*unused, *(entry for entry in profile.entries if entry.private and use == "account")]
         ended = [entry for entry in settled if profile.corrected.get(entry.id) == "not_any_more"]
         subjects = (entry.value.subject for entry in (*private, *ended) if isinstance(entry.value, Preference))
         self._hidden = {*map(_normalise, subjects), *_collect_sentences(private)} - {""}
-        self._withheld_turns = {*fold.unextracted, *fold.state.set_aside, *profile.corrected}
+        self._withheld_turns = {*fold.state.unextracted, *fold.state.set_aside, *profile.corrected}
         self._confidential_transactions = fold.state.confidential_transactions
         self._is_importing = fold.is_importing
         unread = [each for each in fold.statements.values() if each.is_unread]

@@ -1,11 +1,10 @@
 """Have an LLM write a person's values and trade-offs, and check what it cites."""
 
-import json
 from collections.abc import Sequence
 from functools import partial
 from typing import NamedTuple
 
-from parley.llm.answers import ask_and_read, get_numbered
+from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
 from parley.llm.job import Job
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.account import MAX_VALUE_CHARS, MAX_VALUES
@@ -83,10 +82,7 @@ def _build_prompt(material: ValuesMaterial) -> list[ChatMessage]:
         fields = {"n": number, "date": day, "context": remark.context, "said": remark.evidence.quote}
         evidence.append({name: value for name, value in fields.items() if value})
     data = {"evidence": evidence, "own": material.own, "rejected": material.rejected}
-    return [
-        ChatMessage(role="system", content=SYSTEM_PROMPT),
-        ChatMessage(role="user", content=json.dumps(data, ensure_ascii=False)),
-    ]
+    return compose_prompt(SYSTEM_PROMPT, data)
 
 
 WRITE_VALUES = Job("answer", llm=_write_with_llm, cached=False)

@@ -39,7 +39,7 @@ class AccountWriter:
         choices = [OwnWords(cite_decision(id, each)) for id, each in whole.decisions.items() if each.shows_values]
         found = [*_split_passages(passages), *map(self._present_entry, entries), *choices[-_MAX_CHOICES:]]
 
-        excluded = self._state.misread | self._fold.silenced | fingerprint_statements(hidden)
+        excluded = self._state.misread | self._fold.state.silenced | fingerprint_statements(hidden)
         remarks, covered = list[OwnWords](), set[str]()
         for remark in found:
             sentences = fingerprint_texts([remark.evidence.quote])

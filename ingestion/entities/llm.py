@@ -1,16 +1,15 @@
 """Named entities from an LLM. It returns names and types; code finds their positions in the text."""
 
-import json
 import logging
 from collections.abc import Iterator, Sequence
 
 from ingestion.entities.kinds import EntityType, Mention, split_texts
 from parley.errors import LlmError, LlmOverBudget, LlmTooLarge, NerError
-from parley.llm.answers import ask
+from parley.llm.answers import ask, compose_prompt
 from parley.llm.endpoint import LlmEndpoint
 from parley.llm.limiter import TrafficStore
 from parley.llm.metered import MeteredModel, UsageMeter
-from parley.ports import ChatMessage, ChatModel
+from parley.ports import ChatModel
 from parley.records import Value
 from parley.settings import Settings
 from parley.settings.model_choice import ModelChoice
@@ -104,10 +103,7 @@ async def _request_mentions(model: ChatModel, texts: Sequence[str]) -> list[list
     if not (parts := list(split_texts(texts, MAX_PART_CHARS))):
         return mentions
     numbered = [{"number": number, "text": part.text} for number, part in enumerate(parts)]
-    messages = [
-        ChatMessage(role="system", content=SYSTEM_PROMPT),
-        ChatMessage(role="user", content=json.dumps(numbered, ensure_ascii=False)),
-    ]
+    messages = compose_prompt(SYSTEM_PROMPT, numbered)
     try:
         response = await ask(model, messages, EntityResponse)
     except LlmTooLarge:

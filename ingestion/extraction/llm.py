@@ -11,8 +11,8 @@ from ingestion.extraction.grounding import GroundedBatch, IndexedText, Segment
 from ingestion.extraction.schema import ExtractionResponse
 from parley.errors import LlmTooLarge
 from parley.extraction import Author, SourceText
-from parley.llm.answers import ask_and_read
-from parley.ports import ChatMessage, ChatModel
+from parley.llm.answers import ask_and_read, compose_prompt
+from parley.ports import ChatModel
 from parley.profile.entries import Statement
 from parley.profile.time import Availability
 from parley.text.credentials import has_credentials
@@ -165,10 +165,7 @@ async def _request(
     model: ChatModel, segments: Sequence[Segment], author: Author, known: Sequence[Statement]
 ) -> GroundedBatch:
     request = "\n".join(_render_request(segments, author, known))
-    messages = [
-        ChatMessage(role="system", content=_build_instructions(segments, request)),
-        ChatMessage(role="user", content=request),
-    ]
+    messages = compose_prompt(_build_instructions(segments, request), request)
 
     def ground(response: ExtractionResponse) -> GroundedBatch:
         zone, projects = ZoneInfo(author.timezone), [id for id, _ in author.projects]

@@ -32,9 +32,9 @@ from parley.context import (
 )
 from parley.errors import LlmError, LlmTooLarge
 from parley.identity import derive_id
-from parley.llm.answers import ask_and_read
+from parley.llm.answers import ask_and_read, compose_prompt
 from parley.llm.job import Job
-from parley.ports import ChatMessage, ChatModel
+from parley.ports import ChatModel
 from parley.proposals import Proposal
 from parley.text.words import collect_name_stems, split_words
 
@@ -118,10 +118,7 @@ async def _request_rules(
     model: ChatModel, proposal: Proposal, sources: Sequence[ContextSource], labels: Sequence[str]
 ) -> Sequence[DraftRule]:
     prompt = f"A group will vote on the issues of a question. {CONTEXT_PROMPT}"
-    messages = [
-        ChatMessage(role="system", content=PLAN_CONTEXT_PROMPT if proposal.plan else prompt),
-        ChatMessage(role="user", content=_write_input(proposal, sources, labels)),
-    ]
+    messages = compose_prompt(PLAN_CONTEXT_PROMPT if proposal.plan else prompt, _write_input(proposal, sources, labels))
 
     def read(draft: ContextDraft) -> Sequence[DraftRule]:
         check_citations(draft.context, sources, len(proposal.issues))

@@ -46,10 +46,10 @@ from parley.attributes import (
 )
 from parley.context import ContextSource
 from parley.errors import LlmTooLarge
-from parley.llm.answers import ask_and_read, get_numbered, require_numbers
+from parley.llm.answers import ask_and_read, compose_prompt, get_numbered, require_numbers
 from parley.llm.quotes import copy_quote, find_quote
 from parley.options import Candidate, Goal
-from parley.ports import ChatMessage, ChatModel
+from parley.ports import ChatModel
 from parley.questions import Issue
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.records import Value
@@ -299,10 +299,7 @@ async def request_issues(model: ChatModel, request: ParseRequest) -> ParsedQuest
 
 async def _ask(model: ChatModel, request: ParseRequest) -> ParsedQuestion:
     prompt, schema = (_PROMPT_WITH_CONTEXT, _DraftWithContext) if request.context else (SYSTEM_PROMPT, QuestionDraft)
-    messages = [
-        ChatMessage(role="system", content=prompt),
-        ChatMessage(role="user", content=_write_input(request)),
-    ]
+    messages = compose_prompt(prompt, _write_input(request))
     return await ask_and_read(model, messages, schema, lambda draft: _Converter(request).convert(draft))
 
 

@@ -13,7 +13,7 @@ from negotiation.parsing.llm import DraftOption, convert_option
 from negotiation.plans.interface import PlanReading, RestoreItem
 from negotiation.plans.revision import TextDiff
 from parley.errors import LlmTooLarge, LlmUnusable, RequestError
-from parley.llm.answers import ask_and_read, require_numbers
+from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.quotes import copy_quote, find_quote
 from parley.options import MAX_PROPOSAL_LENGTH, Candidate
 from parley.ports import ChatMessage, ChatModel
@@ -150,7 +150,7 @@ def _write_messages(request: ParseRequest, diff: TextDiff, previous: Plan) -> li
         prompt = CHANGES_PROMPT
         data["previous"] = list(map(present, previous.items))
     content = json.dumps(data | {"sentences": diff.abridge()}, ensure_ascii=False)
-    return [ChatMessage(role="system", content=prompt), ChatMessage(role="user", content=content)]
+    return compose_prompt(prompt, content)
 
 
 class _Converter:

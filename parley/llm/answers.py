@@ -1,7 +1,8 @@
 """Ask an LLM for a typed answer: lenient in form, strict in content, with one repair."""
 
+import json
 import logging
-from collections.abc import Callable, Container, Iterable, Sequence
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from functools import partial
 
 from parley.errors import LlmUnusable, RequestError
@@ -13,6 +14,12 @@ from parley.records import Value
 log = logging.getLogger(__name__)
 
 UNUSABLE = "The LLM's answer was unusable, also after a repair."
+
+
+def compose_prompt(instructions: str, data: str | Mapping[str, object] | Sequence[object]) -> list[ChatMessage]:
+    """Return a system message with the instructions, and a user message with the data: a text as it is, else JSON."""
+    content = data if isinstance(data, str) else json.dumps(data, ensure_ascii=False)
+    return [ChatMessage(role="system", content=instructions), ChatMessage(role="user", content=content)]
 
 
 async def ask[S: Value](model: ChatModel, messages: Sequence[ChatMessage], schema: type[S]) -> S:

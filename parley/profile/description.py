@@ -20,11 +20,11 @@ def describe_interval(interval: Interval, zone: ZoneInfo) -> str:
     """Describe an interval in a time zone, such as "Tuesday 16 March 2027 09:00-10:00"."""
     start, end = interval.start.astimezone(zone), interval.end.astimezone(zone)
     if start.time() == end.time() == time.min:
-        first, last = _describe_day(start), _describe_day(end - timedelta(days=1))
+        first, last = format_day(start), format_day(end - timedelta(days=1))
         return first if first == last else f"{first} to {last}"
     if start.date() == end.date():
-        return f"{_describe_day(start)} {start:%H:%M}-{end:%H:%M}"
-    return f"{_describe_day(start)} {start:%H:%M} to {_describe_day(end)} {end:%H:%M}"
+        return f"{format_day(start)} {start:%H:%M}-{end:%H:%M}"
+    return f"{format_day(start)} {start:%H:%M} to {format_day(end)} {end:%H:%M}"
 
 
 def describe_recurrence(recurrence: Recurrence) -> str:
@@ -33,8 +33,8 @@ def describe_recurrence(recurrence: Recurrence) -> str:
         _describe_rule(recurrence.rrule),
         _describe_hours(recurrence.start_time, recurrence.end_time),
         f"({describe_zone(recurrence.timezone)})" if recurrence.timezone else "",
-        f"from {_describe_day(recurrence.first_day)}" if recurrence.first_day else "",
-        f"until {_describe_day(recurrence.last_day)}" if recurrence.last_day else "",
+        f"from {format_day(recurrence.first_day)}" if recurrence.first_day else "",
+        f"until {format_day(recurrence.last_day)}" if recurrence.last_day else "",
     ]
     return " ".join(filter(None, parts))
 
@@ -69,7 +69,8 @@ def _describe_hours(start: time | None, end: time | None) -> str:
     return f"after {start:%H:%M}" if start else f"before {end:%H:%M}" if end else ""
 
 
-def _describe_day(day: date) -> str:
+def format_day(day: date) -> str:
+    """Format a day as in "Saturday 13 June 2026"."""
     return f"{day:%A} {day.day} {day:%B %Y}"
 
 

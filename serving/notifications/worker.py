@@ -119,11 +119,8 @@ class NotificationWorker:
 
     async def _cancel(self, orphan: OrphanedEvent) -> float | None:
         """Send a CANCEL for an event that is not over. Return like `_attempt`."""
-        recipient, stored, now = (
-            await self._addresses.load(orphan.person),
-            orphan.cancellation,
-            self._settings.clock.now(),
-        )
+        recipient = await self._addresses.load(orphan.person)
+        stored, now = orphan.cancellation, self._settings.clock.now()
         if stored is None or (stored.last_day or date.max) < now.date() or orphan.attempts > MAX_ATTEMPTS:
             return None
         if recipient.address is None or "changed" in recipient.muted:

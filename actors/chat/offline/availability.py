@@ -9,12 +9,12 @@ from actors.profile.citations import (
     cite_calendar,
     cite_entries,
     describe_entry,
-    format_day,
     format_period,
 )
 from actors.profile.selection import select_for_project
 from parley.profile.agenda import TimeStatus, check_interval
 from parley.profile.calendars import KnownBusy
+from parley.profile.description import format_day
 from parley.profile.entries import ProfileEntry
 from parley.records import Evidence
 from parley.schedule import Interval, expand, span_days

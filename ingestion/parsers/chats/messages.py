@@ -155,20 +155,8 @@ def _render_messages(messages: Iterable[ExportedMessage], zone: ZoneInfo) -> tup
 
 def build_item(message: ExportedMessage, start: int, end: int) -> Item:
     """Convert a message to an item at bytes [start, end) of the document text."""
-    return Item(
-        key=message.key,
-        kind=message.kind,
-        author=message.author,
-        own=message.own,
-        text=message.text,
-        start=start,
-        end=end,
-        at=message.at,
-        revised_at=message.revised_at,
-        thread=message.thread,
-        label=message.label,
-        reply_to=message.reply_to,
-    )
+    fields = {name: value for name, value in message._asdict().items() if name not in ("fallback_name", "account")}
+    return Item(**fields, start=start, end=end)
 
 
 def sanitize_text(text: str) -> str:

@@ -85,7 +85,7 @@ def test_style_counts_each_own_sentence_once() -> None:
         make_preference(6, "sushi", span=span, quote="I like sushi and tea."),
         make_preference(7, "tea", span=span, quote="I like sushi and tea."),
     )
-    assert folded.style.sentences == 3
+    assert folded.state.style.sentences == 3
     again = ProfileFold("ana", "Ana", "UTC")
     again.restore(FoldState.model_validate_json(folded.state.model_dump_json()))
     again.read([make_preference(8, "more", span=span, quote="I like sushi and tea.")])
