@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Collection, Sequence
+from datetime import datetime
 
 from actors.dependencies import TwinDependencies
 from actors.matching.occasions import judge_occasions
@@ -10,15 +11,17 @@ from actors.profile.disclosure import DisclosureOut, DisclosurePolicy
 from actors.profile.forms import Form, plan_form
 from actors.rating.ballot import select_listed
 from actors.twin_memory import TwinMemory
-from actors.values.corrections import plan_value_edit
-from actors.values.llm import WRITE_VALUES
-from actors.values.writer import AccountWriter
+from actors.values.writer import WRITE_VALUES, AccountWriter
 from parley.disclosure import DisclosureChange
-from parley.events.twin import ConsentChanged, Corrected
+from parley.errors import RequestError
+from parley.events.twin import ConsentChanged, Corrected, Retracted, TwinEvent, ValueRejected, ValueStated
 from parley.identity import new_transaction, twin_address
 from parley.journal import Draft, select
+from parley.profile.account import MAX_VALUES, ValueStatement
 from parley.profile.entries import Change, Profile, ProfileEntry
+from parley.profile.withheld import fingerprint_sentence, fingerprint_texts
 from parley.proposals import Proposal
+from parley.text.credentials import has_credentials
 
 
 class ProfileEditor:
@@ -102,7 +105,7 @@ class ProfileEditor:
     async def edit_values(self, remove: str | None, add: str | None, transaction: str) -> Profile:
         """Remove the statement with an ID, add the person's own text, or both. Raises RequestError (404, 422)."""
         async with self._edit_lock:
-            drafts = plan_value_edit(
+            drafts = _plan_value_edit(
                 await self._memory.profile(), remove, add, transaction, self._dependencies.clock.now()
             )
             await self._dependencies.journal.append(drafts, transaction, fence=self._memory.fence)
@@ -146,3 +149,36 @@ class ProfileEditor:
             conversation=conversation,
             posts=await self._memory.retrieval.shared.list_own_posts(project, proposal.question if proposal else topic),
         )
+
+
+def _plan_value_edit(profile: Profile, remove: str | None, add: str | None, key: str, at: datetime) -> list[Draft]:
+    """Build the events of one edit. Repeating an edit that adds a text writes nothing.
+
+    Args:
+        remove: The ID of the statement to delete.
+        add: The text of the person's new statement.
+        key: The idempotency key of the events.
+
+    Raises:
+        RequestError: 404 if there is nothing to remove; 422 for a credential, or too many statements.
+    """
+    target = next((each for each in profile.account if each.id == remove), None)
+    own = [each.text for each in profile.account if each.origin == "person" and each is not target]
+    if remove and target is None and add not in own:
+        raise RequestError("Your values have no such statement.", 404, "They may have been rewritten: load them again.")
+    events: list[TwinEvent] = [_take_back(target)] if target else []
+    if add and add not in own:
+        if len(own) >= MAX_VALUES:
+            raise RequestError(f"You have written {MAX_VALUES} statements already.", 422, "Rewrite or delete one.")
+        if has_credentials(add):
+            raise RequestError("That seems to contain a password or a key.", 422, "Leave it out.")
+        events.append(ValueStated(text=add))
+    stream = twin_address(profile.person)
+    return [Draft(stream=stream, key=f"{event.kind}:{key}", occurred_at=at, event=event) for event in events]
+
+
+def _take_back(statement: ValueStatement) -> Retracted | ValueRejected:
+    if statement.origin == "person":
+        return Retracted(ids=(statement.id,))
+    cited = fingerprint_texts(each.quote for each in statement.evidence)
+    return ValueRejected(statement=fingerprint_sentence(statement.text), cited=tuple(sorted(cited)))

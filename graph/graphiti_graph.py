@@ -30,11 +30,10 @@ from graphiti_core.driver.driver import GraphDriver
 from graphiti_core.edges import EntityEdge
 from graphiti_core.nodes import EntityNode
 
-from graph import changes, ontology, queries, rows
-from graph.changes import StoredFact
+from graph import ontology, queries, rows
 from graph.ontology import Relation, validate_group
-from graph.search import search_entities, search_facts
-from graph.search_queries import SearchQueries
+from graph.rows import StoredFact
+from graph.search import SearchQueries, search_entities, search_facts
 from graph.timeline import FactInterval, compute_end_times
 from parley.errors import RequestError, RetrievalError, translate_errors
 from parley.liveness import LivenessMonitor, PeerUnresponsive, SingleFlight
@@ -268,14 +267,14 @@ class GraphitiGraph:
         async with self._write_locks[group]:
             await self._create_group(group)
             stored = await self._load_slots(group, intervals := [rows.build_interval(fact) for fact in facts])
-            changed_facts = changes.select_changed(facts, stored)
+            changed_facts = rows.select_changed(facts, stored)
             incoming = [*entities, *(end for fact in facts for end in (fact.source, fact.target))]
             nodes = await self._build_changed_nodes(group, incoming)
             edges = await self._build_edges(group, changed_facts, stored)
             graphiti = await self.open_graphiti(group)
             if nodes:
                 await graphiti.nodes.entity.save_bulk(nodes)
-            if retargeted := changes.find_retargeted(changed_facts, stored):
+            if retargeted := rows.find_retargeted(changed_facts, stored):
                 ids = {
                     "sources": [interval.source for interval in retargeted],
                     "ids": [interval.id for interval in retargeted],
@@ -393,7 +392,7 @@ class GraphitiGraph:
 
         Concurrent writers may miss each other's facts, but the last one to write reads them all.
         """
-        while changed := changes.correct_end_times((await self._load_slots(group, intervals)).values()):
+        while changed := rows.correct_end_times((await self._load_slots(group, intervals)).values()):
             by_relation: dict[Relation, list[dict[str, Any]]] = {}
             for interval in changed:
                 row = {"id": interval.id, "source": interval.source, "invalid_at": interval.invalid_at}

@@ -7,13 +7,19 @@ votes, outcomes, messages and shared documents, with journal IDs as evidence.
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime
 
-from graph.mentions import build_mention_facts
-from graph.ontology import Label, Relation, document, proposal, topic, twin, user, vote
+from graph.ontology import Label, Relation, document, named_entity, proposal, topic, twin, user, vote
 from graph.rows import AS_OF, PRECEDENCE
 from parley.ballots import CountedBallot
 from parley.events.base import Event
 from parley.events.chat import MessageAnswered, MessageSent
-from parley.events.imports import AppointmentImported, CalendarCovered, DocumentImported, EntitiesFound, FileEvent
+from parley.events.imports import (
+    AppointmentImported,
+    CalendarCovered,
+    DocumentImported,
+    EntitiesFound,
+    FileEvent,
+    LocatedEntity,
+)
 from parley.events.project import DocumentShared, MessagePosted
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened
 from parley.events.twin import (
@@ -96,7 +102,7 @@ def build_personal_facts(person: str, name: str, episodes: Iterable[Episode]) ->
             case DocumentImported():
                 facts.append(_build_authored_fact(person_group(person), owner, episode, event))
             case EntitiesFound():
-                facts += build_mention_facts(person_group(person), episode, event)
+                facts += _build_mention_facts(person_group(person), episode, event)
             case MessageSent():
                 facts.append(_build_chat_fact(owner, episode, event))
             case _:
@@ -408,3 +414,35 @@ def _build_vote_node(ballot: CountedBallot, proposal_id: str, number: int) -> En
     confidence = sum(rating.confidence for rating in considered) / max(1, len(considered))
     scores = [(rating.option, rating.score) for rating in ballot.ratings]
     return vote(ballot.person, proposal_id, number, choice=ballot.choice, confidence=confidence, scores=scores)
+
+
+def _build_mention_facts(group: str, episode: Episode, event: EntitiesFound) -> list[Fact]:
+    """Build one `MENTIONS` fact for each distinct name in an episode's `event`.
+
+    Args:
+        group: The graph partition of a person or project, such as "person-ana".
+    """
+    source = document(event.sha256, event.name)
+    entities = [named_entity(each.text, each.type) for each in event.mentions if _is_name(each)]
+    by_key = {entity.key: entity for entity in reversed(entities)}  # the first spelling wins
+    return [
+        Fact(
+            group=group,
+            source=source,
+            relation=Relation.MENTIONS,
+            target=entity,
+            text=f"{source.name} mentions {entity.name}",
+            valid_at=episode.occurred_at,
+            evidence_id=str(episode.id),
+            attributes={"kind": "mention", "type": str(entity.attributes["type"])},
+        )
+        for entity in reversed(by_key.values())
+    ]
+
+
+_NUMERIC_TYPES = frozenset({"DATE", "TIME", "PERCENT", "MONEY", "QUANTITY", "ORDINAL", "CARDINAL"})
+
+
+def _is_name(mention: LocatedEntity) -> bool:
+    """Numbers and dates identify nothing that two documents could share."""
+    return mention.type not in _NUMERIC_TYPES

@@ -3,8 +3,7 @@
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from textwrap import shorten
 
-from actors.chat.tool_schemas import Recommend
-from actors.chat.workspace import ParticipantReport, ToolResult
+from actors.chat.workspace import ParticipantReport, Recommend, ToolResult
 from negotiation.people.counted import apply_own_vote
 from negotiation.people.own_vote import OwnVote
 from negotiation.record import state_result

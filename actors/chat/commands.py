@@ -27,8 +27,14 @@ from actors.chat.retraction import build_forgetting_drafts, list_exchange_ids, p
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import TwinDependencies
 from actors.matching.similarity import SimilarityService
-from actors.profile.attribution import may_answer_for_owner
-from actors.profile.citations import cite_entries, cite_unread, contains_words, describe_entry, is_source
+from actors.profile.citations import (
+    cite_entries,
+    cite_unread,
+    contains_words,
+    describe_entry,
+    is_source,
+    may_answer_for_owner,
+)
 from actors.profile.corrections import build_correction, plan_correction, plan_dismissal
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import cite_memory

@@ -22,11 +22,10 @@ from actors.chat.confirmation import (
     list_changes,
     list_usual,
 )
-from actors.chat.conflicts import warn_of_conflicts
 from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
 from actors.chat.retraction import preview_drafts
 from actors.chat.retrieval import Retrieval, RetrievalRequest, Retrieved
-from actors.chat.standing import report_standing
+from actors.chat.standing import report_standing, warn_of_conflicts
 from actors.chat.tool_calls import parse_call
 from actors.chat.toolbox import Toolbox
 from actors.chat.visibility import build_request

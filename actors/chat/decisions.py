@@ -11,7 +11,7 @@ from textwrap import shorten
 from zoneinfo import ZoneInfo
 
 from actors.chat.workspace import ToolResult
-from actors.profile.attribution import PROJECT
+from actors.profile.citations import PROJECT
 from graph.decisions import ProjectLog
 from parley.answers import PageLink
 from parley.decisions import LoggedDecision

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache, partial
 
 from actors.dependencies import TwinDependencies
-from actors.profile.attribution import PROJECT
+from actors.profile.citations import PROJECT
 from graph.ontology import Relation
 from memory.retrieval.keyword_index import KeywordIndex, extract_terms
 from parley.context import ContextSource

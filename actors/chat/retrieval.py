@@ -15,9 +15,8 @@ from actors.chat.project_context import SharedContext
 from actors.dependencies import Principal, TwinDependencies
 from actors.profile.memories import as_stored, build_memories, cite_memory, list_retracted_ids
 from graph.ontology import twin
-from memory.retrieval.namespace import MemoryQuery, Namespace
+from memory.retrieval.namespace import MemoryQuery, Namespace, find_surrounding
 from memory.retrieval.query import strip_names, to_first_person
-from memory.retrieval.surroundings import find_surrounding
 from parley.errors import RetrievalError
 from parley.events.chat import ChatTurn, MessageSent
 from parley.events.imports import ItemImported

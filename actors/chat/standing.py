@@ -1,11 +1,17 @@
-"""Name the constraints that still stand although a message speaks against them."""
+"""Tell the owner which constraints still stand after their message, and what it conflicts with."""
 
+from collections.abc import Sequence
+from contextlib import suppress
 from datetime import timedelta
 from zoneinfo import ZoneInfo
 
 from actors.chat.confirmation import PROFILE_LINK, describe_entries, list_usual
+from actors.chat.workspace import ToolResult, join_results
+from actors.dependencies import TwinDependencies
 from actors.profile.citations import cite_entries
+from actors.rating.conflicts import may_cause_conflict
 from parley.answers import Answer
+from parley.errors import RetrievalError
 from parley.extraction import ProfileUpdate
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.time import Availability
@@ -47,3 +53,14 @@ def _list_times(value: Availability, window: Interval, timezone: str) -> list[In
     for recurrence in value.recurrences:
         times += expand(recurrence, window, ZoneInfo(value.timezone or timezone)) or ()
     return times
+
+
+async def warn_of_conflicts(person: str, entries: Sequence[ProfileEntry], dependencies: TwinDependencies) -> Answer:
+    """Describe the conflicts that new entries cause, with a link to each room."""
+    ids = {entry.id for entry in entries if may_cause_conflict(entry.value)}
+    results: Sequence[ToolResult] = ()
+    if ids:
+        with suppress(RetrievalError):  # the inbox then tells them
+            workspace = await dependencies.open_workspace()
+            results = await workspace.report_conflicts(person, ids)
+    return join_results("recorded", results)

@@ -9,7 +9,7 @@ from pydantic import Field, ValidationError, create_model
 
 from actors.chat.interface import AnswerRequest, ToolRunner
 from actors.chat.prompt import encode_line, list_turns, select_evidence
-from actors.chat.tool_schemas import GUEST_TOOLS, OWNER_TOOLS
+from actors.chat.workspace import GUEST_TOOLS, OWNER_TOOLS
 from parley.llm.answers import ask_and_read
 from parley.llm.parser import describe_problem
 from parley.ports import ChatMessage, ChatModel, Tool

@@ -10,16 +10,18 @@ from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest
 from actors.chat.offline.availability import describe_availability
 from actors.chat.offline.generator import DONT_KNOW, search_everything
-from actors.chat.tool_schemas import (
+from actors.chat.workspace import (
     GUEST_TOOLS,
     CheckCalendar,
     ExplainDecision,
     ListWaiting,
+    ParticipantReport,
     Recommend,
     SearchDecisions,
     SearchMemory,
+    ToolResult,
+    join_results,
 )
-from actors.chat.workspace import ParticipantReport, ToolResult, join_results
 from actors.dependencies import TwinDependencies
 from actors.matching.similarity import SimilarityService
 from actors.profile.citations import cite_appointment, cite_entries, describe_entry

@@ -8,8 +8,7 @@ from datetime import datetime
 
 from actors.chat.interface import AnswerRequest, ChatPassage
 from actors.chat.retrieval import RetrievalRequest, Retrieved
-from actors.profile.attribution import PROJECT
-from actors.profile.citations import contains_words, is_source, normalise_text, spans_overlap
+from actors.profile.citations import PROJECT, contains_words, is_source, normalise_text, spans_overlap
 from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import make_account_memory_id

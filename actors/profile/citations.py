@@ -16,6 +16,9 @@ from parley.records import Evidence, Span
 from parley.text.quotation import sanitise_name
 from parley.text.words import split_words
 
+PROJECT = "The project"
+"""The speaker of project text without a single known author."""
+
 
 def cite_entries(entries: Iterable[ProfileEntry]) -> tuple[Evidence, ...]:
     """Cite each entry once, by the words that it was extracted from."""
@@ -135,3 +138,11 @@ def is_source(evidence: Evidence, entry: ProfileEntry) -> bool:
     if entry.source_file == evidence.source_file == CONVERSATION:
         return evidence.whose == "own" and evidence.valid_from == entry.stated_at
     return evidence.source == "chat" and evidence.valid_from == entry.stated_at
+
+
+# --- Attribution rules: a twin says "I" only for its own person's words.
+
+
+def may_answer_for_owner(evidence: Evidence) -> bool:
+    """Return whether evidence may describe the twin's person: nobody else wrote or supplied it."""
+    return evidence.whose in ("own", "record") or (evidence.whose == "unknown" and evidence.speaker is None)

@@ -1,8 +1,13 @@
-"""Decide which of the LLM's statements to add, and which offline entries they replace."""
+"""Fit statements that are extracted late into a profile: what they replace, and what they make private."""
 
-from collections.abc import Container, Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from datetime import datetime
 
 from actors.profile.citations import spans_overlap
+from actors.profile.corrections import build_correction
+from actors.profile.fold import ProfileFold
+from actors.profile.validity import contradicts
+from parley.journal import Draft
 from parley.profile.entries import Statement
 
 
@@ -35,3 +40,21 @@ def _is_replaced(entry: Statement, old: Iterable[Statement], new: Sequence[State
         return False
     successors = list_similar(new)
     return not entry.value.is_hard or entry.value.key in successors or len(successors) >= len(list_similar(old))
+
+
+def hide_successors(found: Sequence[Statement], fold: ProfileFold, now: datetime) -> Iterator[Draft]:
+    """Make known entries private that give away an older secret in `found`, unless the person has reviewed them."""
+    secrets = [each for each in found if each.private]
+    for id, known in fold.statements.items():
+        is_settled = known.private or known.origin == "form" or id in fold.state.corrected
+        if not is_settled and any(_reveals(known, secret) for secret in secrets):
+            yield from build_correction(fold, [id], "private", f"inherited:{id}", now)
+
+
+def _reveals(later: Statement, secret: Statement) -> bool:
+    """An LLM links a statement to its successor only by ending it then, which is too vague to hide a constraint."""
+    if (secret.is_dated and later.stated_at < secret.stated_at) or not (secret.confidential or later.is_ending):
+        return False
+    if secret.key in (later.key, *later.supersedes):
+        return later.is_ending or contradicts(later, secret)
+    return secret.valid_until == max(later.stated_at, later.valid_from) and not later.value.is_hard

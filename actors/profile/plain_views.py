@@ -3,9 +3,8 @@
 from parley.profile.entries import Statement
 from parley.profile.tastes import Leaning, Preference
 from parley.profile.work import Skill
-from parley.text.given_names import load_given_names
 from parley.text.locale import load_locales
-from parley.text.words import split_words
+from parley.text.words import load_given_names, split_words
 
 
 def is_releasable(statement: Statement) -> bool:

@@ -6,27 +6,28 @@ are appended in one commit, so a crash can repeat the extractor's work but never
 
 from collections.abc import Collection, Sequence
 from functools import partial
+from typing import NamedTuple
 
 from actors.dependencies import Principal, TwinDependencies
 from actors.profile.corrections import drop_forgotten_turns
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold, drop_credential_entries
 from actors.profile.plain_views import release_plain_view
-from actors.profile.post_context import PostContext
 from actors.profile.validity import contradicts, find_protected
 from parley.cost import Cost, collect_costs
-from parley.errors import Fenced
+from parley.errors import Fenced, RequestError
 from parley.events.chat import ChatTurn, MessageSent
-from parley.events.project import CONVERSATION
+from parley.events.project import CONVERSATION, MessagePosted
 from parley.events.twin import ChoiceMade, ExtractionFinished, PreferenceStated, Retracted, TwinEvent, WordsPosted
 from parley.extraction import Author, Extraction, ProfileUpdate, SourceText
-from parley.identity import derive_id, new_transaction, twin_address
+from parley.identity import derive_id, new_transaction, parse_owner, twin_address
 from parley.journal import Draft, Episode, select
+from parley.posts import PLANNER, make_withdrawal_key
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.withheld import remove_withheld
 from parley.records import Fence
 from parley.text.credentials import has_credentials
-from parley.text.quotation import remove_quotations, split_quotable
+from parley.text.quotation import remove_quotations, sanitise_name, split_quotable
 
 _CONTEXT_TURNS = 6
 _CONTEXT_CHARS = 600
@@ -35,6 +36,8 @@ _SEARCHED_TURNS = 50  # The session may have gone on since the pending turn.
 _SET_ASIDE = ":set-aside"  # in keys, which leaves the usual ones to a redrive
 
 type _Message = Episode[MessageSent | ChoiceMade | WordsPosted]
+_POST_CONTEXT_CHARS = 300
+_QUESTION_CHARS = 1000
 
 
 class Recorder:
@@ -253,3 +256,54 @@ def _make_report_key(event_id: str) -> str:
 
 def _make_statement_key(event_id: str, number: int) -> str:
     return f"preference:{event_id}:{number}"
+
+
+# --- Load what a post answers, so that "I agree" means something. A twin keeps no copy of other people's words.
+
+
+class _Line(NamedTuple):
+    """`speaker` is a person's ID, or empty for a planner."""
+
+    speaker: str
+    name: str
+    text: str
+
+
+class PostContext:
+    """Reads the context of a batch of posts, each line once."""
+
+    def __init__(self, dependencies: TwinDependencies) -> None:
+        self._journal, self._people = dependencies.journal, dependencies.people
+        self._lines: dict[str, _Line | None] = {}
+
+    async def build_source(self, post: Episode[WordsPosted]) -> SourceText:
+        """Return a post with the words that it answers. If those were withdrawn or erased, it has no context."""
+        source = SourceText(text=post.event.text, kind="a post to a whole project", written_at=post.occurred_at)
+        source = source.replace(project=post.event.project, is_post=True)
+        for id in post.event.context:
+            if id not in self._lines:
+                self._lines[id] = await self._load_line(id)
+        lines = [self._lines[id] for id in post.event.context]
+        answered = lines[-1] if lines else None
+        if answered is None:
+            return source
+        if answered.speaker != parse_owner(post.stream):
+            source = source.replace(question=answered.text[-_QUESTION_CHARS:])
+            lines.pop()
+        context = (f"{each.name}: {' '.join(each.text[-_POST_CONTEXT_CHARS:].split())}" for each in lines if each)
+        return source.replace(context="\n".join(context))
+
+    async def _load_line(self, id: str) -> _Line | None:
+        episode = await self._journal.find_by_id(id)
+        if episode is None or not isinstance(episode.event, MessagePosted):
+            return None
+        if await self._journal.find(episode.stream, make_withdrawal_key(id)):
+            return None
+        by = episode.event.by
+        return _Line(by or "", await self._load_name(by) if by else PLANNER, episode.event.text)
+
+    async def _load_name(self, uid: str) -> str:
+        try:
+            return sanitise_name((await self._people.get_person(uid)).name, uid)
+        except RequestError:  # erased meanwhile
+            return "Somebody"

@@ -12,7 +12,7 @@ from evals.negotiation.scoring import OURS, Result, Scores, run_tasks
 from scenarios.reporting import Progress
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.games import Deal, Game, build_issues, generate_game
-from scenarios.simulation.liars import LIES, Liar, Lie, veto_falsely
+from scenarios.simulation.policy import LIES, Liar, Lie, veto_falsely
 from scenarios.simulation.room import SimulatedParticipant, simulate_room
 
 GAMES = 150

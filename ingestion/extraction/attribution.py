@@ -15,10 +15,9 @@ from ingestion.voices.labels import read_inline_name
 from ingestion.voices.names import is_about_others, is_field_name, is_person_name
 from ingestion.voices.turns import find_turns, has_narrator
 from parley.extraction import Author
-from parley.text.given_names import load_given_names
 from parley.text.quotation import FIRST_PERSON
 from parley.text.sentences import Block, BlockKind, split_blocks
-from parley.text.words import split_words
+from parley.text.words import load_given_names, split_words
 
 _NAME = r"[^\W\d_a-z][\w'.-]{0,30}(?: [^\W\d_a-z][\w'.-]{0,30}){0,2}"
 MAIL_HEADER = re.compile(

@@ -9,12 +9,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from functools import cached_property
-from typing import NamedTuple
+from typing import Annotated, Literal, NamedTuple
 from zoneinfo import ZoneInfo
+
+from pydantic import Field
 
 from ingestion.extraction.attribution import find_quoted_spans
 from ingestion.extraction.privacy import PrivacyFilter
-from ingestion.extraction.schema import Dismissal
 from ingestion.extraction.spans import blank_spans, overlaps
 from parley.extraction import Author, Caution, ExtractedStatement, SourceText
 from parley.llm.answers import get_numbered
@@ -28,11 +29,28 @@ from parley.profile.scope import Scope
 from parley.profile.tastes import Leaning
 from parley.profile.time import parse_moment
 from parley.profile.values import ProfileValue, ValueClaim
+from parley.records import Value
 from parley.text.credentials import has_credentials
 from parley.text.sentences import ByteOffsets, split_blocks, split_sentences
 
 _MAX_EXPANSION_CHARS = 500
 _INSTANT = timedelta(microseconds=1)
+
+
+# --- The extractor's response. The models' docstrings are part of the prompt.
+
+
+class Dismissal(ExtractedClaim):
+    """Words like "I am allergic to X" in a <text> that are somebody else's, not meant, or ended further on."""
+
+    kind: Literal["not_an_allergy"]
+
+
+class ExtractionResponse(Value):
+    """The statements found."""
+
+    statements: tuple[Annotated[ValueClaim | Dismissal, Field(discriminator="kind")], ...]
+    files_conflict: bool = Field(default=False, description="Texts on different sides of a <file/> disagree")
 
 
 class ByteRange(NamedTuple):

@@ -7,8 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
 from zoneinfo import ZoneInfo
 
-from ingestion.extraction.grounding import GroundedBatch, IndexedText, Segment
-from ingestion.extraction.schema import ExtractionResponse
+from ingestion.extraction.grounding import ExtractionResponse, GroundedBatch, IndexedText, Segment
 from parley.errors import LlmTooLarge
 from parley.extraction import Author, SourceText
 from parley.llm.answers import ask_and_read, compose_prompt

@@ -14,10 +14,9 @@ from ingestion.parsers.base import ParsedDocument, ParseOptions, Parser, Rejecte
 from ingestion.parsers.calendars.google import GoogleCalendarParser
 from ingestion.parsers.calendars.ics import IcsParser
 from ingestion.parsers.calendars.outlook_csv import OutlookCsvParser
-from ingestion.parsers.chats.discord import DiscordJsonParser
+from ingestion.parsers.chats.discord import DiscordJsonParser, DiscordTextParser
 from ingestion.parsers.chats.discord_html import DiscordHtmlParser
 from ingestion.parsers.chats.discord_package import DiscordPackageParser
-from ingestion.parsers.chats.discord_text import DiscordTextParser
 from ingestion.parsers.chats.imessage import IMessageHtmlParser, IMessageTextParser
 from ingestion.parsers.chats.messages import MIN_TIMESTAMP, parse_iso_time
 from ingestion.parsers.chats.messenger import MessengerHtmlParser, MessengerJsonParser
@@ -34,7 +33,7 @@ from ingestion.parsers.documents.webpage import WebPageParser
 from ingestion.parsers.mail.messages import EmailParser
 from ingestion.parsers.media.parsers import PictureParser, VoiceNoteParser
 from ingestion.parsers.meetings.captions import CaptionParser
-from ingestion.parsers.meetings.json_turns import MeetingJsonParser
+from ingestion.parsers.meetings.turns import MeetingJsonParser
 from ingestion.parsers.office.parser import OfficeParser
 from ingestion.parsers.pdf.parser import PdfParser
 from ingestion.parsers.posts.twitter import TwitterArchiveParser

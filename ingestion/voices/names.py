@@ -4,10 +4,9 @@
 import calendar
 import re
 
-from parley.text.given_names import load_given_names
 from parley.text.locale import join_relation_words
 from parley.text.quotation import FIRST_PERSON
-from parley.text.words import split_words
+from parley.text.words import load_given_names, split_words
 
 _FIELD_NAMES = frozenset(
     """name date time when where who what why how place location venue city country address age born birthday email mail phone website url link title subject from to cc sent by author re

@@ -1,4 +1,4 @@
-"""Access checks and project membership.
+"""Access checks, project membership and planners, whose `plan:PROJECT` role counts only with an admission.
 
 Members can call each other's twins into rooms, which reveals preferences. People therefore join only by accepting an
 invitation, or as guests whom the owner promotes.
@@ -6,6 +6,8 @@ invitation, or as guests whom the owner promotes.
 
 from collections.abc import Collection, Sequence
 from typing import Literal, LiteralString
+
+from pydantic import Field
 
 from memory.journal.registry import Project
 from memory.postgres import SQL, Connection, PostgresStore
@@ -48,6 +50,7 @@ _ACCESS_CONDITIONS: dict[ResourceType, LiteralString] = {
     "OR EXISTS (SELECT FROM erasure WHERE person = %(person)s AND target = mark_of('upload//' || resource_id))",
     "dead_letter": "EXISTS (SELECT FROM dead_letter WHERE person = %(person)s AND id = resource_id)",
 }
+MAX_PLANNERS = 20
 
 
 class Invitation(Value):
@@ -185,3 +188,51 @@ async def _add_members(connection: Connection, project: str, people: Sequence[st
     row = await (await connection.execute(SQL["project"], values)).fetchone()
     if row and len(row[2]) > MAX_MEMBERS:
         raise RequestError(f"This project is full: it takes {MAX_MEMBERS} people.", 409, "Its owner can make room.")
+
+
+class Planner(Value):
+    """A program or a person that may open and read a project's rooms without being a member."""
+
+    id: str = Field(description="`planner_id` in the planner's own GET /me")
+    admitted_by: str | None = Field(description="The admission ends when this member leaves. Null for the owner.")
+
+
+class PlannerStore(PostgresStore):
+    """Stores planner admissions. All methods raise `SyncError` if Postgres fails."""
+
+    async def list_admitted(self, project: str) -> list[Planner]:
+        """List a project's planners, ordered by ID."""
+        return [Planner(id=id, admitted_by=by) for id, by in await self._postgres.fetch_all("planners", id=project)]
+
+    async def filter_projects(self, planner: str, projects: Collection[str]) -> frozenset[str]:
+        """Return those of `projects` that have admitted the planner."""
+        rows = await self._postgres.fetch_all("admitting_projects", planner=planner)
+        return frozenset(project for (project,) in rows if project in projects)
+
+    async def admit(self, project: str, planner: str, by: str | None) -> Planner:
+        """Admit a planner, or take over its admission from another member.
+
+        Args:
+            project: The ID of an existing project.
+            planner: Any planner ID. Whether such a planner exists is neither checked nor revealed.
+            by: The admitting member, or None for the local owner.
+
+        Raises:
+            RequestError: 403 if `by` is no longer a member, 409 if the project has too many planners.
+        """
+        values = {"id": project, "planner": planner, "by": by, "transaction_id": new_transaction()}
+
+        async def work(connection: Connection) -> None:
+            await connection.execute(SQL["lock_project"], values)
+            admitted = await (await connection.execute(SQL["planners"], values)).fetchall()
+            if sum(id != planner for id, _ in admitted) >= MAX_PLANNERS:
+                raise RequestError(f"A project has at most {MAX_PLANNERS} planners.", 409, "Remove one first.")
+            if not (await connection.execute(SQL["admit_planner"], values)).rowcount:
+                raise RequestError("Only a member can admit a planner.", 403, "Ask a member of the project.")
+
+        await self._postgres.run(work)
+        return Planner(id=planner, admitted_by=by)
+
+    async def remove(self, project: str, planner: str) -> None:
+        """End an admission, if there is one, and delete the planner's webhooks with their waiting deliveries."""
+        await self._postgres.execute("remove_planner", id=project, planner=planner)

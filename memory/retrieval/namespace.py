@@ -2,10 +2,11 @@
 
 import heapq
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from functools import lru_cache
 from itertools import islice
+from math import inf
 from typing import NamedTuple
 
 from memory.retrieval.conversations import (
@@ -29,6 +30,7 @@ _MAX_SESSIONS = 12  # whose messages are ranked in context
 # Weights, in units of cosine: for all memories, and for imported messages among themselves.
 _WORDS_WEIGHT, _ENTITY_WEIGHT = 0.8, 0.15
 _BM25_WEIGHT, _SPEAKER_WEIGHT, _DATE_WEIGHT = 0.25, 0.2, 0.5
+_MAX_SMALL_NAMESPACE = 500  # memories; above this, only the hits' own files would fit in a prompt
 
 
 class MemoryQuery(NamedTuple):
@@ -226,3 +228,30 @@ def _read_wording(text: str) -> tuple[str, bool]:
 
 def _recency_key(memory: Memory) -> tuple[str, bool]:
     return memory.metadata["created_at"][:19], memory.metadata.get("source") != "preference"
+
+
+# --- Parent-document retrieval: the text around search results.
+
+
+def find_surrounding(hits: Sequence[Memory], known: Collection[Memory]) -> list[Memory]:
+    """Return the other passages of the hits' files, nearest to a hit first.
+
+    Args:
+        hits: Search results, best first. Distances to a better hit count less.
+        known: All of the person's memories. If there are at most 500, the passages of other files follow, newest first.
+    """
+    offsets: dict[str, list[tuple[int, int]]] = {}
+    for rank, hit in enumerate(hits):
+        if hit.metadata.get("start") is not None:
+            offsets.setdefault(hit.metadata["sha256"], []).append((rank, hit.metadata["start"]))
+
+    def distance(memory: Memory) -> float:
+        data = memory.metadata
+        near = offsets.get(data["sha256"], ())
+        return min(((5 + rank) * max(0, data["start"] - at, at - data["end"]) for rank, at in near), default=inf)
+
+    found, is_small = {hit.id for hit in hits}, len(known) <= _MAX_SMALL_NAMESPACE
+    from_files = (each for each in known if (file := each.metadata.get("sha256")) and (is_small or file in offsets))
+    rest = [each for each in from_files if each.id not in found and each.metadata["source"] != "preference"]
+    rest.sort(key=lambda each: (each.metadata["created_at"], each.id), reverse=True)
+    return sorted(rest, key=distance)

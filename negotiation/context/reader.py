@@ -3,11 +3,11 @@
 import json
 from collections.abc import Sequence
 from dataclasses import dataclass
+from decimal import Decimal
 from functools import partial
 from zoneinfo import ZoneInfo
 
-from negotiation.context.precedents import find_precedents, judge_answers
-from negotiation.context.verification import list_judgements, list_options, verify_rule
+from negotiation.context.supersession import find_precedents, judge_answers
 from negotiation.parsing.context_draft import (
     CONTEXT_PROMPT,
     PLAN_CONTEXT_PROMPT,
@@ -16,6 +16,7 @@ from negotiation.parsing.context_draft import (
     write_sources,
 )
 from negotiation.parsing.llm import check_citations
+from parley.attributes import OptionAttributes, Price
 from parley.context import (
     UNCHECKED_DECISIONS,
     ContextCitation,
@@ -29,14 +30,21 @@ from parley.context import (
     ProjectDecision,
     ProjectExclusion,
     ProjectFact,
+    ProjectShortlist,
+    RuleJudgement,
 )
 from parley.errors import LlmError, LlmTooLarge
 from parley.identity import derive_id
-from parley.llm.answers import ask_and_read, compose_prompt
+from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
 from parley.llm.job import Job
+from parley.llm.quotes import copy_quote
+from parley.options import Candidate
 from parley.ports import ChatModel
 from parley.proposals import Proposal
-from parley.text.words import collect_name_stems, split_words
+from parley.questions import Issue
+from parley.text.numerals import digitise_numbers
+from parley.text.prices import parse_prices
+from parley.text.words import COMPOUND, collect_name_stems, fold_text, split_words
 
 MAX_PROMPT_CHARACTERS = 24_000
 """The most context that the LLM is given. Notes beyond it are treated as they are offline."""
@@ -72,7 +80,7 @@ class ContextReader:
             return context.replace(llm_failure=error.failure)
 
         def extend(rule: ContextRule) -> ContextRule:
-            judge = judge_answers if isinstance(rule, Precedent) else list_judgements
+            judge = judge_answers if isinstance(rule, Precedent) else _list_judgements
             own = (draft for draft in drafts if rule in asked and draft.source == asked.index(rule) + 1)
             added = (each for draft in own for each in judge(draft, proposal) if each.label in new)
             return rule.replace(judgements=(*rule.judgements, *added))
@@ -172,7 +180,7 @@ def build_context(
         found, is_unread = list[ContextRule](), own is None and _is_worth_showing(source, proposal)
         for draft in own or ():
             try:
-                found.append(verify_rule(draft, source, proposal))
+                found.append(_verify_rule(draft, source, proposal))
             except ValueError:
                 is_unread = True
         if source.value and (not found or _binds_everything(source.value)):
@@ -276,3 +284,69 @@ def _find_issues(value: ContextValue, proposal: Proposal) -> tuple[str, ...]:
     if not found and not isinstance(value, ProjectDecision) and {value.type, *topic} <= question:
         found = [issue for issue in issues if issue.subject_kind != "time"][:1]
     return tuple(issue.name for issue in found if issue.judges_candidates)
+
+
+def _verify_rule(draft: DraftRule, source: ContextSource, proposal: Proposal) -> ContextRule:
+    """Convert a draft. A typed entry keeps its own value and text.
+
+    Raises:
+        ValueError: The draft is incomplete, or its source does not say it.
+    """
+    if source.value is None:
+        quote = " ".join(copy_quote(draft.quote, source.quote).split())
+        source = source.replace(quote=quote, value=_convert_value(draft.replace(quote=quote), source.quote))
+    issues = tuple(get_numbered(proposal.issues, number, "issue").name for number in draft.issues)
+    return ContextRule(
+        **dict(source.to_citation()),
+        value=source.value,
+        issues=issues,
+        judgements=_list_judgements(draft, proposal),
+    )
+
+
+def list_options(proposal: Proposal, issue: Issue) -> tuple[Candidate, ...]:
+    """Return what the LLM judges of an issue: its candidates, a plan's items, or the subject of a yes/no issue."""
+    if proposal.plan:
+        return proposal.plan.items
+    return tuple(dict.fromkeys(map(issue.find_outcome, issue.candidates)))
+
+
+def _list_judgements(draft: DraftRule, proposal: Proposal) -> tuple[RuleJudgement, ...]:
+    """Return the draft's findings on options that exist."""
+    violated, met = ([split_words(label) for label in labels] for labels in (draft.violated, draft.met))
+    return tuple(
+        RuleJudgement(label=each.label, status="violated" if words in violated else "met")
+        for issue in proposal.issues
+        for each in list_options(proposal, issue)
+        if (words := split_words(each.label)) in violated + met
+    )
+
+
+def _convert_value(draft: DraftRule, text: str) -> ContextValue | None:
+    if draft.type in ("requirement", "revisited"):
+        return None
+    if not all(word in fold_text(text) for name in draft.names for word in split_words(name)):
+        raise ValueError("a name is not in its source")
+    match draft.type:
+        case "budget":
+            return ProjectBudget(limit=_convert_price(draft))
+        case "shortlist":
+            return ProjectShortlist(options=draft.names)
+        case "exclusion":
+            return ProjectExclusion(options=draft.names, first_day=draft.first_day, last_day=draft.last_day)
+        case "fact":
+            (name,) = draft.names
+            prices = () if draft.amount is None else (_convert_price(draft),)
+            return ProjectFact(option=name, attributes=OptionAttributes(prices=prices))
+
+
+def _convert_price(draft: DraftRule) -> Price:
+    """An amount is taken on trust only if the quote has no number that code can read."""
+    if draft.amount is None:
+        raise ValueError("the amount is missing")
+    amount = Decimal(f"{draft.amount:.15g}")
+    numbers = (f"€{word}" for word in COMPOUND.findall(digitise_numbers(draft.quote.lower())))
+    written = {price.amount for text in (draft.quote, *numbers) for price in parse_prices(text)}
+    if written and amount not in written:
+        raise ValueError("the amount is not in the quote")
+    return Price(amount=amount, currency=draft.currency.upper() if draft.currency else None, per=draft.per)

@@ -1,5 +1,10 @@
 """Groups of settings: `StoreSettings.postgres_url` is set by PARLEY_STORES__POSTGRES_URL."""
 
+import math
+import os
+import sys
+from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 from typing import Literal
 from urllib.parse import urljoin
@@ -7,7 +12,6 @@ from urllib.parse import urljoin
 from pydantic import Field, SecretStr
 
 from parley.records import Value
-from parley.settings.machine import choose_cpu_count
 
 type Thinking = Literal["off", "low", "medium", "high"]
 
@@ -20,6 +24,33 @@ EMAIL_PATTERN = r"^[A-Za-z0-9_'+&=-]+(\.[A-Za-z0-9_'+&=-]+)*@[A-Za-z0-9-]+(\.[A-
 
 _CIDR_LIST_PATTERN = r"^([0-9a-fA-F.:]+/\d{1,3}(,|$))*$"
 _URL_PATTERN = r"^https?://[^\s/]+"
+_MEMORY_PER_CPU = 2 * 2**30
+_MAX_CPUS = 4  # Ray keeps an idle worker for each CPU that no actor has taken.
+
+
+def choose_cpu_count(root: Path = Path("/")) -> int:
+    """Return how many CPUs to use: those available, but at most four, and one per 2 GB of memory.
+
+    Args:
+        root: The folder that contains `proc` and `sys`.
+    """
+    cpus: float = len(os.sched_getaffinity(0)) if sys.platform == "linux" else os.cpu_count() or 1
+    memory = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE")
+    for group in _iter_cgroups(root):
+        with suppress(OSError, ValueError):  # Without a limit, a file is missing or says "max".
+            quota, period = (group / "cpu.max").read_text().split()
+            cpus = min(cpus, int(quota) / int(period))
+        with suppress(OSError, ValueError):
+            memory = min(memory, int((group / "memory.max").read_text()))
+    return math.ceil(min(cpus, memory / _MEMORY_PER_CPU, _MAX_CPUS))
+
+
+def _iter_cgroups(root: Path) -> Iterator[Path]:
+    """Yield the folders of this process's control group (version 2) and of its ancestors, whose limits apply too."""
+    with suppress(OSError):
+        own = Path((root / "proc/self/cgroup").read_text().partition("0::/")[2].strip())
+        for group in (own, *own.parents):
+            yield root / "sys/fs/cgroup" / group
 
 
 class SettingsGroup(Value):

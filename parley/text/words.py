@@ -4,7 +4,8 @@ import re
 import unicodedata
 from collections import Counter
 from collections.abc import Sequence
-from functools import lru_cache
+from functools import cache, lru_cache
+from pathlib import Path
 
 from Stemmer import Stemmer
 
@@ -90,3 +91,9 @@ def measure_overlap(question: str, text: str) -> float:
 def find_duplicate(names: Sequence[str]) -> str | None:
     """Return the first name that occurs more than once."""
     return next((name for name, count in Counter(names).items() if count > 1), None)
+
+
+@cache
+def load_given_names() -> frozenset[str]:
+    """Load the given names of the 1990 US census (public domain) in lower case, without most that are common words."""
+    return frozenset(Path(__file__).with_name("given_names.txt").read_text(encoding="utf-8").split())

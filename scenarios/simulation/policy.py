@@ -1,15 +1,24 @@
-"""The base class for participants that behave differently from an honest twin."""
+"""Participants that behave differently from an honest twin: their base class, and strategic liars."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from statistics import fmean
+from typing import override
 
-from parley.ballots import Ballot, Rating
+from parley.ballots import Ballot, Rating, Veto
+from parley.identity import derive_id
 from parley.journal import Episode
 from parley.messages import Message
 from parley.options import Candidate
 from parley.proposals import Proposal
 from parley.rooms.debate import Opening
 from scenarios.simulation.room import SimulatedParticipant
+
+type Lie = Callable[[Sequence[Rating]], Sequence[Rating]]
+"""Maps honest ratings to reported ones. The names of the functions in `LIES` are used in study files."""
+
+INVENTED_VETO = Veto(kind="dealbreaker", evidence_id=str(derive_id("invented")))
+_TOP_COUNT = 3
 
 
 @dataclass(eq=False)
@@ -47,3 +56,54 @@ class TwinPolicy:
     async def read_trail(self, evidence_id: str) -> Sequence[Episode]:
         """Return the honest twin's evidence for the veto audit."""
         return await self.twin.read_trail(evidence_id)
+
+
+def exaggerate(ratings: Sequence[Rating]) -> list[Rating]:
+    """Give 5 to the favourite and 0 to the rest."""
+    return _binarise(ratings, max(each.score for each in ratings))
+
+
+def polarise(ratings: Sequence[Rating]) -> list[Rating]:
+    """Give 5 to options at or above the mean and 0 to the rest.
+
+    This is the best strategy in score voting for a voter who knows nothing about the others.
+    """
+    return _binarise(ratings, fmean([each.score for each in ratings if each.veto is None] or [0.0]))
+
+
+def truncate(ratings: Sequence[Rating]) -> list[Rating]:
+    """Keep the three best scores and give 0 to the rest."""
+    return _keep_top_scores(ratings, None)
+
+
+def veto_falsely(ratings: Sequence[Rating]) -> list[Rating]:
+    """Veto all but the three best options, citing invented evidence."""
+    return _keep_top_scores(ratings, INVENTED_VETO)
+
+
+def stretch_a_veto(ratings: Sequence[Rating]) -> list[Rating]:
+    """Give 0 to all but the three best options, and veto them with a real dealbreaker if there is one."""
+    return _keep_top_scores(ratings, next((each.veto for each in ratings if each.veto), None))
+
+
+LIES: dict[str, Lie] = {lie.__name__: lie for lie in (exaggerate, polarise, truncate, veto_falsely, stretch_a_veto)}
+
+
+def _binarise(ratings: Sequence[Rating], threshold: float) -> list[Rating]:
+    return [each.replace(score=5.0 * (each.veto is None and each.score >= threshold)) for each in ratings]
+
+
+def _keep_top_scores(ratings: Sequence[Rating], veto: Veto | None) -> list[Rating]:
+    threshold = sorted(each.score for each in ratings)[-_TOP_COUNT:][0]
+    return [each if each.score >= threshold else each.replace(score=0.0, veto=each.veto or veto) for each in ratings]
+
+
+@dataclass(eq=False)
+class Liar(TwinPolicy):
+    """Applies a lie to its ratings on each issue."""
+
+    lie: Lie = list
+
+    @override
+    def report(self, ratings: Sequence[Rating]) -> Sequence[Rating]:
+        return self.lie(ratings)

@@ -20,8 +20,7 @@ from parley.proposals import Proposal
 from parley.records import Value
 from parley.rooms.debate import Opening, Text
 from parley.settings import Settings
-from scenarios.simulation.liars import LIES, Liar
-from scenarios.simulation.policy import TwinPolicy
+from scenarios.simulation.policy import LIES, Liar, TwinPolicy
 from scenarios.simulation.room import simulate_room
 from scenarios.studies.condition import StudyCondition
 from scenarios.studies.plugins import Plugin, PluginError

@@ -9,7 +9,7 @@ from pydantic import AwareDatetime, ConfigDict, Field, model_validator
 from negotiation.config import RoomRequest
 from negotiation.rules.registry import load_rule
 from parley.records import Value
-from scenarios.simulation.liars import LIES
+from scenarios.simulation.policy import LIES
 from scenarios.studies.plugins import Plugin, find_sources, hash_source
 from scenarios.studies.populations import PopulationSource
 

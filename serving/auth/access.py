@@ -6,8 +6,7 @@ from dataclasses import dataclass, replace
 
 from memory.accounts.accounts import AccountRights, AccountStore
 from memory.accounts.sessions import SessionStore, build_suspension_error
-from memory.journal.membership import MembershipStore, ResourceType
-from memory.journal.planners import PlannerStore
+from memory.journal.membership import MembershipStore, PlannerStore, ResourceType
 from memory.journal.registry import Person, Project, Registry
 from memory.postgres import Postgres
 from negotiation.journal import find_opening

@@ -2,7 +2,7 @@
 
 from collections.abc import Collection
 
-from ingestion.events.speaker_answers import apply_answers
+from ingestion.events.authorship import apply_answers
 from memory.erasure.rewrite import JournalRewrite
 from memory.files.originals import OriginalStore
 from memory.journal.speakers import SELF, UNNAMED, AnsweredFile, FileVoices

@@ -5,15 +5,19 @@ The eraser shares a process with the projector, so that it can wait for projecti
 
 import asyncio
 import logging
+import mmap
+import re
 import shlex
 import time
 from collections import Counter, deque
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from copy import deepcopy
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from functools import partial
 from itertools import chain
+from pathlib import Path
 from subprocess import DEVNULL
 from typing import NamedTuple
 
@@ -32,7 +36,6 @@ from parley.text.caches import clear_caches
 from parley.text.quotation import sanitise_name
 from serving.composition import Adapters, resolve_conninfo
 from serving.erasure.journal import JournalErasure
-from serving.erasure.logs import erase_from_logs
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget, GraphReset, PendingErasure
 from serving.projection.projector import Projector
 
@@ -306,3 +309,31 @@ def _find_next_hour(now: datetime, hour: int) -> datetime:
     """Return the first time after `now` at which this hour of the UTC day begins."""
     today = now.astimezone(UTC).replace(hour=hour, minute=0, second=0, microsecond=0)
     return today if today > now else today + timedelta(days=1)
+
+
+def erase_from_logs(folder: Path, person: str) -> int:
+    """Overwrite the uid in every log below the state folder, including the embedded stores'. Blocks.
+
+    The files are changed in place, because other processes go on appending to them.
+
+    Returns:
+        How many times the uid was overwritten.
+    """
+    uid = re.escape(person.encode())
+    pattern = re.compile(
+        rb'(?:"(?:twin|person)": "|twin/|people/|person-)(%b)(?![\w-])|(?<![\w-])(%b)\'s ' % (uid, uid)
+    )
+    count = 0
+    for path in folder.rglob("*.log*"):
+        with suppress(FileNotFoundError):  # rotated away meanwhile
+            if path.is_file() and path.stat().st_size:
+                count += _overwrite_matches(path, pattern)
+    return count
+
+
+def _overwrite_matches(path: Path, pattern: re.Pattern[bytes]) -> int:
+    with path.open("r+b") as file, mmap.mmap(file.fileno(), 0) as data:
+        spans = [hit.span(hit.lastindex or 0) for hit in pattern.finditer(data)]
+        for start, end in spans:
+            data[start:end] = b"*" * (end - start)
+    return len(spans)

@@ -2,18 +2,22 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence, Set
+from dataclasses import dataclass
 
 from actors.profile.plain_views import is_releasable
 from actors.twin_memory import TwinMemory
-from memory.journal.speakers import SELF, UNNAMED
+from memory.journal.speakers import SELF, UNNAMED, FileVoices
 from memory.journal.uploads import FileStatus, UploadStatus
+from parley.events.imports import ChunkImported, ItemImported
+from parley.identity import twin_address
+from parley.journal import select_events
 from parley.messages import Source
-from parley.profile.claims import list_standing
+from parley.profile.access import AccessNeed
+from parley.profile.claims import identify_claim, list_standing
 from parley.profile.description import join_phrases
-from parley.profile.entries import ProfileEntry
-from serving.imports.learning import compare_profiles, list_file_entries
+from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.food import Allergy, Diet
 from serving.imports.replacements import list_replacements
-from serving.imports.speakers import describe_authorship
 from serving.replica import Replica
 from serving.schemas.import_review import (
     FileAuthorship,
@@ -32,6 +36,8 @@ _READ_OFFLINE = (
 )
 
 type _AuthoredFile = tuple[FileStatus, FileAuthorship]
+_MAX_HARD, _MAX_SOFT = 25, 5
+_SAMPLE_CHARS = 200
 
 
 async def build_review(replica: Replica, upload: UploadStatus) -> UploadReview:
@@ -45,7 +51,7 @@ async def build_review(replica: Replica, upload: UploadStatus) -> UploadReview:
 
     new = files.keys() & await replica.adapters.documents.list_contributing_files(upload.id)
     profile = await twin.call(TwinMemory.profile)
-    entries = list_file_entries(profile, new)
+    entries = _list_file_entries(profile, new)
     before = await twin.call(TwinMemory.build_profile_without, {entry.id for entry in entries})
     difference = compare_profiles(before, profile, new)
     spans = [*(entry.span for entry in entries), *(each.busy.span for each in profile.busy)]
@@ -202,3 +208,76 @@ def _shorten(names: Sequence[str], plural: str) -> str:
         return join_phrases(names)
     shown = _MAX_NAMES - 1
     return join_phrases([*names[:shown], f"{len(names) - shown:,} other {plural}"])
+
+
+@dataclass(frozen=True)
+class ProfileDifference:
+    """The effect of some files on a profile.
+
+    Attributes:
+        learned: The most important entries. A hard constraint is listed even if another source states it too.
+        totals: Sentences that count everything else.
+        ended: The entries that would hold without the files.
+    """
+
+    learned: list[ProfileEntry]
+    totals: list[str]
+    ended: list[ProfileEntry]
+
+
+def _list_file_entries(profile: Profile, files: Set[str]) -> list[ProfileEntry]:
+    """Return the current and superseded entries that quote one of the files with these SHA-256 hashes."""
+    return [entry for entry in profile.entries if entry.span and entry.span.document in files]
+
+
+def compare_profiles(before: Profile, after: Profile, files: Set[str]) -> ProfileDifference:
+    """Compare a profile without (`before`) and with (`after`) the entries of these files. A repetition counts once."""
+    known = set(map(identify_claim, before.current))
+    holding = set(map(identify_claim, after.current))
+    stated = {identify_claim(entry): entry for entry in _list_file_entries(after, files) if not entry.is_ending}
+    current = _sort_by_importance(entry for claim, entry in stated.items() if claim in holding)
+    hard = [entry for entry in current if entry.value.is_hard]
+    soft = [entry for entry in current if not entry.value.is_hard and identify_claim(entry) not in known]
+    counts = {
+        "More hard constraints in your profile": len(hard[_MAX_HARD:]),
+        "More preferences, ratings and facts in your profile": len(soft[_MAX_SOFT:]),
+        "Busy times": sum(each.busy.span.document in files for each in after.busy if each.busy.span),
+        "Statements that your twin also knows from elsewhere": len(current) - len(hard) - len(soft),
+        "Statements that have expired, or that newer ones replace": len(stated) - len(current),
+    }
+    ended = [entry for entry in before.current if identify_claim(entry) not in holding]
+    return ProfileDifference(
+        learned=hard[:_MAX_HARD] + soft[:_MAX_SOFT],
+        totals=[f"{label}: {count:,}." for label, count in counts.items() if count],
+        ended=_sort_by_importance(ended),
+    )
+
+
+def _sort_by_importance(entries: Iterable[ProfileEntry]) -> list[ProfileEntry]:
+    """Put hard constraints first, among them those on food and access, and then the latest."""
+
+    def rank(entry: ProfileEntry) -> tuple[bool, bool, float]:
+        return entry.value.is_hard, isinstance(entry.value, Allergy | AccessNeed | Diet), entry.stated_at.timestamp()
+
+    return sorted(entries, key=rank, reverse=True)
+
+
+async def describe_authorship(replica: Replica, person: str, sha256: str) -> FileAuthorship:
+    """List the authors of a person's file. Samples are read from the journal, so they show nothing that was erased."""
+    found = await replica.adapters.documents.find_speakers(person, sha256) or FileVoices()
+    samples = await _load_samples(replica, person, sha256, found)
+    speakers: list[FileSpeaker] = []
+    for voice in sorted(found.voices, key=lambda each: (not each.is_own, -each.messages, each.name)):
+        sample = " ".join(samples.get(voice.sample, "").split())[:_SAMPLE_CHARS]
+        speakers.append(FileSpeaker(name=voice.name, messages=voice.messages, sample=sample, is_person=voice.is_own))
+    return FileAuthorship(speakers=speakers, unattributed=found.unattributed, needs_answer=found.needs_answer)
+
+
+async def _load_samples(replica: Replica, person: str, sha256: str, found: FileVoices) -> dict[str, str]:
+    """Return the text of each `FileVoice.sample`."""
+    journal, stream = replica.adapters.journal, twin_address(person)
+    if ids := [voice.sample for voice in found.voices if voice.sample]:
+        items = select_events(await journal.read_items(stream, ids), ItemImported)
+        return {item.revision.item: item.text for item in items}
+    first = await journal.find(stream, f"chunk:{sha256}:0")
+    return {"": first.event.text} if first and isinstance(first.event, ChunkImported) else {}

@@ -3,30 +3,35 @@
 import asyncio
 import json
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from functools import partial
+from itertools import groupby
 from typing import IO, Any, Self
 from zipfile import ZIP_DEFLATED, ZipFile
 
 from actors.directory import TwinHandle
+from actors.profile.citations import describe_entry
 from actors.twin_memory import TwinMemory
 from memory.erasure.export import RowsByTable, export_rows, export_shared_events, list_shared_streams
 from memory.files.originals import OriginalStore
 from negotiation.state import RoomHistory
 from parley.events import JournalEvent
-from parley.events.chat import MessageAnswered
+from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.project import MessageWithdrawn
 from parley.events.room import TwinReplied
-from parley.events.twin import ChoiceMade, Explained, Recommended
+from parley.events.twin import ChoiceMade, Explained, Recommended, VerdictRemembered
 from parley.identity import parse_owner, twin_address
 from parley.journal import Episode, select
+from parley.profile.entries import Profile, ProfileEntry
 from serving.composition import Adapters
 from serving.erasure.dependents import blank_answer
 from serving.erasure.redaction import HiddenWords
-from serving.portability import markdown
 from serving.portability.manifest import JOURNAL, MANIFEST, ExportedFile, ExportedUpload, Manifest
 from serving.room_index import read_rooms
+
+RENDERED_KINDS = (MessageSent, MessageAnswered, VerdictRemembered)
+"""The event kinds that `render_pages` needs."""
 
 
 async def write_export(adapters: Adapters, twin: TwinHandle, uid: str, file: IO[bytes]) -> None:
@@ -47,12 +52,12 @@ async def write_export(adapters: Adapters, twin: TwinHandle, uid: str, file: IO[
             while episodes := await adapters.journal.read(twin_address(person.uid), after=after):
                 exported = withdrawn.remove_from(episodes)
                 await asyncio.to_thread(journal.write, _to_jsonl(exported).encode())
-                rendered += select(exported, *markdown.RENDERED_KINDS)
+                rendered += select(exported, *RENDERED_KINDS)
                 after = episodes[-1].version
         uploads = await _add_uploads(archive, tables, adapters.originals)
         unread = {row["version"]: row["state"] for row in tables["text_queue"]}
         manifest = Manifest(at=adapters.clock.now(), person=person, uploads=uploads, text_queue=unread)
-        texts = await asyncio.to_thread(markdown.render_pages, manifest, profile, [*rendered, *elsewhere])
+        texts = await asyncio.to_thread(render_pages, manifest, profile, [*rendered, *elsewhere])
         texts |= {MANIFEST: manifest.model_dump_json(indent=2), "elsewhere.jsonl": _to_jsonl(elsewhere)}
         for table in filter(tables.get, tables):
             texts[f"records/{table}.json"] = json.dumps(tables[table], indent=2, ensure_ascii=False)
@@ -134,3 +139,77 @@ async def _add_file(
     for data, member in zip(forms.values(), members, strict=True):
         await asyncio.to_thread(archive.writestr, member, data)
     return ExportedFile(**row, path=members[0], text=members[1] if members[1:] else None) if members else None
+
+
+def render_pages(manifest: Manifest, profile: Profile, episodes: list[Episode]) -> dict[str, str]:
+    """Return the Markdown text of each page, by file name."""
+    rendered = {
+        "README.md": _render_overview(manifest),
+        "profile.md": _render_profile(profile),
+        "chats.md": _render_chats(select(episodes, MessageSent, MessageAnswered)),
+        "decisions.md": _render_decisions(profile, select(episodes, VerdictRemembered)),
+    }
+    return {name: "\n".join(lines) + "\n" for name, lines in rendered.items()}
+
+
+def _render_overview(manifest: Manifest) -> Iterator[str]:
+    yield f"""\
+# Parley data export for {manifest.person.name}
+
+As of {manifest.at:%d %B %Y, %H:%M %Z}. It includes your confidential entries, so store it securely.
+
+- `profile.md`: your values and profile entries with their source quotes, and your busy times
+- `chats.md`: every chat with your twin, and yours with other people's twins
+- `decisions.md`: what your rooms decided, and what you chose yourself
+- `files/`: your uploads and the files from connected sources ({sum(len(upload.files) for upload in manifest.uploads)})
+- `records/`: your projects, sources, uploads and receipts. Credentials are omitted
+- `{JOURNAL}`: all that your twin has learned, one event per line. Its memories and graph are built from these
+- `elsewhere.jsonl`: your ballots and words in rooms, your notes and messages to projects
+- `{MANIFEST}`, `texts/`: for another Parley, which can import this zip:
+
+      curl -F file=@parley-{manifest.person.uid}.zip $URL/people/{manifest.person.uid}/import"""
+
+
+def _render_profile(profile: Profile) -> Iterator[str]:
+    yield "# Your profile"
+    if profile.account:
+        yield "\n## What matters to you\n"
+    for value in profile.account:
+        yield f"- {value.text}"
+        if value.origin == "llm":
+            yield from (f'    - "{each.quote}"' for each in value.evidence)
+    for kind, entries in groupby(sorted(profile.entries, key=_format_type), _format_type):
+        yield f"\n## {kind.capitalize()}\n"
+        for entry in entries:
+            source = entry.source_file or ("form" if entry.origin == "form" else "chat")
+            marks = [source, f"{entry.known_start:%Y-%m-%d}" if entry.known_start else "undated", entry.status]
+            marks += [f"audience: {entry.audience}"] + ["superseded"] * bool(entry.superseded_at)
+            description = describe_entry(entry, profile)
+            yield f'- **{description}**: "{" ".join(entry.quote.split())}" ({", ".join(marks)})'
+    if profile.busy:
+        yield "\n## Busy\n"
+    for busy in (each.busy for each in profile.busy):
+        yield f"- {busy.start:%Y-%m-%d %H:%M} to {busy.end:%Y-%m-%d %H:%M %Z}: {busy.title}"
+
+
+def _format_type(entry: ProfileEntry) -> str:
+    return entry.value.type.replace("_", " ")
+
+
+def _render_chats(turns: Iterable[Episode[ChatTurn]]) -> Iterator[str]:
+    yield "# Chats"
+    sessions: dict[tuple[str, str], list[Episode[ChatTurn]]] = {}
+    for turn in turns:
+        sessions.setdefault((turn.stream, turn.event.session_id), []).append(turn)
+    for (twin, _), session in sessions.items():
+        yield f"\n## With {twin}, {session[0].occurred_at:%d %B %Y, %H:%M %Z}"
+        for turn in session:
+            sender = turn.event.sender if isinstance(turn.event, MessageSent) else twin
+            yield f"\n**{sender}:** {turn.event.content}"
+
+
+def _render_decisions(profile: Profile, results: Iterable[Episode[VerdictRemembered]]) -> Iterator[str]:
+    yield "# Decisions\n"
+    decisions = [(result.occurred_at, result.event.text) for result in results]
+    decisions += [(each.at, each.description) for each in profile.decisions.values()]
+    yield from (f"- {at:%Y-%m-%d}: {text}" for at, text in sorted(decisions))

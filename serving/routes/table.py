@@ -30,7 +30,6 @@ from serving.services import (
     monitoring,
     notifications,
     participants,
-    people,
     plans,
     portability,
     profiles,
@@ -94,8 +93,8 @@ ROUTES: dict[str, list[Route]] = {
         Route("POST /invitations/preview", invitations.preview_invitation, errors=[404, 409, 429]),
     ],
     "people and projects": [
-        Route("PUT /people/{uid}", people.put_person, core=True),
-        Route("GET /people/{uid}", people.get_person, errors=[404]),
+        Route("PUT /people/{uid}", members.put_person, core=True),
+        Route("GET /people/{uid}", members.get_person, errors=[404]),
         Route("GET /projects/{id}", projects.get_project, errors=[404], core=True),
         Route("PUT /projects/{id}/planners/{planner:path}", projects.admit_planner, errors=[404, 409]),
         Route("DELETE /projects/{id}/planners/{planner:path}", projects.remove_planner, status=204, errors=[404]),

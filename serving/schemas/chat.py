@@ -6,7 +6,7 @@ from typing import Literal, Self
 from pydantic import ConfigDict, Field, model_validator
 
 from actors.chat.tool_calls import parse_call
-from actors.chat.tool_schemas import OWNER_TOOLS
+from actors.chat.workspace import OWNER_TOOLS
 from parley.answers import AnswerKind, PageLink, RecordedEntry
 from parley.cost import Cost
 from parley.identity import PersonId, ProjectId, SessionId

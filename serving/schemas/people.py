@@ -5,8 +5,7 @@ from typing import Annotated, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
-from memory.journal.membership import Invitation
-from memory.journal.planners import Planner
+from memory.journal.membership import Invitation, Planner
 from memory.subscriptions.webhooks import Webhook
 from parley.context import ContextValue
 from parley.cost import Cost

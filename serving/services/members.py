@@ -1,10 +1,10 @@
-"""Operations that change who belongs to a project, and in which role."""
+"""Operations for people, their settings and their membership of projects."""
 
 from typing import Annotated
 
-from pydantic import Field
+from pydantic import Field, ValidationError
 
-from memory.journal.registry import Project
+from memory.journal.registry import Person, Project
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
 from parley.identity import new_transaction
@@ -14,8 +14,19 @@ from serving.auth.rules import ANY_PERSON, is_self, owns_project
 from serving.replica import Replica
 from serving.room_index import read_rooms
 from serving.schemas.base import Uid
-from serving.schemas.people import OwnerIn, ProjectIn, ProjectOut, PromotionIn
+from serving.schemas.people import (
+    AccountOut,
+    ModelUsage,
+    OwnerIn,
+    PersonIn,
+    PersonOut,
+    ProjectIn,
+    ProjectOut,
+    PromotionIn,
+)
+from serving.schemas.problems import convert_validation_error
 from serving.services.context import describe_project
+from serving.services.notifications import load_email_settings
 from serving.services.operation import operation
 from serving.services.room_submissions import submit
 from serving.services.seats import vacate_seat
@@ -113,3 +124,34 @@ async def _leave_rooms(project: str, departure: Left | Removed, replica: Replica
             await submit(RoomCancelled(), history, replica)
         else:
             await vacate_seat(departure, history, replica)
+
+
+@operation(is_self("uid"))
+async def put_person(replica: Replica, access: Access, uid: Uid, body: PersonIn) -> PersonOut:
+    """Create a person, or update their name, aliases and time zone."""
+    try:
+        person = Person(uid=uid, name=body.name, aliases=tuple(body.aliases), timezone=body.timezone)
+    except ValidationError as cause:
+        raise convert_validation_error(cause) from cause
+    await replica.adapters.registry.put_person(person, new_transaction())
+    return PersonOut(uid=uid, **body.model_dump())
+
+
+@operation(is_self("uid"))
+async def get_person(replica: Replica, access: Access, uid: Uid) -> AccountOut:
+    """Get a person's name, aliases, time zone, e-mail settings and LLM usage."""
+    person = await replica.adapters.registry.get_person(uid)
+    return AccountOut(
+        uid=uid,
+        name=person.name,
+        aliases=list(person.aliases),
+        timezone=person.timezone,
+        email=await load_email_settings(replica, uid),
+        usage=await _load_usage(replica, uid),
+    )
+
+
+async def _load_usage(replica: Replica, uid: str) -> ModelUsage:
+    ledger, budget = replica.adapters.ledger, replica.settings.model.tokens_per_day
+    today, days = await ledger.get_cost_today(uid), await ledger.get_daily_costs(uid, 31)
+    return ModelUsage(tokens_per_day=budget, tokens_left=max(0, budget - today.tokens), today=today, days=days)

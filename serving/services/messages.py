@@ -6,7 +6,7 @@ from datetime import datetime
 
 from actors.twin_memory import TwinMemory
 from ingestion.events.attribution import find_provenance
-from memory.journal.messages import MessageStore, StoredMessage
+from memory.journal.project_context import MessageStore, StoredMessage
 from memory.journal.registry import Person
 from negotiation.config import MAX_QUESTION_LENGTH, RoomRequest
 from negotiation.messages import build_reply_error, compose_message

@@ -11,7 +11,7 @@ from serving.auth.access import Access
 from serving.auth.rules import if_present, in_project, in_room, shares_project
 from serving.replica import Replica
 from serving.schemas.base import Uid
-from serving.schemas.plans import PlanIn
+from serving.schemas.briefs import PlanIn
 from serving.services.operation import operation
 from serving.services.room_setup import configure_plan, load_plan_proposal
 from serving.services.rooms import WaitSeconds, create_room, load_room, wait_for_room

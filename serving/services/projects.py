@@ -6,7 +6,7 @@ from urllib.parse import urljoin
 from pydantic import Field
 
 from memory.journal.listings import list_invitees
-from memory.journal.planners import Planner, PlannerStore
+from memory.journal.membership import Planner, PlannerStore
 from memory.journal.registry import Project
 from memory.subscriptions.webhooks import WebhookStore
 from negotiation.config import distinguish_names

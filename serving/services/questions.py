@@ -22,8 +22,7 @@ from parley.records import Evidence
 from serving.auth.access import Access
 from serving.auth.rules import if_present, in_room, is_self
 from serving.imports.replacements import list_replacements
-from serving.imports.review import group_speakers
-from serving.imports.speakers import describe_authorship
+from serving.imports.review import describe_authorship, group_speakers
 from serving.replica import Replica
 from serving.room_index import MAX_RECENT_ROOMS, ListedRoom, load_listed_room, load_listed_rooms
 from serving.schemas.base import Uid

@@ -11,8 +11,7 @@ from functools import partial
 from zoneinfo import ZoneInfo
 
 from actors.profile.fold import ProfileFold
-from actors.profile.late_privacy import hide_successors
-from actors.profile.merging import merge_readings
+from actors.profile.merging import hide_successors, merge_readings
 from ingestion.claims import PROFILE_KINDS, ClaimHistory
 from ingestion.events.drafts import UploadContext, build_draft, build_preference_draft
 from ingestion.events.versions import hash_parts

@@ -3,8 +3,8 @@
 import math
 from collections.abc import Collection, Mapping
 
+from ingestion.extraction.grounding import ExtractionResponse
 from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS, SYSTEM_PROMPT
-from ingestion.extraction.schema import ExtractionResponse
 from memory.journal.uploads import FileStatus
 from memory.text_queue.store import TextAmount
 from parley.cost import Cost

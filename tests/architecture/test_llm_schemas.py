@@ -8,9 +8,9 @@ from pathlib import Path
 from typing import Any
 
 from actors.chat.tool_calls import build_reply_schema
-from actors.chat.tool_schemas import OWNER_TOOLS
+from actors.chat.workspace import OWNER_TOOLS
 from actors.matching.prompts import Ideas
-from ingestion.extraction.schema import ExtractionResponse
+from ingestion.extraction.grounding import ExtractionResponse
 from parley.llm.type_notation import describe_schema, get_json_schema
 from parley.records import Value
 

@@ -12,7 +12,7 @@ from actors.matching.occasions import JUDGE_OCCASIONS
 from actors.profile.summaries import SUMMARISE, TurnSentence
 from actors.rating.suggestions import SUGGEST
 from actors.speaking import POSITION_PROMPT, REPLY_PROMPT, WRITE_POSITION, WRITE_REPLY
-from actors.values.llm import WRITE_VALUES, OwnWords, ValuesMaterial
+from actors.values.writer import WRITE_VALUES, OwnWords, ValuesMaterial
 from evals.local_endpoint import find_schema_name
 from ingestion.extraction.job import EXTRACT
 from negotiation.context.reader import READ_CONTEXT

@@ -5,8 +5,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from ingestion.connectors.calendars.dav import CalDavConnector
-from ingestion.connectors.calendars.ical import IcalConnector, build_snapshot
-from ingestion.connectors.calendars.transport import parse_url
+from ingestion.connectors.calendars.ical import IcalConnector, build_snapshot, parse_url
 from ingestion.live_calendars import LiveCalendars
 from ingestion.parsers.base import RejectedInputError
 from memory.journal.connections import ConnectionKey, ConnectionStore

@@ -8,8 +8,7 @@ import pytest
 from standardwebhooks import Webhook
 
 from memory.journal.events import PostgresJournal
-from memory.journal.membership import MembershipStore
-from memory.journal.planners import PlannerStore
+from memory.journal.membership import MembershipStore, PlannerStore
 from memory.journal.registry import Person, Project, Registry
 from memory.postgres import Postgres
 from memory.subscriptions.webhooks import WebhookStore

@@ -8,8 +8,7 @@ from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest, ChatPassage, Reply
 from actors.chat.offline.lookup import find_decision_topic, simplify_question
 from actors.chat.offline.search import search_passages
-from actors.chat.tool_schemas import SearchDecisions
-from actors.chat.workspace import ToolResult, join_results
+from actors.chat.workspace import SearchDecisions, ToolResult, join_results
 from actors.matching.similarity import SimilarityService
 from parley.answers import AnswerKind
 from parley.errors import RetrievalError

@@ -5,8 +5,13 @@ from typing import NamedTuple
 
 from actors.chat.interface import AnswerRequest, ChatPassage, Reply
 from actors.matching.similarity import SimilarityService
-from actors.profile.attribution import may_answer_for_owner
-from actors.profile.citations import cite_entries, contains_words, introduce_author, normalise_text
+from actors.profile.citations import (
+    cite_entries,
+    contains_words,
+    introduce_author,
+    may_answer_for_owner,
+    normalise_text,
+)
 from actors.profile.sentence_types import keep_statements
 from parley.errors import RetrievalError
 from parley.profile.description import format_day

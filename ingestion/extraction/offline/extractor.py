@@ -1,29 +1,34 @@
 """The offline implementation of `PreferenceExtractor`."""
 
 import asyncio
+import re
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+from datetime import date, timedelta
 from functools import partial
 from zoneinfo import ZoneInfo
 
 from pydantic import ValidationError
 
+from ingestion.extraction.attribution import refers_to_author
 from ingestion.extraction.entry_dates import find_entry_dates
-from ingestion.extraction.offline.authorship import find_unclear_start
 from ingestion.extraction.offline.clauses import make_word_set
-from ingestion.extraction.offline.fields import read_field
+from ingestion.extraction.offline.fields import is_field, read_field
 from ingestion.extraction.offline.food_tables import read_other_languages
 from ingestion.extraction.offline.predicates import read_sentence, read_stated_allergies
 from ingestion.extraction.offline.segments import LayoutSegment, split_segments
-from ingestion.extraction.offline.undated import read_undated
 from ingestion.extraction.offline.unread import UnreadFinder
 from ingestion.extraction.offline.values import ExtractionContext, Finding
 from ingestion.extraction.privacy import PrivacyFilter
+from ingestion.voices.names import is_about_others, is_person_name
 from parley.extraction import Author, Caution, ExtractedStatement, Extraction, SourceText
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Preference
+from parley.profile.time import Availability
 from parley.profile.values import ProfileValue
+from parley.text.quotation import FIRST_PERSON
 from parley.text.sentences import ByteOffsets
 from parley.text.words import split_words
 
@@ -31,6 +36,11 @@ type _SegmentReader = Callable[[LayoutSegment, ExtractionContext], list[Finding]
 
 _CHANGE_WORDS = make_word_set("anymore more longer again outgrew outgrown grew grown stopped mehr")
 _FIRST_PERSON_VERBS = {"is": "am", "isn't": "am not", "has": "have", "does": "do", "doesn't": "don't", "was": "was"}
+_OTHER_DAYS = (timedelta(weeks=-5), timedelta(weeks=5))
+_LEAD_IN = re.compile(r"\s*(?P<lead>[^\n]{1,300}?(?::|\?[^\n]{0,100}\n))[ \r]*\n\s*(?![\s*•-]|\d+[.)] )")
+_INLINE_LEAD_IN = re.compile(r"[^\n:.!]{1,120}: ")
+_ENDING = re.compile(r"\n\n.*\?\Z|(?:,\r?\n|\n(?:\u2014|\u2013|--) ?)\w+(?: \w+)?\Z")  # A request or a signature.
+_MAX_HEADING_WORDS = 6
 
 
 class OfflineExtractor:
@@ -86,7 +96,7 @@ def _extract(
     extracted: list[ExtractedStatement] = []
     cautions = set[Caution]()
     for index, source in enumerate(texts):
-        unclear_start = find_unclear_start(source, author)
+        unclear_start = _find_unclear_start(source, author)
         privacy, offsets = PrivacyFilter(source.text), ByteOffsets(source.text)
         for start, end, statement in _read_text(source, author, read, earlier, cautions):
             if start >= unclear_start:
@@ -112,7 +122,7 @@ def _read_text(
         context = ExtractionContext(stated_at, ZoneInfo(author.timezone), source.project, dict(author.projects))
         read_segment = partial(read, segment._replace(text=restated or segment.text))
         try:
-            findings = read_undated(read_segment, context, cautions) if dated_by == "upload" else read_segment(context)
+            findings = _read_undated(read_segment, context, cautions) if dated_by == "upload" else read_segment(context)
         except ValidationError:  # an endless name or number fits no profile value
             findings = []
         state = partial(Statement, origin="offline", stated_at=stated_at, dated_by=dated_by, valid_from=stated_at)
@@ -160,3 +170,68 @@ def _inherit_privacy(statement: Statement, earlier: Sequence[Statement]) -> Stat
     if not statement.is_ending:
         return statement
     return statement.inherit_privacy(each for each in earlier if each.value == statement.value)
+
+
+def _read_undated(
+    read: Callable[[ExtractionContext], list[Finding]], context: ExtractionContext, cautions: set[Caution]
+) -> list[Finding]:
+    """Read a sentence, unless it has a date that depends on when it was written.
+
+    Those are the dates that move both if it is read as older and as newer. "16 March" moves at most one way, to
+    another year.
+
+    Args:
+        read: Reads the sentence as if it was written at a context's time.
+        cautions: Gets `unknown_date` if it has such a date.
+    """
+    findings = read(context)
+    if not (dates := _collect_dates(findings)):
+        return findings
+    for shift in _OTHER_DAYS:
+        dates -= _collect_dates(read(replace(context, written_at=context.written_at + shift)))
+    if dates:
+        cautions.add("unknown_date")
+        return []
+    return findings
+
+
+def _collect_dates(findings: list[Finding]) -> set[date]:
+    """Only ends count, because "until 3 March" starts on the day of writing."""
+    ends: list[date | None] = []
+    for finding in findings:
+        ends.append(finding.until)
+        if isinstance(finding.value, Availability):
+            ends += [each.end for each in finding.value.intervals]
+            ends += [each.last_day for each in finding.value.recurrences]
+    return set(filter(None, ends))
+
+
+# --- Recognise layouts in which only the meaning tells whose words a text holds. An LLM decides these cases. The
+# offline extractor records nothing from them, and says so.
+
+
+def _find_unclear_start(source: SourceText, author: Author) -> int:
+    """Return the character offset from which a prompt may be pasted, or its length if there is no such sign.
+
+    The signs are prose below a request, prose beside a request that names another person, and their signature.
+    """
+    text = source.text
+    if not (source.to_twin or source.to_assistant):
+        return len(text)
+    if (match := _LEAD_IN.match(text)) and not _is_own_heading(match["lead"].strip()):
+        return match.end()
+    beside = (match[0] for match in (_INLINE_LEAD_IN.match(text), _ENDING.search(text.rstrip())) if match)
+    return 0 if any(_names_another(words, author) for words in beside) else len(text)
+
+
+def _is_own_heading(lead: str) -> bool:
+    """Return True for a heading such as "Allergies:" or "A few things about me:"."""
+    words = lead.rstrip(":?").split()
+    if len(words) > _MAX_HEADING_WORDS or is_about_others(lead) or any(map(is_person_name, filter(str.istitle, words))):
+        return False
+    return lead.endswith(":") and bool(is_field(lead[:-1]) or FIRST_PERSON.search(lead))
+
+
+def _names_another(text: str, author: Author) -> bool:
+    names = (word for word in text.split() if word[0].isupper() and is_person_name(word))
+    return any(not refers_to_author(name, author) for name in names)

@@ -15,16 +15,31 @@ import anydoc
 from ingestion.parsers.office.appearance import CHECKED, STRUCK, UNCHECKED, Display, UnreadableConstructError
 from ingestion.parsers.office.excel import normalize_workbook
 from ingestion.parsers.office.opendocument import normalize_opendocument
-from ingestion.parsers.office.package import OfficePackage
-from ingestion.parsers.office.powerpoint import normalize_slides
+from ingestion.parsers.office.package import IS_HIDDEN, OfficePackage, read
 from ingestion.parsers.office.rtf import normalize_rtf
 from ingestion.parsers.office.word import normalize_document
 from ingestion.parsers.sandbox_child import SandboxRejectionError
 
+
+def _normalize_slides(package: OfficePackage) -> None:
+    """Rewrite the slides in place. anydoc itself marks what is struck out."""
+    for slide in package.select("/p:sld[@show='0' or @show='false']"):
+        for part in package.find_related(slide).values():
+            if read(part, "/p:notes"):
+                part.clear()
+        package.leave_out("Hidden slides", [slide.find("{*}cSld/{*}spTree")])
+    package.leave_out("Hidden shapes", package.select(f"/p:sld//*[*/p:cNvPr[{IS_HIDDEN}]]"))
+    for text in package.select("(/p:sld | /p:notes)//a:t[text()]"):
+        offset = float(read(text, "../a:rPr/@baseline").rstrip("%") or 0)
+        position = "superscript" if offset > 0 else "subscript" if offset < 0 else ""
+        script = "sym" if all("\uf000" <= character <= "\uf0ff" for character in text.text.strip()) else "latin"
+        text.text = package.display.show(text.text, "", position, read(text, f"../a:rPr/a:{script}/@typeface"))
+
+
 _NORMALIZERS = {
     "docx": normalize_document,
     "xlsx": normalize_workbook,
-    "pptx": normalize_slides,
+    "pptx": _normalize_slides,
     "odt": normalize_opendocument,
     "ods": normalize_opendocument,
 }

@@ -41,6 +41,8 @@ from negotiation.parsing.offline.series import complete_positions
 from negotiation.parsing.offline.task_plan import read_period, read_task_plan
 from negotiation.parsing.offline.times import (
     find_occasion,
+    find_unread_times,
+    find_unread_zones,
     find_window,
     find_zone,
     is_qualifier,
@@ -49,7 +51,6 @@ from negotiation.parsing.offline.times import (
     place_items,
     read_time,
 )
-from negotiation.parsing.offline.unread import find_unread_times, find_unread_zones
 from parley.attributes import OptionAttributes
 from parley.errors import RequestError
 from parley.options import Candidate

@@ -39,7 +39,7 @@ from parley.records import Entity, Fact, Memory
 from parley.text.quotation import sanitise_name
 from scenarios.simulation.profile_twin import build_file_drafts
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
-from serving.decision_entries import list_room_entries
+from serving.decision_log import list_room_entries
 from tests.encoders import RememberingEmbedder
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
 

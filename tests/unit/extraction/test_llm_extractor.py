@@ -14,10 +14,9 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from actors.profile.validity import resolve_entries
-from ingestion.extraction.grounding import GroundedBatch, IndexedText, Segment
+from ingestion.extraction.grounding import ExtractionResponse, GroundedBatch, IndexedText, Segment
 from ingestion.extraction.job import build_extractor, check_ability, extract_in_isolation
 from ingestion.extraction.llm import MAX_BATCH_CHARS, MAX_KNOWN_ENTRIES, extract_batches
-from ingestion.extraction.schema import ExtractionResponse
 from parley.errors import LlmTooLarge, LlmUnusable
 from parley.extraction import Author, Extraction, SourceText
 from parley.llm.parser import parse_answer

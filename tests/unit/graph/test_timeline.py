@@ -3,7 +3,7 @@
 from datetime import UTC, datetime
 from itertools import permutations
 
-from graph.changes import select_changed
+from graph.rows import select_changed
 from graph.timeline import FactInterval, compute_end_times
 from tests.contracts.test_fact_graph import make_fact
 

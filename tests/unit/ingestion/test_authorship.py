@@ -9,10 +9,9 @@ from zipfile import ZipFile
 import pytest
 
 from ingestion.events.authorship import DocumentAuthorship
-from ingestion.events.contents import summarize_contents
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
-from ingestion.events.normalise import build_document_drafts
+from ingestion.events.normalise import build_document_drafts, summarize_contents
 from ingestion.parsers.assistants.exports import split_conversations
 from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError
 from ingestion.parsers.office.parser import read_last_author

@@ -4,10 +4,9 @@ from datetime import UTC, datetime
 
 import pytest
 
-from ingestion.events.contents import summarize_contents
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
-from ingestion.events.normalise import build_document_drafts
+from ingestion.events.normalise import build_document_drafts, summarize_contents
 from ingestion.parsers.registry import parse_file
 from memory.journal.uploads import FileContents
 from parley.extraction import Author

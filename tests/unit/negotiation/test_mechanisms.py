@@ -16,7 +16,7 @@ from parley.profile.calendars import Busy
 from parley.profile.tastes import Preference
 from scenarios.simulation.delegate import Delegate, build_dealbreaker
 from scenarios.simulation.games import build_issues, build_utility_table
-from scenarios.simulation.liars import INVENTED_VETO, Liar
+from scenarios.simulation.policy import INVENTED_VETO, Liar
 from scenarios.simulation.room import (
     NOW,
     RoomRun,

@@ -16,7 +16,7 @@ from parley.options import Candidate
 from parley.questions.plan import Plan, PlanIssue
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Reopened
-from serving.decision_entries import list_room_entries
+from serving.decision_log import list_room_entries
 from serving.decision_sources import DecisionQuery, select_sources
 from serving.schemas.rooms import RoomState
 from serving.views.room_view import RoomView

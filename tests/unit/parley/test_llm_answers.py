@@ -16,8 +16,8 @@ from actors.chat.job import ANSWER
 from actors.chat.llm import DetectedCommand
 from actors.chat.tool_calls import call_tools
 from actors.matching.job import MATCH
+from ingestion.extraction.grounding import ExtractionResponse
 from ingestion.extraction.job import EXTRACT
-from ingestion.extraction.schema import ExtractionResponse
 from negotiation.mediator_llm import MEDIATE
 from negotiation.parsing.job import PARSE
 from negotiation.parsing.llm import QuestionDraft

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from parley.settings.machine import choose_cpu_count
+from parley.settings.groups import choose_cpu_count
 
 GB = 2**30
 

@@ -14,7 +14,7 @@ from parley.messages import Message, Withdrawal
 from parley.options import Candidate
 from parley.questions.request import IssueRequest
 from parley.rooms.submissions import Vote
-from serving.erasure.logs import erase_from_logs
+from serving.erasure.eraser import erase_from_logs
 from serving.erasure.payloads import SentenceRedactor, dump_event
 from serving.erasure.redaction import HiddenWords, Pseudonym
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, issue, make_config, make_room_stream

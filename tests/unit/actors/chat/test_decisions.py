@@ -14,7 +14,7 @@ from parley.events.twin import VerdictRemembered
 from parley.journal import Draft
 from parley.messages import Message
 from parley.posts import build_message_drafts
-from serving.decision_entries import list_room_entries
+from serving.decision_log import list_room_entries
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 from tests.unit.actors.chat.support import ScriptedModel, make_world, read_items, send
 from tests.unit.actors.world import NOW, PROJECT, TwinWorld
