@@ -28,7 +28,6 @@ class BatchHost(Protocol):
 
     async def run_batch(self, items: Sequence[BatchItem]) -> list[object]:
         """Pass the items to `BatchServer.run`."""
-        ...
 
 
 class BatchClient:

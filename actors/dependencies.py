@@ -42,19 +42,15 @@ class ChatJournal(Journal, Protocol):
 
     async def append_batched(self, draft: Draft, fence: Fence) -> None:
         """Append one event, in a transaction that concurrent callers may share. Raises like `append`."""
-        ...
 
     async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode[ChatTurn]]:
         """Return the `last` turns of a chat session, oldest first."""
-        ...
 
     async def find_by_id(self, id: str) -> Episode | None:
         """Return the event with this ID, or None if there is none."""
-        ...
 
     async def read_trail(self, id: str) -> list[Episode]:
         """Return an event with its earlier equal statements, corrections and retractions, oldest first."""
-        ...
 
 
 @dataclass
@@ -72,19 +68,15 @@ class PeopleLookup(Protocol):
 
     async def get_person(self, uid: str) -> Person:
         """Return the person's current details."""
-        ...
 
     async def get_project(self, id: str) -> Project:
         """Return a project. Raises RequestError (404)."""
-        ...
 
     async def list_person_projects(self, person: str) -> list[Project]:
         """List the projects that the person is a member of."""
-        ...
 
     async def get_memberships(self, person: str) -> frozenset[str]:
         """Return the IDs of the projects that the person is a member of."""
-        ...
 
 
 @dataclass(frozen=True)

@@ -21,7 +21,6 @@ class Remote[T](Protocol):
 
     async def call[**P, R](self, method: Method[T, P, R], /, *args: P.args, **kwargs: P.kwargs) -> R:
         """Call a method of the instance and await its result."""
-        ...
 
 
 @dataclass(frozen=True)

@@ -25,11 +25,9 @@ class Actor[T](Protocol):
             ActorFailed: The actor raised any other exception.
             ActorUnavailable: The actor is dead, unreachable or (`ActorUnresponsive`) hanging.
         """
-        ...
 
     def send[**P](self, method: Method[T, P, object], /, *args: P.args, **kwargs: P.kwargs) -> None:
         """Call without waiting for the result. Blocks while the actor is looked up."""
-        ...
 
 
 _actors: dict[tuple[Settings, str], Actor[Any]] = {}

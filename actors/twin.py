@@ -27,12 +27,7 @@ from parley.ballots import Ballot
 from parley.conflicts import ConflictCause, ConflictQuery
 from parley.cost import Cost, collect_costs
 from parley.disclosure import BRIEF_PREFIX, DisclosureRecord
-from parley.errors import (
-    LlmError,
-    RetrievalError,
-    TwinError,
-    VoteError,
-)
+from parley.errors import LlmError, RetrievalError, TwinError, VoteError
 from parley.events.chat import MessageSent
 from parley.events.twin import Disclosed, Explained, Recommended
 from parley.identity import derive_id, make_chat_key, new_transaction, project_address, twin_address

@@ -40,7 +40,6 @@ class TwinFactory(Protocol):
 
     async def refresh(self) -> bool:
         """Return whether the LLM has changed since the last call, so that loaded twins are outdated."""
-        ...
 
     async def activate(self, person: str) -> "Twin":
         """Restore a person's twin from the journal and take its lease.
@@ -49,11 +48,9 @@ class TwinFactory(Protocol):
             RequestError: The person is unknown (404).
             Fenced: The twin belongs to another host.
         """
-        ...
 
     async def release(self, twin: "Twin") -> None:
         """Give up a twin's lease, so that any host may activate it. Raises `SyncError` if that fails."""
-        ...
 
 
 OpenFactory = Callable[[Settings, LocalStores], Awaitable[TwinFactory]]

@@ -19,12 +19,7 @@ from actors.profile.memories import (
 from actors.profile.recording import Recorder
 from actors.profile.withdrawals import build_withdrawal_drafts, find_restricted
 from actors.reconciliation import repair_projections, write_projections
-from parley.errors import (
-    LlmError,
-    RetrievalError,
-    SyncError,
-    is_outage,
-)
+from parley.errors import LlmError, RetrievalError, SyncError, is_outage
 from parley.events.chat import MessageSent
 from parley.extraction import ProfileUpdate
 from parley.identity import new_transaction, person_group, twin_address

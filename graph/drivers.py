@@ -64,7 +64,6 @@ class GraphBackend(Protocol):
 
     async def get_driver(self, group: str) -> GraphDriver:
         """Return Graphiti's driver for the group, connecting on first use."""
-        ...
 
     async def read(self, group: str, query: str, params: Mapping[str, Any]) -> Rows:
         """Run a query in read-only mode and return its rows. An unknown group has none.
@@ -72,7 +71,6 @@ class GraphBackend(Protocol):
         Args:
             group: The graph partition of a person or project, such as "person-ana".
         """
-        ...
 
     async def write(self, group: str, query: str, params: Mapping[str, Any]) -> Rows:
         """Run a query that may write and return its rows.
@@ -80,31 +78,24 @@ class GraphBackend(Protocol):
         Args:
             group: The graph partition of a person or project, such as "person-ana".
         """
-        ...
 
     async def build_indices(self, group: str) -> None:
         """Create the group's missing indices."""
-        ...
 
     async def drop(self, group: str) -> None:
         """Delete the group's nodes and edges."""
-        ...
 
     async def reconnect(self) -> None:
         """Forget all that is known about the database, after it was replaced by an empty one."""
-        ...
 
     async def compact(self) -> bool:
         """Rewrite the database's files without deleted data. Return False if that is not possible."""
-        ...
 
     async def ping(self) -> object:
         """Wait for any response from the server, even while all query connections are busy."""
-        ...
 
     async def close(self) -> None:
         """Close all connections."""
-        ...
 
 
 class FalkorBackend:

@@ -25,7 +25,6 @@ class CalendarWriter(Protocol):
 
     async def write(self, config: Mapping[str, Any], person: str, events: Mapping[str, str]) -> None:
         """Make the events written for `person` equal `events`, iCalendar texts by UID. Raises like `fetch`."""
-        ...
 
 
 @dataclass(frozen=True)

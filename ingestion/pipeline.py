@@ -19,12 +19,7 @@ from ingestion.claims import PROFILE_KINDS, ClaimHistory
 from ingestion.events.authorship import adapt_upload, build_item_id
 from ingestion.events.chunking import ChunkBoundaries, Wordpieces
 from ingestion.events.drafts import UploadContext
-from ingestion.events.items import (
-    DocumentItems,
-    build_appointment_drafts,
-    build_fact_versions,
-    list_item_ids,
-)
+from ingestion.events.items import DocumentItems, build_appointment_drafts, build_fact_versions, list_item_ids
 from ingestion.events.normalise import build_document_drafts, mark_private, summarize_contents
 from ingestion.events.shared_context import build_shared_drafts
 from ingestion.events.statements import build_statement_drafts, collect_sources

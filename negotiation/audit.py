@@ -35,7 +35,6 @@ class AuditSource(Protocol):
 
     async def read_trail(self, evidence_id: str, /) -> Sequence[Episode]:
         """Return the event, earlier statements of its value, and its corrections and retractions, in order."""
-        ...
 
 
 class _Evidence(NamedTuple):

@@ -31,15 +31,12 @@ class ProjectRecords(Protocol):
     @property
     def reader(self) -> ContextReader:
         """Reads the sources."""
-        ...
 
     async def load_room_sources(self, config: RoomConfig) -> Sequence[ContextSource]:
         """Return the current context for a room, with the standing decisions that bear on it."""
-        ...
 
     async def load_decisions(self, config: RoomConfig) -> Sequence[ContextSource]:
         """Return only those decisions, or `UNCHECKED_DECISIONS`."""
-        ...
 
 
 @dataclass(frozen=True)

@@ -15,11 +15,7 @@ from negotiation.options.candidates import fill_issues
 from negotiation.people.consent import ConsentLog
 from negotiation.people.participation import apply_submissions
 from negotiation.people.submissions import Submissions
-from parley.ballots import (
-    Absence,
-    Ballot,
-    CountedBallot,
-)
+from parley.ballots import Absence, Ballot, CountedBallot
 from parley.context import ProjectContext
 from parley.context_checks import apply_context, fill_shortlists
 from parley.errors import LlmFailure

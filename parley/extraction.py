@@ -145,8 +145,6 @@ class PreferenceExtractor(Protocol):
         Raises:
             LlmError: The LLM has failed.
         """
-        ...
 
     async def mark_unread(self, texts: Sequence[SourceText], author: Author) -> Extraction:
         """Return an `Unread` statement for each text that has failed for good, and their plainly stated allergies."""
-        ...

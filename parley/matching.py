@@ -121,7 +121,6 @@ class OptionMatcher(Protocol):
 
     async def match(self, request: MatchRequest) -> MatchResult:
         """Assess each option. A veto that code finds never depends on the other options."""
-        ...
 
 
 def assess_typed(request: MatchRequest, option: MatchOption) -> Assessment:

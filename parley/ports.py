@@ -24,7 +24,6 @@ class Clock(Protocol):
 
     def now(self) -> datetime:
         """Return the current time as an aware datetime in UTC."""
-        ...
 
 
 class Journal(Protocol):
@@ -41,7 +40,6 @@ class Journal(Protocol):
         Raises:
             Fenced: The lease named by `fence` has a newer owner.
         """
-        ...
 
     async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[Episode]:
         """Return up to `limit` events with a version above `after`, oldest first.
@@ -49,11 +47,9 @@ class Journal(Protocol):
         Args:
             stream: The address of a journal stream, such as "twin/ana".
         """
-        ...
 
     async def head(self, stream: str) -> int:
         """Return the version of the stream's last event, or 0 if it has none."""
-        ...
 
     async def find(self, stream: str, key: str) -> Episode | None:
         """Return the stream's event with this natural key, or None.
@@ -61,7 +57,6 @@ class Journal(Protocol):
         Args:
             stream: The address of a journal stream, such as "twin/ana".
         """
-        ...
 
 
 class Leases(Protocol):
@@ -77,15 +72,12 @@ class Leases(Protocol):
         Returns:
             The lease's new epoch, and the journal position that is stored with it.
         """
-        ...
 
     async def advance(self, fence: Fence, before: int, after: int) -> None:
         """Move the position from `before` to `after` by compare-and-swap."""
-        ...
 
     async def beat(self, fence: Fence) -> None:
         """Record a heartbeat of the owner."""
-        ...
 
     async def alarm(self, fence: Fence, name: str, in_s: float) -> float:
         """Schedule a wake-up that survives `release`, once per `name`, and return the seconds left.
@@ -94,15 +86,12 @@ class Leases(Protocol):
             fence: The token of the caller's lease.
             in_s: The delay in seconds.
         """
-        ...
 
     async def clear_alarm(self, fence: Fence) -> None:
         """Cancel the wake-up, if there is one."""
-        ...
 
     async def release(self, fence: Fence) -> None:
         """Mark the address as needing no owner. Its epoch is kept."""
-        ...
 
 
 class Snapshots(Protocol):
@@ -115,7 +104,6 @@ class Snapshots(Protocol):
             address: The address of a journal stream, such as "twin/ana".
             schema: The ID of the state's format, such as "profile-2".
         """
-        ...
 
     async def save(self, fence: Fence, version: int, schema: str, state: dict[str, Any]) -> bool:
         """Save the state at `version`. Return False if the fence is stale or the stored state is as new.
@@ -125,7 +113,6 @@ class Snapshots(Protocol):
             version: The version of the last journal event that the state includes.
             schema: The ID of the state's format, such as "profile-2". `load` must ask for the same one.
         """
-        ...
 
 
 @runtime_checkable
@@ -135,12 +122,10 @@ class Embedder(Protocol):
     @property
     def model(self) -> str:
         """The model's name."""
-        ...
 
     @property
     def dimension(self) -> int:
         """The length of its vectors."""
-        ...
 
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
         """Return one unit vector per text, in order.
@@ -148,7 +133,6 @@ class Embedder(Protocol):
         Raises:
             RetrievalError: The model is unavailable.
         """
-        ...
 
 
 class NewMemory(Value):
@@ -175,27 +159,21 @@ class Recall(Protocol):
 
     async def write(self, person: str, memories: Sequence[NewMemory]) -> list[str]:
         """Store memories and return their IDs in order. Idempotent by journal ID and part."""
-        ...
 
     async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
         """Return the most similar unexpired memories, best first, with the cosine as `score`."""
-        ...
 
     async def list_memories(self, person: str) -> list[Memory]:
         """Return all of a person's memories, including expired ones, in no particular order."""
-        ...
 
     async def forget(self, person: str, journal_ids: Sequence[str]) -> int:
         """Delete the memories of these journal events and return their number."""
-        ...
 
     async def delete_expired(self, at: datetime) -> int:
         """Delete everyone's memories that have expired by `at` and return their number."""
-        ...
 
     async def clear(self, person: str) -> int:
         """Delete all of a person's memories and return their number."""
-        ...
 
 
 class FactGraph(Protocol):
@@ -203,7 +181,6 @@ class FactGraph(Protocol):
 
     async def put_facts(self, facts: Sequence[Fact]) -> None:
         """Store facts. Each ends the one before it in its slot, in any order of arrival. Idempotent."""
-        ...
 
     async def put_entities(self, group: str, entities: Sequence[Entity]) -> None:
         """Store entities, merging their attributes with stored ones. Idempotent.
@@ -211,7 +188,6 @@ class FactGraph(Protocol):
         Args:
             group: The graph partition of a person or project, such as "person-ana".
         """
-        ...
 
     async def retract(self, group: str, evidence_ids: Sequence[str]) -> int:
         """Delete the facts of these events and return their number. Facts they superseded hold again.
@@ -220,7 +196,6 @@ class FactGraph(Protocol):
             group: The graph partition of a person or project, such as "person-ana".
             evidence_ids: The journal IDs of the events.
         """
-        ...
 
     async def cypher(self, group: str, query: str, **params: Any) -> list[dict[str, Any]]:
         """Run a read-only Cypher query, which must filter by `$group`, and return its rows.
@@ -228,7 +203,6 @@ class FactGraph(Protocol):
         Args:
             group: The graph partition of a person or project, such as "person-ana".
         """
-        ...
 
     async def list_facts(
         self, group: str, at: datetime, *, source: Entity | None = None, relation: str | None = None
@@ -240,7 +214,6 @@ class FactGraph(Protocol):
             source: Keep only the facts that start at this node.
             relation: Keep only the facts with this relation, such as "MENTIONS".
         """
-        ...
 
     async def search(
         self,
@@ -264,23 +237,18 @@ class FactGraph(Protocol):
             limit: The maximum number of facts.
             relations: Search the facts with these relations instead.
         """
-        ...
 
     async def search_entities(self, group: str, text: str, *, limit: int = 10) -> list[Entity]:
         """Search the named entities of a group, such as people and places, by meaning, best first."""
-        ...
 
     async def clear(self, group: str) -> int:
         """Delete a group and return the number of its facts."""
-        ...
 
     async def reconnect(self) -> None:
         """Forget all that is known about the database, after it was replaced by an empty one."""
-        ...
 
     async def compact(self) -> bool:
         """Rewrite the database's files without deleted data. Return False if that is not possible."""
-        ...
 
 
 class Tool(Value):
@@ -304,11 +272,9 @@ class ChatModel(Protocol):
 
     async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         """Return the complete response. JSON of `schema` is asked for; `parley.llm.answers` checks it."""
-        ...
 
     def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
         """Yield the response in pieces as it is generated."""
-        ...
 
 
 class Observer(Protocol):
@@ -323,7 +289,6 @@ class Observer(Protocol):
         Raises:
             SyncError: The batch was not acknowledged and must be delivered again.
         """
-        ...
 
 
 class Participant(Protocol):
@@ -332,20 +297,15 @@ class Participant(Protocol):
     @property
     def person(self) -> str:
         """The ID of the person represented."""
-        ...
 
     async def write_position(self, proposal: Proposal) -> Opening:
         """Return the person's position and confidential note. The twin reads none of the debate for them."""
-        ...
 
     async def write_reply(self, proposal: Proposal) -> Message | None:
         """Reply to the proposal's messages, if there is anything to add. Offline, that is likes for its open issues."""
-        ...
 
     async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
         """Return the days on which the person may be free, by the name of each open time issue."""
-        ...
 
     async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
         """Rate every candidate and the mediator's proposal, if any, and check the `lines` of its text."""
-        ...

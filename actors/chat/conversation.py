@@ -60,7 +60,6 @@ class RecordMessage(Protocol):
 
     async def __call__(self, *, states_nothing: bool = False) -> ProfileUpdate:
         """Return what was recorded. With `states_nothing`, the message is only checked for allergies."""
-        ...
 
 
 def make_answer_channel(person: str, session_id: str, message_id: str) -> str:

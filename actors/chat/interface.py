@@ -47,11 +47,9 @@ class ToolRunner(Protocol):
 
     async def list_targets(self, request: "AnswerRequest") -> Sequence[Mapping[str, object]]:
         """Describe the projects and rooms that the sender's tools can name."""
-        ...
 
     async def look_up(self, tool: Tool, request: "AnswerRequest") -> "AnswerRequest":
         """Run a tool, and return the request with what it found."""
-        ...
 
 
 @dataclass(frozen=True)
@@ -173,13 +171,11 @@ class AnswerGenerator(Protocol):
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
         """Answer a message, or recognise it as a command. The text also goes to `sink` as it is written."""
-        ...
 
     async def select_targets(
         self, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
     ) -> Selection:
         """Choose what a command applies to among `candidates`, which come likeliest first. Raises LlmError."""
-        ...
 
 
 async def discard_text(_: str) -> None:

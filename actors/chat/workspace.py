@@ -95,27 +95,21 @@ class Workspace(Protocol):
 
     async def list_targets(self, person: str) -> Sequence[Mapping[str, object]]:
         """Describe the person's projects and latest rooms, with the IDs that tools take."""
-        ...
 
     async def report_room(self, person: str, room: str | None) -> ParticipantReport:
         """Report on a room, by default the newest with a result."""
-        ...
 
     async def list_waiting(self, person: str) -> Sequence[ToolResult]:
         """List what waits in the person's inbox, without marking it as read."""
-        ...
 
     async def report_conflicts(self, person: str, entries: Collection[str]) -> Sequence[ToolResult]:
         """List the conflicts that the entries with these IDs cause, newest room first. They then count as told."""
-        ...
 
     async def recommend(self, person: str, tool: Recommend) -> Sequence[ToolResult]:
         """Say what the twin recommends, then describe each option, best first."""
-        ...
 
     async def choose(self, person: str, key: str) -> Answer:
         """Record that the person takes an option from the pick list of `recommend`, and say so, or why not."""
-        ...
 
 
 def join_results(kind: AnswerKind, results: Sequence[ToolResult]) -> Answer:

@@ -32,14 +32,7 @@ from actors.matching.prompts import (
 from actors.matching.tables import screen_option
 from parley.attributes import ConstraintCheck, ConstraintStatus
 from parley.errors import LlmTooLarge, LlmUnavailable
-from parley.estimates import (
-    MAX_REASONS,
-    MIN_CLEAR_CONFIDENCE,
-    Basis,
-    Estimate,
-    add_up,
-    to_probability,
-)
+from parley.estimates import MAX_REASONS, MIN_CLEAR_CONFIDENCE, Basis, Estimate, add_up, to_probability
 from parley.llm.answers import ask_and_read, require_numbers
 from parley.matching import (
     MatchOption,

@@ -9,14 +9,7 @@ from memory.retrieval.query import strip_vocatives
 from parley.events.chat import MessageSent, SessionSummarised
 from parley.events.imports import ChunkImported, ItemImported, TextImported
 from parley.events.project import CONVERSATION
-from parley.events.twin import (
-    ChoiceMade,
-    Forgotten,
-    PreferenceStated,
-    Retracted,
-    ValueStated,
-    WordsPosted,
-)
+from parley.events.twin import ChoiceMade, Forgotten, PreferenceStated, Retracted, ValueStated, WordsPosted
 from parley.identity import derive_id
 from parley.journal import Episode, select_events
 from parley.ports import NewMemory

@@ -11,13 +11,7 @@ from actors.rating.conflicts import digest_limits
 from actors.rating.evaluation import Checked, Evaluation, Evaluator
 from actors.rating.scores import RatingBuilder
 from actors.rating.workload import add_limits
-from parley.ballots import (
-    Ballot,
-    IssueRatings,
-    PrivateRating,
-    Rating,
-    Veto,
-)
+from parley.ballots import Ballot, IssueRatings, PrivateRating, Rating, Veto
 from parley.matching import MatchOption, assess_typed
 from parley.options import Candidate
 from parley.profile.entries import Profile

@@ -40,11 +40,9 @@ class Connector(Protocol):
     @property
     def kind(self) -> str:
         """The connector's key in `CONNECTOR_KINDS`."""
-        ...
 
     def validate(self, config: Mapping[str, Any]) -> None:
         """Check a connection without network access, raising `RejectedInputError` if it is unusable."""
-        ...
 
     async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
         """Fetch what is new since `cursor`, which is empty on the first call.
@@ -53,7 +51,6 @@ class Connector(Protocol):
             RejectedInputError: For a permanent failure.
             IngestionError: For a temporary one, with `retry_after_s` in its context if the service gave one.
         """
-        ...
 
 
 class ConnectorConfig(BaseModel):

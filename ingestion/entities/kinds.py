@@ -65,11 +65,9 @@ class EntityBackend(Protocol):
 
     async def find(self, texts: Sequence[str]) -> list[list[Mention]]:
         """Return the mentions of each text, in order of position. Raises `NerError` or `LlmError`."""
-        ...
 
     async def close(self) -> None:
         """Close any connections."""
-        ...
 
 
 class TextPart(NamedTuple):

@@ -295,7 +295,6 @@ class Parser(Protocol):
 
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is in this format, judging by its content first and then its name."""
-        ...
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse the whole file.
@@ -303,7 +302,6 @@ class Parser(Protocol):
         Raises:
             RejectedInputError: If it is damaged, empty or exceeds a limit.
         """
-        ...
 
 
 @runtime_checkable
@@ -312,7 +310,6 @@ class ValidatingParser(Parser, Protocol):
 
     def validate(self, name: str, data: bytes) -> None:
         """Raise `RejectedInputError` if a quick check shows that the file cannot be parsed."""
-        ...
 
 
 @runtime_checkable
@@ -321,7 +318,6 @@ class ArchiveParser(Parser, Protocol):
 
     def select_members(self, members: Sequence[str]) -> Sequence[str]:
         """Return the members this parser needs, or none if the zip is not its kind of export."""
-        ...
 
 
 class UnpackedFile(NamedTuple):

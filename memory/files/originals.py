@@ -17,23 +17,18 @@ class ObjectStore(Protocol):
 
     def has(self, key: str) -> bool:
         """Return whether the key exists."""
-        ...
 
     def get(self, key: str) -> bytes | None:
         """Return an object's bytes, or None if the key does not exist."""
-        ...
 
     def put(self, key: str, data: bytes) -> None:
         """Write an object atomically and durably, leaving nothing of its previous content."""
-        ...
 
     def delete(self, key: str) -> None:
         """Delete an object permanently. Idempotent."""
-        ...
 
     def list_keys(self) -> list[str]:
         """List all keys, in no particular order."""
-        ...
 
 
 class OriginalStore:

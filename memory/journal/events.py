@@ -20,21 +20,8 @@ from parley.events import JournalEvent
 from parley.events.base import Event
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.project import PassagesReplaced, ProjectEvent, QuestionRaised, SentencesWithheld
-from parley.events.room import (
-    BallotCast,
-    BallotCounted,
-    ResultReached,
-    RoomOpened,
-    Submitted,
-    SupersessionConfirmed,
-)
-from parley.events.twin import (
-    Disclosed,
-    DisclosureWithdrawn,
-    Explained,
-    Recommended,
-    TwinEvent,
-)
+from parley.events.room import BallotCast, BallotCounted, ResultReached, RoomOpened, Submitted, SupersessionConfirmed
+from parley.events.twin import Disclosed, DisclosureWithdrawn, Explained, Recommended, TwinEvent
 from parley.identity import new_transaction
 from parley.journal import Draft, Episode, select
 from parley.ports import Clock

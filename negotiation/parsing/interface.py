@@ -117,7 +117,6 @@ class QuestionParser(Protocol):
             RequestError: The given issues are invalid, or the question cannot be put to a room.
             LlmError: The LLM failed, and no issues are given.
         """
-        ...
 
     async def parse_options(self, question: str, labels: Sequence[str], now: datetime, timezone: str) -> ParsedQuestion:
         """Parse the labels of given options into candidates with typed attributes, such as times and prices.

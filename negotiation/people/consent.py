@@ -12,15 +12,7 @@ from typing import NamedTuple, get_args
 
 from negotiation.options.opinions import Target, index_targets
 from parley.ballots import Ballot, Rating
-from parley.events.room import (
-    BallotCast,
-    PoolBuilt,
-    ResultReached,
-    RoomOpened,
-    RoundStarted,
-    Submitted,
-    TwinAbsent,
-)
+from parley.events.room import BallotCast, PoolBuilt, ResultReached, RoomOpened, RoundStarted, Submitted, TwinAbsent
 from parley.journal import Episode
 from parley.options import MEDIATED, NO_OPINION, Candidate, Option
 from parley.outcomes import PendingReason

@@ -43,15 +43,12 @@ class TrafficStore(Protocol):
 
     async def load(self, name: str) -> tuple[str, float] | None:
         """Return the text ("" if there is none) and the store's time, or None if the store is unavailable."""
-        ...
 
     async def swap(self, name: str, old: str, new: str, keep_s: float) -> bool | None:
         """Replace the text for at least `keep_s` if it is still `old`. Return whether it was; None if unavailable."""
-        ...
 
     async def watch(self, name: str, notify: Callable[[], None]) -> None:
         """Call `notify` whenever the text may have changed, until cancelled."""
-        ...
 
 
 @dataclass(eq=False)

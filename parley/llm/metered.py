@@ -24,23 +24,18 @@ class Ledger(Protocol):
 
     async def reserve(self, call: UUID, tokens: int) -> None:
         """Hold tokens of the current cause's budgets until the call is recorded, or raise `LlmOverBudget`."""
-        ...
 
     async def record(self, cost: Cost, dollars: float | None = None, call: UUID | None = None) -> None:
         """Charge usage to the current cause, in place of the call's reservation."""
-        ...
 
     async def load_response(self, person: str, request: str) -> str | None:
         """Return the person's cached response for a request hash, "" if it is only expected, or None."""
-        ...
 
     async def expect_response(self, person: str, request: str) -> None:
         """Make room for `save_response`. An erasure removes it, so that a late response is not kept."""
-        ...
 
     async def save_response(self, person: str, request: str, answer: str) -> None:
         """Cache a response for the person under a request hash."""
-        ...
 
 
 @dataclass(frozen=True)

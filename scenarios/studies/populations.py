@@ -123,7 +123,6 @@ class Population(Protocol):
         Raises:
             ValueError: The population is too small, or `says` names an unknown person.
         """
-        ...
 
 
 @lru_cache(maxsize=4)

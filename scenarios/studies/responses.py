@@ -35,11 +35,9 @@ class ResponseStore(Protocol):
 
     async def get(self, key: str) -> SavedResponse | None:
         """Return the saved response, if any."""
-        ...
 
     async def setdefault(self, key: str, response: SavedResponse) -> SavedResponse:
         """Save a response unless another worker was first, and return the one that is saved."""
-        ...
 
 
 @dataclass

@@ -29,15 +29,12 @@ class BodyBuffer(Protocol):
 
     async def append(self, chunk: bytes) -> None:
         """Add the next chunk of the body."""
-        ...
 
     async def replay(self, scope: Scope, receive: Receive) -> Receive:
         """Return an ASGI `receive` callable that delivers the buffered body."""
-        ...
 
     def close(self) -> None:
         """Release the buffer."""
-        ...
 
 
 class MemoryBuffer:

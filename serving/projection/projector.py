@@ -26,13 +26,7 @@ from negotiation.people.participation import list_all_participants
 from parley.errors import SyncError, TwinError
 from parley.events.chat import ChatTurn
 from parley.events.project import MessageWithdrawn, NoteAdded
-from parley.events.room import (
-    BallotCounted,
-    PoolBuilt,
-    ResultReached,
-    RoomOpened,
-    SupersessionConfirmed,
-)
+from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened, SupersessionConfirmed
 from parley.events.twin import ExtractionFinished, Forgotten, Retracted
 from parley.identity import parse_owner, project_address, project_group, twin_address
 from parley.journal import Episode, select
@@ -55,11 +49,9 @@ class RoomFollower(Protocol):
 
     async def follow_events(self, events: Sequence[Episode]) -> None:
         """Take new events of one twin or room."""
-        ...
 
     async def follow_queues(self) -> None:
         """Look for people whose text no longer waits."""
-        ...
 
 
 @dataclass(frozen=True)

@@ -16,15 +16,12 @@ class EmbeddedServer(Protocol):
 
     def start_or_join(self, folder: Path) -> str:
         """Start the server of this data folder unless it is running, and return its address."""
-        ...
 
     def stop(self, folder: Path) -> bool:
         """Stop the server of this data folder, and return whether it was running."""
-        ...
 
     def is_alive(self, folder: Path) -> bool:
         """Return whether the server of this data folder runs and responds."""
-        ...
 
 
 def postgres_folder(settings: Settings) -> Path:

@@ -26,14 +26,7 @@ from serving.auth.rules import is_self
 from serving.replica import Replica
 from serving.room_index import ListedRoom, load_recent_rooms, read_listed_room
 from serving.schemas.base import Limit, Offset, Uid
-from serving.schemas.disclosure import (
-    DisclosureIn,
-    LoggedDisclosure,
-    Notice,
-    OwnRating,
-    OwnReason,
-    OwnVeto,
-)
+from serving.schemas.disclosure import DisclosureIn, LoggedDisclosure, Notice, OwnRating, OwnReason, OwnVeto
 from serving.services.operation import operation
 from serving.services.projects import require_member_or_guest
 from serving.views.advice import describe_certainty

@@ -39,13 +39,7 @@ from serving.auth.access import Access
 from serving.auth.rules import in_room, is_self, manages_room
 from serving.replica import Replica
 from serving.schemas.base import Uid
-from serving.schemas.rooms import (
-    AnswerIn,
-    RoomChangeIn,
-    SubmissionOut,
-    UnderstandingIn,
-    VoteIn,
-)
+from serving.schemas.rooms import AnswerIn, RoomChangeIn, SubmissionOut, UnderstandingIn, VoteIn
 from serving.services.choices import (
     build_answer_drafts,
     build_plan_answer_drafts,

@@ -24,15 +24,7 @@ from parley.posts import build_question_drafts
 from parley.rooms.config import RoomConfig
 from parley.schedule import Timestamp
 from serving.auth.access import Access
-from serving.auth.rules import (
-    if_present,
-    in_project,
-    in_room,
-    is_omitted,
-    is_self,
-    manages_room,
-    shares_project,
-)
+from serving.auth.rules import if_present, in_project, in_room, is_omitted, is_self, manages_room, shares_project
 from serving.auth.tokens import identify_caller
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.replica import Replica

@@ -4,13 +4,7 @@ from collections.abc import Iterator, Sequence
 from datetime import timedelta
 
 from actors.chat.interface import AnswerRequest, Reply
-from actors.profile.citations import (
-    cite_appointment,
-    cite_calendar,
-    cite_entries,
-    describe_entry,
-    format_period,
-)
+from actors.profile.citations import cite_appointment, cite_calendar, cite_entries, describe_entry, format_period
 from actors.profile.selection import select_for_project
 from parley.profile.agenda import TimeStatus, check_interval
 from parley.profile.calendars import KnownBusy
