@@ -17,7 +17,7 @@ from actors.twin_host import TwinHost
 from actors.twin_hosts import ListHosts, broadcast
 from actors.twin_memory import TwinMemory
 from parley.errors import Fenced, RetrievalError, SyncError, TwinError, VoteError
-from parley.resilience.backoff import Backoff
+from parley.resilience import Backoff
 
 log = logging.getLogger(__name__)
 

@@ -11,7 +11,7 @@ from actors.profile.disclosure import DisclosureOut, DisclosurePolicy
 from actors.profile.forms import Form, plan_form
 from actors.rating.ballot import select_listed
 from actors.twin_memory import TwinMemory
-from actors.values.writer import WRITE_VALUES, AccountWriter
+from actors.values import WRITE_VALUES, AccountWriter
 from parley.disclosure import DisclosureChange
 from parley.errors import RequestError
 from parley.events.twin import ConsentChanged, Corrected, Retracted, TwinEvent, ValueRejected, ValueStated

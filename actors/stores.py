@@ -19,7 +19,7 @@ from memory.encoders.caching import CachingEmbedder
 from parley.errors import RetrievalError
 from parley.ports import Embedder, FactGraph, NewMemory, Recall
 from parley.records import Entity, Fact
-from parley.resilience.backoff import Backoff
+from parley.resilience import Backoff
 
 _BACKOFF = Backoff(retries=5, initial_s=0.125)
 _READS = (

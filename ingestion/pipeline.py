@@ -55,7 +55,7 @@ from parley.log import bind_scope
 from parley.ports import Clock
 from parley.profile.entries import ProfileEntry
 from parley.records import Value
-from parley.resilience.backoff import Backoff
+from parley.resilience import Backoff
 
 log = logging.getLogger(__name__)
 

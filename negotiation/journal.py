@@ -18,7 +18,7 @@ from parley.messages import Withdrawal
 from parley.ports import Clock, Journal, Leases
 from parley.processes import ServerFailed
 from parley.records import Fence
-from parley.resilience.backoff import Backoff
+from parley.resilience import Backoff
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Left, Reopened, Submission
 

@@ -1,4 +1,4 @@
-"""Imported calendars and notes, as the journal holds them, and the comparison of two notes."""
+"""Imported calendars and notes, as the journal holds them, and what a newer one shows about an earlier one."""
 
 import re
 from collections import defaultdict
@@ -8,14 +8,18 @@ from datetime import datetime
 from functools import cached_property
 from pathlib import PurePosixPath
 from typing import NamedTuple
+from zoneinfo import ZoneInfo
 
 from ingestion.events.versions import collect_retracted_ids, get_file_hash, get_item_id
+from ingestion.parsers.calendars.cancellations import Cancellation, CancellationIndex, get_occurrence_date
 from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImported, DocumentImported, ItemImported
 from parley.events.twin import Retracted
 from parley.journal import Episode, select, select_events
+from parley.profile.calendars import Busy, hash_uid
 from parley.text.quotation import split_quotable
 
 _COPY_NUMBER = re.compile(r" ?\(\d{1,3}\)$")
+_RECURRENCE = re.compile(r":((?:\d{4}-\d\d-\d\d(?:T[\d:.+-]+)?)?)$")
 
 
 @dataclass
@@ -139,3 +143,164 @@ def _find_likeness(newer: ImportedFile, earlier: ImportedFile) -> str:
     if newer.document.transaction_id == earlier.document.transaction_id:  # A folder's notes often share a template.
         return ""
     return "It repeats most of the earlier text." if repeated > length / 2 else ""
+
+
+def _split_item(appointment: AppointmentImported) -> tuple[str, str]:
+    """Return the UID and the recurrence ID."""
+    uid, *rest = _RECURRENCE.split(appointment.revision.item.removeprefix("event:"))
+    return uid, "".join(rest)
+
+
+def _hash_series(appointment: AppointmentImported) -> str:
+    return hash_uid(_split_item(appointment)[0])
+
+
+class CalendarPair:
+    """Two calendar files, of which `newer` may be a newer version of `earlier`. `zone` is the person's time zone."""
+
+    def __init__(self, newer: ImportedFile, earlier: ImportedFile, zone: ZoneInfo) -> None:
+        new, old = newer.calendar, earlier.calendar
+        if not (new and old):
+            raise ValueError("Both files must be calendars.")
+        self._newer, self._earlier, self._zone = newer, earlier, zone
+        self._new, self._old = new.origin, old.origin
+        self._new_stamps, self._old_stamps = new.appointments, old.appointments
+        self._past = earlier.find_past(min(new.start, newer.document.recorded_at))
+
+        self._share_id = self._new.id == self._old.id
+        self._are_one_source = self._share_id and self._new.is_fetched and self._old.is_fetched
+        self._are_whole = self._new.is_whole and self._old.is_whole
+        self._are_untitled = (new.name, old.name) == (newer.name, earlier.name)
+        self._earlier_is_invitation = not (self._old.is_whole or old.cancelled)
+
+        self._cancellations = CancellationIndex(map(Cancellation.decode, new.cancelled))
+        self._listed = {each.revision.item: id for id, each in newer.appointments.items()}
+        self._new_series = defaultdict[str, list[Busy]](list)
+        for each in newer.appointments.values():
+            self._new_series[_hash_series(each)].append(each.busy)
+
+    def compare(self, kept: Set[str]) -> FileComparison:
+        """Sort the appointments that only the earlier file has into those that are gone and those that may be.
+
+        Args:
+            kept: The journal IDs that the person has kept although some file lacked them. A connected calendar leaves
+                these alone. An export then has to ask about everything, since it may be of another calendar.
+        """
+        absent = {id: each for id, each in self._earlier.appointments.items() if self._is_absent(id, each)}
+        if self._are_one_source:
+            absent = {id: each for id, each in absent.items() if id not in kept}
+        revised = {id for id, each in absent.items() if self._is_moved(id, each) or self._is_cancelled(id, each)}
+        outdated = revised | self._find_missing(absent)
+        replaceable = outdated | self._find_doubtful(absent)
+        if self._is_newer_version() and (self._are_one_source or not kept):
+            shown = self._add_text(outdated)
+            evidence = "It is a newer version of the same calendar."
+            question = "It may be an export of a shorter period."
+        else:
+            shown = self._add_text(revised) if revised and self._earlier_is_invitation else revised
+            evidence = "It cancels or changes appointments."
+            question = self._find_likeness()
+        return FileComparison(self._add_text(replaceable), question if replaceable - shown else "", shown, evidence)
+
+    def _find_missing(self, absent: dict[str, AppointmentImported]) -> set[str]:
+        """Find those that the newer file would list if it is of the same calendar."""
+        missing = {id for id, each in absent.items() if self._is_covered(each) or each.revision.item in self._listed}
+        if self._new.states_period:
+            return missing
+        deleted = {_hash_series(absent[id]) for id in missing} - self._new_series.keys()
+        of_series = {id for id, each in absent.items() if _hash_series(each) in deleted or self._is_skipped(each)}
+        return missing | (of_series - self._past)
+
+    def _is_skipped(self, appointment: AppointmentImported) -> bool:
+        """The newer file has its series both before and after it."""
+        starts = [each.start for each in self._new_series.get(_hash_series(appointment), [])]
+        return bool(starts) and min(starts) < appointment.busy.start < max(starts)
+
+    def _find_doubtful(self, absent: dict[str, AppointmentImported]) -> set[str]:
+        """Find those that the newer file may cover. An invitation speaks only for its own series."""
+        if self._new.states_period:
+            return set()
+        if self._new.is_whole:
+            return absent.keys() - self._past
+        return {id for id, each in absent.items() if _hash_series(each) in self._new_series} - self._past
+
+    def _is_absent(self, id: str, appointment: AppointmentImported) -> bool:
+        """An event that cannot be read is still there. Without a UID, it is known by its title."""
+        names = (_hash_series(appointment), hash_uid(appointment.busy.title))
+        return id not in self._newer.appointments and not any(name in self._new.unreadable for name in names)
+
+    def _is_covered(self, appointment: AppointmentImported) -> bool:
+        period = self._new.period
+        return period is not None and period[0] < appointment.busy.end and appointment.busy.start < period[1]
+
+    def _is_later(self, new: datetime | None = None, old: datetime | None = None) -> bool | None:
+        """Compare two stamps, or else those of the files. None if they leave it open."""
+        if self._are_one_source and self._new.stamp == self._old.stamp:
+            return self._newer.came_after(self._earlier)
+        if self._are_one_source:
+            new = old = None
+        new, old = new or self._new.stamp, old or self._old.stamp
+        return new > old if new and old and new != old else None
+
+    def _is_newer_version(self) -> bool:
+        if not (self._new.period and self._is_later()):
+            return False
+        if self._old.is_fetched:
+            return self._are_one_source
+        return self._old.is_whole and self._is_same_calendar()
+
+    def _is_same_calendar(self) -> bool:
+        """Two accounts share invitations, so most of the owner's own events must have kept their UID and title."""
+        if self._new.is_identified or self._old.is_identified:
+            return self._share_id
+        own = set(self._old.own_series)
+        before, shared = set[str](), set[str]()
+        for old in filter(self._is_covered, self._earlier.appointments.values()):
+            if (series := _hash_series(old)) in own:
+                before.add(series)
+                if any(new.title == old.busy.title for new in self._new_series.get(series, [])):
+                    shared.add(series)
+        return (self._share_id or self._are_untitled) and 2 * len(shared) > len(before)
+
+    def _is_moved(self, id: str, appointment: AppointmentImported) -> bool:
+        """Some programs number their events from 1, so a UID alone does not identify one."""
+        successor = self._listed.get(appointment.revision.item)
+        if successor is None or not self._is_later(self._new_stamps.get(successor), self._old_stamps.get(id)):
+            return False
+        if self._share_id and self._new.is_identified:
+            return True
+        new, old = self._newer.appointments[successor].busy, appointment.busy
+        if self._are_whole:  # Each account has its own reply, and may have missed an update.
+            return bool(self._new_stamps.get(successor)) and new.title == old.title and new.start != old.start
+        return new.title == old.title or new.start == old.start
+
+    def _is_cancelled(self, id: str, appointment: AppointmentImported) -> bool:
+        if appointment.revision.item in self._listed:
+            return False
+        uid, recurrence = _split_item(appointment)
+        day = get_occurrence_date(recurrence, appointment.busy.start, self._zone)
+        for cancellation in self._cancellations.find(uid, recurrence, day):
+            is_later = self._is_later(cancellation.stated, self._old_stamps.get(id))
+            if is_later or (is_later is None and self._newer.came_after(self._earlier)):
+                return True
+        return False
+
+    def _find_likeness(self) -> str:
+        is_later = self._is_later()
+        if self._old.is_fetched or not (self._newer.came_after(self._earlier) if is_later is None else is_later):
+            return ""
+        before = set(map(_hash_series, self._earlier.appointments.values()))
+        shared = len(before.intersection(self._new_series))
+        if shared and (not self._are_whole or 2 * shared > min(len(before), len(self._new_series))):
+            return "Both files have appointments in common."
+        return "Both may be exports of the same calendar." if self._share_id and self._are_whole else ""
+
+    def _add_text(self, removed: set[str]) -> set[str]:
+        """The whole file goes once it has nothing else to tell. Until then, the text that names what is gone does."""
+        earlier = self._earlier
+        remaining = earlier.appointments.keys() - self._newer.appointments.keys() - removed - self._past
+        if not remaining:
+            return removed | earlier.events.keys()
+        titles = {f"{earlier.appointments[id].busy.title}: " for id in removed}
+        texts = {id: each.event.text for id, each in earlier.events.items() if isinstance(each.event, ChunkImported)}
+        return removed | {id for id, text in texts.items() if any(title in text for title in titles)}

@@ -9,8 +9,7 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from ingestion.events.versions import collect_retracted_ids
-from ingestion.replacements.calendars import CalendarPair
-from ingestion.replacements.files import FileComparison, ImportedFile, compare_notes, group_by_file
+from ingestion.replacements.files import CalendarPair, FileComparison, ImportedFile, compare_notes, group_by_file
 from parley.events.imports import FilesLinked
 from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
 from parley.journal import Episode, select, select_events

@@ -8,7 +8,7 @@ from typing import Any
 
 from parley.errors import SyncError
 from parley.extras import require_extra
-from parley.resilience.breaker import CircuitBreaker
+from parley.resilience import CircuitBreaker
 from parley.settings import S3Settings
 
 _TIMEOUT_S = 10.0

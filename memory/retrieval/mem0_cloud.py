@@ -22,7 +22,7 @@ from memory.retrieval.mem0_recall import build_metadata, derive_memory_id
 from parley.errors import RetrievalError
 from parley.ports import Clock, NewMemory
 from parley.records import Memory
-from parley.resilience.breaker import CircuitBreaker
+from parley.resilience import CircuitBreaker
 from parley.settings import Mem0Settings
 
 # The platform's limits per request.

@@ -11,7 +11,7 @@ from pyrate_limiter import GCRA, Duration, Rate
 
 from parley.llm.cause import Priority
 from parley.llm.state import LlmState
-from parley.resilience.backoff import Backoff
+from parley.resilience import Backoff
 
 _DOWN_AFTER = 3  # failures in a row; from then on, one trial call runs at a time
 _GIVE_UP_AFTER = 5  # failures in a row; from then on, the waiting calls fail with the trial call

@@ -13,7 +13,7 @@ from memory.notifications.inbox import InboxStore, Notification
 from memory.notifications.outbox import EventCancellation, FormerAddress, NotificationOutbox, OrphanedEvent
 from memory.postgres import Postgres
 from parley.events.room import RoomOpened
-from parley.resilience.backoff import Backoff
+from parley.resilience import Backoff
 from parley.settings import Settings
 from serving.notifications.content import NotificationContent, describe_notification
 from serving.notifications.mailer import Mailer, MailError

@@ -1,19 +1,28 @@
 """The health check, and operations for operators: metrics, evaluation results and reconciliation reports."""
 
 import asyncio
-from collections.abc import Awaitable
+import math
+from collections import Counter
+from collections.abc import AsyncIterator, Awaitable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
 from importlib.metadata import version
+from itertools import groupby
+from typing import override
 
-from memory.monitoring.metrics import MetricsStore
-from parley.errors import SyncError, TwinError
+from prometheus_client import generate_latest
+from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, HistogramMetricFamily, Metric
+from prometheus_client.registry import Collector
+
+from memory.jobs import count_jobs
+from memory.monitoring.metrics import MetricsStore, RequestCount, SelftestResult
+from parley.errors import ErrorCode, SyncError, TwinError
 from parley.llm.state import BudgetStatus, LlmState
 from serving.auth.access import Access
 from serving.auth.rules import OPERATOR, PUBLIC
 from serving.monitoring.faithfulness import load_faithfulness, render_twin_metrics
-from serving.monitoring.requests import RequestCounter
+from serving.monitoring.requests import BUCKETS_S, RequestCounter
 from serving.replica import Replica
 from serving.schemas.monitoring import EvaluationIn, Health, ProjectionLag
-from serving.services.metrics import render_server_metrics
 from serving.services.operation import operation
 from serving.workers.nightly_jobs import PERIODIC_TASKS
 
@@ -21,6 +30,8 @@ _VERSION = version("parley")
 _MAX_LAG_S = 30.0  # Allows for loading a twin on a busy machine.
 _PROBE_TIMEOUT_S = 3.0
 _PROBE_SHA256 = "0" * 64
+_HOST_TIMEOUT_S = 3.0
+_BUCKET_LABELS = {le: str(le).replace("inf", "+Inf") for le in BUCKETS_S}
 
 
 @operation(OPERATOR)
@@ -95,3 +106,112 @@ async def _probe[T](request: Awaitable[T]) -> T | None:
             return await request
     except (TwinError, TimeoutError):
         return None
+
+
+# --- Server metrics for Prometheus. The dashboard and alerts in deploy/ depend on their names.
+
+
+@dataclass
+class _StaticCollector(Collector):
+    families: list[Metric]
+
+    @override
+    def collect(self) -> list[Metric]:
+        return self.families
+
+
+async def render_server_metrics(replica: Replica, store: MetricsStore) -> bytes:
+    """Render request, worker, usage and quality metrics in Prometheus text format."""
+    families = list(_collect_requests(await store.list_request_counts()))
+    for part in (
+        _collect_workers(replica, store),
+        _collect_usage(replica, store),
+        _collect_llm(replica),
+        _collect_quality(store),
+    ):
+        families += [family async for family in part]
+    return generate_latest(_StaticCollector(families))
+
+
+def _collect_requests(counts: Sequence[RequestCount]) -> Iterator[Metric]:
+    seconds = HistogramMetricFamily("parley_request_seconds", "Time to the last byte", labels=["route"])
+    for route, group in groupby(counts, lambda each: each.route):
+        rows = list(group)
+        buckets = [(name, sum(row.requests for row in rows if row.bucket <= le)) for le, name in _BUCKET_LABELS.items()]
+        seconds.add_metric([route], buckets, sum(row.seconds for row in rows))
+    yield seconds
+    errors = CounterMetricFamily("parley_errors", "Requests that were answered with an error", labels=["code"])
+    for code in sorted({*ErrorCode, "INTERNAL", *(count.code for count in counts)} - {""}):
+        errors.add_metric([code], sum(count.requests for count in counts if count.code == code))
+    yield errors
+
+
+async def _collect_workers(replica: Replica, store: MetricsStore) -> AsyncIterator[Metric]:
+    adapters = replica.adapters
+    lag, jobs = await adapters.outbox.measure_lag(), await adapters.postgres.run(count_jobs)
+    yield _build_gauge("view_lag_events", "Events not yet projected", lag.rows)
+    yield _build_gauge("view_lag_seconds", "Age of the oldest event not yet projected", lag.oldest_s)
+    yield _build_labelled_gauge("jobs", "Jobs in the queue", "state", jobs.model_dump())
+    yield _build_gauge("dead_letters", "Permanently failed jobs", await adapters.documents.count_dead_letters())
+    letters = await store.count_dead_letters()
+    yield _build_labelled_gauge(
+        "routine_dead_letters",
+        "Permanently failed periodic jobs",
+        "task",
+        {task: letters.get(task, 0) for task in PERIODIC_TASKS},
+    )
+    times = {task: at.timestamp() for task, at in (await store.get_last_successes()).items()}
+    yield _build_labelled_gauge("last_success_timestamp_seconds", "When a periodic task last succeeded", "task", times)
+    try:
+        awake = await asyncio.wait_for(replica.directory.count_awake(), _HOST_TIMEOUT_S)
+    except TimeoutError:
+        awake = math.nan
+    yield _build_gauge("twins_awake", "Twins loaded in memory", awake)
+
+
+async def _collect_usage(replica: Replica, store: MetricsStore) -> AsyncIterator[Metric]:
+    usage = await store.get_usage(replica.adapters.clock.now())
+    yield _build_gauge("people", "People who have a twin", usage.people)
+    yield _build_gauge("projects", "Projects", usage.projects)
+    yield _build_gauge("rooms_open", "Rooms that are being counted", usage.open_rooms)
+    yield _build_gauge("room_silence_seconds", "Longest idle time of a running room", usage.room_silence_s)
+
+
+async def _collect_llm(replica: Replica) -> AsyncIterator[Metric]:
+    state, cost = await replica.adapters.llm.read_state(), await replica.adapters.ledger.get_server_cost()
+    statuses = {status: state.status == status for status in ("offline", "ok", "limited", "down")}
+    yield _build_labelled_gauge("model_status", "1 for the LLM's present state", "status", statuses)
+    calls = {"waiting": state.waiting, "running": state.running}
+    yield _build_labelled_gauge("model_calls", "Unfinished LLM calls", "state", calls)
+    yield _build_gauge("model_calls_today", "Requests to the language model since midnight UTC", cost.calls)
+    yield _build_gauge("model_refusals_today", "Calls that a budget stopped since midnight UTC", cost.over_budget)
+    tokens = {"read": cost.tokens_read, "written": cost.tokens_written}
+    yield _build_labelled_gauge("model_tokens_today", "LLM tokens since midnight UTC", "direction", tokens)
+    yield _build_gauge("model_cached_tokens_today", "Input tokens that the provider had cached", cost.tokens_cached)
+    yield _build_gauge("model_budget_tokens", "The server's daily budget", replica.settings.model.server_tokens_per_day)
+    yield _build_gauge("model_cost_today", "US dollars since midnight UTC, where prices are known", cost.dollars or 0)
+
+
+async def _collect_quality(store: MetricsStore) -> AsyncIterator[Metric]:
+    for name, field in SelftestResult.model_fields.items():
+        yield _build_labelled_gauge(name, field.description or "", "twin", await store.get_evaluations(name))
+    yield _build_labelled_gauge(
+        "entity_f1", "F1 in the last `evals ner --publish`", "type", await store.get_evaluations("entity_f1")
+    )
+    differences = Counter[str]()
+    for each in await store.list_reconciliations():
+        differences.update(mem0=each.mem0.missing + each.mem0.stray, graph=each.graph.missing + each.graph.stray)
+    yield _build_labelled_gauge(
+        "view_differences", "Entries that the last reconciliation found missing or stray", "view", differences
+    )
+
+
+def _build_gauge(name: str, description: str, value: float) -> Metric:
+    return GaugeMetricFamily(f"parley_{name}", description, value)
+
+
+def _build_labelled_gauge(name: str, description: str, label: str, values: Mapping[str, float]) -> Metric:
+    family = GaugeMetricFamily(f"parley_{name}", description, labels=[label])
+    for key, value in sorted(values.items()):
+        family.add_metric([key], value)
+    return family

@@ -16,7 +16,7 @@ from memory.subscriptions.webhooks import WebhookStore
 from memory.text_queue.store import READ_TEXT_TASK
 from parley.clock import SystemClock
 from parley.errors import LlmUnavailable, SyncError
-from parley.resilience.backoff import Backoff
+from parley.resilience import Backoff
 from serving.composition import Adapters, resolve_conninfo
 from serving.notifications.worker import NotificationWorker
 from serving.workers.nightly_jobs import NIGHTLY_TASKS, PERIODIC_TASKS, RECONCILE

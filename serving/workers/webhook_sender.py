@@ -26,7 +26,7 @@ from parley.options import Choice
 from parley.outcomes import Outcome
 from parley.proposals import Proposal
 from parley.records import Value
-from parley.resilience.backoff import Backoff
+from parley.resilience import Backoff
 
 log = logging.getLogger(__name__)
 

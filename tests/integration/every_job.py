@@ -10,9 +10,9 @@ from actors.chat.job import ANSWER, SELECT_TARGETS
 from actors.matching.job import MATCH
 from actors.matching.occasions import JUDGE_OCCASIONS
 from actors.profile.summaries import SUMMARISE, TurnSentence
-from actors.rating.suggestions import SUGGEST
+from actors.rating.recommendation import SUGGEST
 from actors.speaking import POSITION_PROMPT, REPLY_PROMPT, WRITE_POSITION, WRITE_REPLY
-from actors.values.writer import WRITE_VALUES, OwnWords, ValuesMaterial
+from actors.values import WRITE_VALUES, OwnWords, ValuesMaterial
 from evals.local_endpoint import find_schema_name
 from ingestion.extraction.job import EXTRACT
 from negotiation.context.reader import READ_CONTEXT

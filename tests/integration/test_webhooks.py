@@ -14,7 +14,7 @@ from memory.postgres import Postgres
 from memory.subscriptions.webhooks import WebhookStore
 from parley import settings
 from parley.journal import Draft
-from parley.resilience.backoff import Backoff
+from parley.resilience import Backoff
 from serving.workers.webhook_sender import WebhookSender
 from tests.fakes.events import AT
 from tests.fakes.http_server import Answer, HttpServer

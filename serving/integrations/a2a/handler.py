@@ -10,27 +10,48 @@ from importlib.metadata import version
 from typing import Any, NoReturn, override
 
 from a2a import types
-from a2a.helpers import get_data_parts, get_message_text, new_data_part
+from a2a.helpers import get_data_parts, get_message_text, new_data_part, new_text_part
 from a2a.server.context import ServerCallContext
 from a2a.server.events import Event
 from a2a.server.request_handlers import RequestHandler, validate_request_params
 from a2a.server.request_handlers.response_helpers import agent_card_to_dict
 from a2a.server.routes import create_jsonrpc_routes
-from a2a.types import AgentCapabilities, AgentCard, AgentInterface, AgentSkill, Message, Role, Task
+from a2a.types import (
+    AgentCapabilities,
+    AgentCard,
+    AgentInterface,
+    AgentSkill,
+    Artifact,
+    ListTasksRequest,
+    ListTasksResponse,
+    Message,
+    Role,
+    Task,
+    TaskState,
+    TaskStatus,
+)
 from a2a.utils import errors
-from a2a.utils.errors import ContentTypeNotSupportedError, InvalidParamsError, UnsupportedOperationError
+from a2a.utils.errors import (
+    ContentTypeNotSupportedError,
+    InvalidParamsError,
+    TaskNotFoundError,
+    UnsupportedOperationError,
+)
+from a2a.utils.task import validate_page_size
 from fastapi import Request, Response
 
+from negotiation.record import format_markdown
 from parley.errors import RequestError, TwinError
-from parley.identity import derive_id
+from parley.identity import UID_PATTERN, derive_id
 from serving.auth.access import Access
-from serving.integrations.a2a.tasks import OPEN_STATES, list_tasks, load_task
 from serving.integrations.agent_operation import AgentOperation, OperationCall
-from serving.integrations.operations import INSTRUCTIONS, OPERATIONS, get_operation
+from serving.integrations.operations import INSTRUCTIONS, OPERATIONS, build_room_report, get_operation
 from serving.replica import Replica
 from serving.schemas.problems import Problem
+from serving.schemas.rooms import RoomState
 from serving.services.projects import list_accessible_projects
 from serving.services.room_submissions import cancel_room
+from serving.services.room_views import view_project_rooms
 from serving.services.rooms import get_room, wait_for_room
 
 log = logging.getLogger(__name__)
@@ -43,6 +64,11 @@ _USAGE = (
     'Send one data part, {"skill": ID, ...arguments}; the arguments are typed as in /openapi.json. Text alone is put '
     "to all members of your project as a question or a proposal."
 )
+OPEN_STATES = (TaskState.TASK_STATE_WORKING, TaskState.TASK_STATE_INPUT_REQUIRED)
+
+_LISTED_ROOMS = 200  # per project
+_DEFAULT_PAGE_SIZE = 50
+_ENDINGS = {"cancelled": TaskState.TASK_STATE_CANCELED, "failed": TaskState.TASK_STATE_FAILED}
 
 
 async def handle_request(request: Request, replica: Replica, access: Access) -> Response:
@@ -96,7 +122,7 @@ class _Handler(RequestHandler):
         self, params: types.SubscribeToTaskRequest, context: ServerCallContext
     ) -> AsyncGenerator[Event]:
         with _convert_errors():
-            if (task := await load_task(params.id, self._call)).status.state not in OPEN_STATES:
+            if (task := await _load_task(params.id, self._call)).status.state not in OPEN_STATES:
                 raise errors.UnsupportedOperationError("The task has ended. Read it with GetTask.")
             yield task
             for event in await self._wait_for_updates(task):
@@ -105,7 +131,7 @@ class _Handler(RequestHandler):
     @override
     async def on_get_task(self, params: types.GetTaskRequest, context: ServerCallContext) -> types.Task:
         with _convert_errors():
-            return await load_task(params.id, self._call)
+            return await _load_task(params.id, self._call)
 
     @override
     async def on_list_tasks(
@@ -117,7 +143,7 @@ class _Handler(RequestHandler):
     @override
     async def on_cancel_task(self, params: types.CancelTaskRequest, context: ServerCallContext) -> types.Task:
         with _convert_errors():
-            task = await load_task(params.id, self._call)
+            task = await _load_task(params.id, self._call)
             if task.status.state not in (*OPEN_STATES, types.TaskState.TASK_STATE_CANCELED):
                 raise errors.TaskNotCancelableError("The task has ended. The skill cancel_room withdraws its result.")
             await cancel_room(self._call.replica, self._call.access, task.id)
@@ -135,7 +161,7 @@ class _Handler(RequestHandler):
 
     async def _wait(self, room: str) -> types.Task:
         await wait_for_room(self._call.replica, self._call.access, room, MAX_WAIT_S)
-        return await load_task(room, self._call)
+        return await _load_task(room, self._call)
 
     async def _wait_for_updates(self, task: types.Task) -> list[Event]:
         if task.status.state != types.TaskState.TASK_STATE_WORKING:
@@ -172,13 +198,13 @@ async def _handle_message(message: Message, call: OperationCall) -> Task | Messa
     receipts = call.replica.receipts
     receipt = await receipts.claim(key, _hash_content(message))
     if receipt.done:
-        return await load_task(receipt.task, call) if receipt.task else _reply(message, key, {"repeated": True})
-    if message.task_id and (await load_task(message.task_id, call)).status.state not in OPEN_STATES:
+        return await _load_task(receipt.task, call) if receipt.task else _reply(message, key, {"repeated": True})
+    if message.task_id and (await _load_task(message.task_id, call)).status.state not in OPEN_STATES:
         raise UnsupportedOperationError("The task has ended. Leave out `taskId`, and name it in `referenceTaskIds`.")
     result = (await operation.run(arguments, call)).model_dump(mode="json")
     task, context = (result["room_id"], message.context_id) if skill in _STARTS_TASK else (message.task_id, "")
     await receipts.complete(key, task, context)
-    return await load_task(task, call) if task else _reply(message, key, result)
+    return await _load_task(task, call) if task else _reply(message, key, result)
 
 
 async def _read_request(message: Message, call: OperationCall) -> tuple[str, dict[str, Any]]:
@@ -203,7 +229,7 @@ async def _read_request(message: Message, call: OperationCall) -> tuple[str, dic
 async def _address_text(message: Message, call: OperationCall) -> dict[str, Any]:
     """Text alone revises the plan that it references. Otherwise it is a question for all members."""
     for room in message.reference_task_ids[:1]:
-        await load_task(room, call)  # reports a missing room as a missing task
+        await _load_task(room, call)  # reports a missing room as a missing task
         state = await get_room(call.replica, call.access, room)
         if state.review:
             return {"skill": "submit_plan", "project": state.project, "title": f"Version {state.review.version + 1}"}
@@ -257,3 +283,87 @@ def _describe_skill(name: str, operation: AgentOperation) -> AgentSkill:
         tags=["group decisions", operation.effect],
         examples=[json.dumps({"skill": name} | {key: "..." for key, each in fields.items() if each.is_required()})],
     )
+
+
+# --- Show rooms as A2A tasks. A task is built from the journal on every read, under the permissions of that moment.
+
+
+async def _load_task(room: str, call: OperationCall) -> Task:
+    """Return a room as a task. Raises TaskNotFoundError alike if it is missing and if it is somebody else's."""
+    if not re.fullmatch(UID_PATTERN, room):
+        raise TaskNotFoundError
+    try:
+        state = await get_room(call.replica, call.access, room)
+    except RequestError as error:
+        if error.status in (403, 404):
+            raise TaskNotFoundError from error
+        raise
+    task = await _build_task(state, call)
+    if state.verdict and task.status.state not in OPEN_STATES:
+        name, result = ("review", state.review) if state.review else ("verdict", build_room_report(state))
+        parts = [new_data_part(result.model_dump(mode="json")), new_text_part(_describe_result(state))]
+        task.artifacts.append(Artifact(artifact_id=f"{room}-{state.round}", name=name, parts=parts))
+    return task
+
+
+async def list_tasks(request: ListTasksRequest, call: OperationCall) -> ListTasksResponse:
+    """List the latest rooms of the caller's projects, the last updated first."""
+    validate_page_size(size := request.page_size or _DEFAULT_PAGE_SIZE)
+    tasks = list[Task]()
+    for project in await list_accessible_projects(call.replica, call.access):
+        async for view in await view_project_rooms(call.replica, call.access, project.id, _LISTED_ROOMS):
+            tasks.append(await _build_task(view.build_state(), call))
+    tasks = sorted((each for each in tasks if _matches(each, request)), key=_get_cursor, reverse=True)
+    if request.page_token and not request.page_token.partition("/")[0].isdigit():
+        raise InvalidParamsError("Take `pageToken` from the previous page.")
+    rest = [each for each in tasks if not request.page_token or _get_cursor(each) < request.page_token]
+    return ListTasksResponse(
+        tasks=[await _load_task(each.id, call) if request.include_artifacts else each for each in rest[:size]],
+        next_page_token=_get_cursor(rest[size - 1]) if rest[size:] else "",
+        page_size=size,
+        total_size=len(tasks),
+    )
+
+
+def _matches(task: Task, request: ListTasksRequest) -> bool:
+    return (
+        request.context_id in ("", task.context_id)
+        and request.status in (TaskState.TASK_STATE_UNSPECIFIED, task.status.state)
+        and task.status.timestamp.ToMicroseconds() >= request.status_timestamp_after.ToMicroseconds()
+    )
+
+
+def _get_cursor(task: Task) -> str:
+    return f"{task.status.timestamp.ToMicroseconds():020}/{task.id}"
+
+
+async def _build_task(state: RoomState, call: OperationCall) -> Task:
+    """A task ends when its room first closes, and stays so, because A2A does not reopen tasks."""
+    context = await call.replica.receipts.find_context(state.room_id) or state.project
+    task = Task(id=state.room_id, context_id=context, status=TaskStatus(state=TaskState.TASK_STATE_WORKING))
+    task.status.timestamp.FromDatetime(max(step.at for step in state.timeline))
+    closings = [each for each in state.history if each.closed_by]
+    text = ""
+    if closings:
+        task.status.state = _ENDINGS.get(closings[-1].outcome, TaskState.TASK_STATE_COMPLETED)
+    elif state.status == "draft":
+        text = f'{state.understanding.text}\nConfirm with {{"skill": "correct_room"}}, or add the correct `issues`.'
+        task.status.state = TaskState.TASK_STATE_INPUT_REQUIRED
+    elif state.waiting_for:
+        text = state.headline
+    if text:
+        message = Message(
+            message_id=derive_id("message", task.id, text).hex,
+            task_id=task.id,
+            context_id=context,
+            role=Role.ROLE_AGENT,
+            parts=[new_text_part(text)],
+        )
+        task.status.message.CopyFrom(message)
+    return task
+
+
+def _describe_result(state: RoomState) -> str:
+    """Return the record, and any findings on a plan, for agents that read only text."""
+    findings = state.review.report if state.review else ()
+    return "\n".join([format_markdown(state.record), *findings])

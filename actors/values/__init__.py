@@ -1,1 +1,0 @@
-"""Writes and corrects the account of what matters to a person."""

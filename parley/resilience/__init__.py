@@ -1,1 +1,0 @@
-"""Backoff and a circuit breaker for calls to unreliable services."""
