@@ -10,7 +10,7 @@ import re
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
-from typing import Any, Self
+from typing import Any
 
 import numpy as np
 
@@ -63,23 +63,6 @@ class GraphitiGraph:
         self._liveness = LivenessMonitor(database.ping)
         self._write_locks: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
         self._readers: dict[str, Graphiti] = {}  # for the groups whose embedder has been checked
-
-    @classmethod
-    def falkordb(
-        cls, socket_or_url: str, embedder: Embedder, clock: Clock, restart: Callable[[], object] | None = None
-    ) -> Self:
-        """Open a graph on FalkorDB, at a Unix socket path or a URL such as `falkor://host:6379`.
-
-        Args:
-            restart: A blocking function that starts the server. If given, a call that cannot connect runs it and
-                retries once.
-        """
-        return cls(FalkorBackend(socket_or_url), embedder, clock, restart)
-
-    @classmethod
-    def neo4j(cls, url: str, user: str, password: str, embedder: Embedder, clock: Clock) -> Self:
-        """Open a graph on Neo4j, at a `neo4j://` or `bolt://` URL."""
-        return cls(Neo4jBackend(url, user, password), embedder, clock)
 
     async def put_facts(self, facts: Sequence[Fact]) -> None:
         """Store facts. Each ends the one before it in its slot, in any order of arrival. Idempotent.
@@ -423,7 +406,7 @@ def open_graph(
         ValueError: The URL's scheme is not supported.
     """
     if re.match(r"^(neo4j|bolt)(\+s|\+ssc)?://", url):
-        return GraphitiGraph.neo4j(url, *login, embedder, clock)
+        return GraphitiGraph(Neo4jBackend(url, *login), embedder, clock)
     if url.startswith("/") or re.match(r"^(falkors?|unix)://", url):
-        return GraphitiGraph.falkordb(url, embedder, clock, restart)
+        return GraphitiGraph(FalkorBackend(url), embedder, clock, restart)
     raise ValueError(f"cannot open a graph at {url!r}: use neo4j://, bolt://, falkor:// or the path of a unix socket")

@@ -105,8 +105,6 @@ def build_personal_facts(person: str, name: str, episodes: Iterable[Episode]) ->
                 facts += _build_mention_facts(person_group(person), episode, event)
             case MessageSent():
                 facts.append(_build_chat_fact(owner, episode, event))
-            case _:
-                pass
     return facts
 
 

@@ -62,8 +62,6 @@ class ClaimHistory:
                 self._requests[str(episode.id)] = episode.narrow(Forgotten)
             case Retracted(sha256=None, item=None):  # A better reading has replaced them.
                 self._discarded.update(event.ids)
-            case _:
-                pass
 
     def _apply_request(self, request: Forgotten, at: datetime) -> None:
         self._silenced |= dict.fromkeys(request.silenced, at)

@@ -72,8 +72,7 @@ class ModelLedger:
 
     async def load_response(self, person: str, request: str) -> str | None:
         """Return the response cached for this person under the hash `request`, "" if it is expected, or None."""
-        row = await self._postgres.fetch_one("model_answer", person=person, request=request)
-        return row[0] if row else None
+        return await self._postgres.fetch_value("model_answer", person=person, request=request)
 
     async def expect_response(self, person: str, request: str) -> None:
         """Make room for `save_response`, if the person exists."""

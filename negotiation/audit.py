@@ -144,8 +144,6 @@ def _is_retracted(id: str, trail: Sequence[Episode]) -> bool:
                 retracted = False
             case Corrected(change="not_any_more" | "confirm") if id in event.ids:
                 ended = event.change == "not_any_more"
-            case _:
-                pass
     return retracted or ended
 
 

@@ -269,8 +269,6 @@ class Debate:
                 self._add(self.advice, Contribution(advised, version, is_derived=True))
             case ResultReached(closed_by=str(), verdict=result) if result.winner and result.winner.wording:
                 self._adopted.append(Contribution(result.winner, version))
-            case _:
-                pass
 
     def _record_submission(self, submission: Submission, version: int) -> None:
         match submission:
@@ -293,8 +291,6 @@ class Debate:
                     self._withdrawn.add(submission.message)
                 self._racing.append((version, submission))
                 self._hide(version, submission)
-            case _:
-                pass
 
     def _record_opening(self, opening: Opening, version: int) -> None:
         """What a twin has failed to write stands as it was."""

@@ -25,13 +25,7 @@ SessionId = Annotated[str, StringConstraints(pattern=r"^[^\x00-\x1f\x7f]{1,128}$
 """A session or message ID chosen by the client: any printable text."""
 TransactionId = NewType("TransactionId", str)
 
-_INVISIBLE_CATEGORIES = (
-    "Cc",
-    "Cf",
-    "Cs",
-    "Zl",
-    "Zp",
-)  # control, format, surrogate and line break characters
+_INVISIBLE_CATEGORIES = ("Cc", "Cf", "Cs", "Zl", "Zp")  # control, format, surrogate and line break characters
 _JOINERS = "\u200c\u200d"  # invisible, but needed in Persian and Indic names and in emoji
 
 

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 import pytest
 
 from graph import local_neo4j
+from graph.drivers import FalkorBackend, Neo4jBackend
 from graph.local_neo4j import Neo4jLogin
 from parley.clock import FixedClock
 from parley.settings import REPOSITORY
@@ -68,9 +69,9 @@ async def graph(request: pytest.FixtureRequest) -> "AsyncIterator[GraphitiGraph]
 
     embedder, clock = WordsEmbedder(), FixedClock(NOW)
     if request.param == "neo4j":
-        opened = GraphitiGraph.neo4j(*request.getfixturevalue("neo4j_login"), embedder, clock)
+        opened = GraphitiGraph(Neo4jBackend(*request.getfixturevalue("neo4j_login")), embedder, clock)
     else:
-        opened = GraphitiGraph.falkordb(request.getfixturevalue("falkordb_socket"), embedder, clock)
+        opened = GraphitiGraph(FalkorBackend(request.getfixturevalue("falkordb_socket")), embedder, clock)
     for group in GROUPS:
         await opened.clear(group)
     yield opened

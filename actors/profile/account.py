@@ -81,8 +81,6 @@ class AccountState(BaseModel):
             case ChoiceMade() if event.decision.why:
                 self.evidence_count += 1
                 self.has_begun = True
-            case _:
-                pass
 
     def list_statements(self, profile: Profile, forgotten: frozenset[str]) -> tuple[ValueStatement, ...]:
         """Return the person's own statements, then the LLM's or, without those, the reasons that the person gave."""

@@ -321,8 +321,6 @@ class ProfileFold:
                 state.forgotten_version, state.explained = episode.version, {}
             case Explained(room=room):
                 state.explained[room] = event_id
-            case _:
-                pass
         if isinstance(event, ProjectScoped) and event.project:
             state.projects[event_id] = event.project
 

@@ -120,8 +120,6 @@ def _project_event(person: str, episode: Episode) -> Iterator[NewMemory]:
                     domain="chat",
                     extra={"part": part, "sender": person},
                 )
-        case _:
-            pass
 
 
 def _project_statement(person: str, episode: Episode, event: PreferenceStated) -> NewMemory:

@@ -54,8 +54,6 @@ class ToldState(BaseModel):
                 self.withdrawn_version = episode.version
             case Corrected() | Forgotten() | ConsentChanged() | PreferenceStated() | MessageSent(requests_secrecy=True):
                 self.changed_version = episode.version
-            case _:
-                pass
 
     def _add(self, record: DisclosureRecord, statements: Mapping[str, Statement]) -> None:
         sources = self.rooms.setdefault(record.project, {}).setdefault(record.room, {})

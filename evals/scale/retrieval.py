@@ -30,6 +30,7 @@ from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from evals.prose import ProseGenerator
 from graph import embedded_falkordb
+from graph.drivers import FalkorBackend
 from graph.graphiti_graph import GraphitiGraph
 from graph.ontology import Relation, document, named_entity, topic, twin
 from ingestion.extraction.job import build_extractor
@@ -86,7 +87,7 @@ async def _measure(conninfo: str, socket: str, memories: int, seed: int) -> dict
     async with AsyncExitStack() as stack:
         postgres = await stack.enter_async_context(Postgres(conninfo))
         recall = await stack.enter_async_context(Mem0Recall(conninfo, embedder, clock))
-        graph, plain_graph = (GraphitiGraph.falkordb(socket, each, clock) for each in (embedder, LocalEmbedder()))
+        graph, plain_graph = (GraphitiGraph(FalkorBackend(socket), each, clock) for each in (embedder, LocalEmbedder()))
         stack.push_async_callback(graph.close)
         stack.push_async_callback(plain_graph.close)
         await _copy_memories(postgres, sizes, prose, random.Random(seed))

@@ -23,8 +23,6 @@ def build_shared_drafts(project: str, person: str, drafts: Sequence[Draft]) -> l
                 shared.append(Draft(stream=stream, key=key, occurred_at=draft.occurred_at, event=event))
             case ChunkImported() | ItemImported(private=False) as source:
                 shared += _share_text(stream, person, draft, source)
-            case _:
-                pass
     return shared
 
 

@@ -6,7 +6,7 @@ from uuid import UUID
 from pydantic import Field
 
 from memory.journal.rows import parse_episode
-from memory.postgres import Postgres
+from memory.postgres import Postgres, PostgresStore
 from parley.context import ContextValue
 from parley.events.project import MessagePosted, NoteAdded
 from parley.identity import project_address
@@ -39,11 +39,8 @@ def build_history(episodes: Iterable[Episode]) -> list[ProjectNote]:
     return entries
 
 
-class ContextStore:
+class ContextStore(PostgresStore):
     """All methods raise `SyncError` if Postgres fails."""
-
-    def __init__(self, postgres: Postgres) -> None:
-        self._postgres = postgres
 
     async def list_entries(self, project: str, *, superseded: bool = False) -> list[ProjectNote]:
         """List the current entries, and optionally the superseded ones, oldest first."""

@@ -1,1 +1,1 @@
-"""Storage for the LLM connection, and for the progress of reading imports again."""
+"""Storage for the LLM connection, and for the traffic that processes share."""

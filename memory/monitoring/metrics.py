@@ -8,8 +8,7 @@ from typing import Literal, NamedTuple
 from pydantic import Field
 from pydantic_core import to_json
 
-from memory.postgres import Postgres
-from parley.identity import new_transaction
+from memory.postgres import PostgresStore
 from parley.records import Value
 
 EvaluationMetric = Literal["golden_recall", "entity_f1"]
@@ -80,16 +79,13 @@ class SelftestResult(Value):
     golden_votes: float | None = Field(None, description="Share of hidden votes whose top option it predicted")
 
 
-class MetricsStore:
+class MetricsStore(PostgresStore):
     """Metrics shared by all replicas. All methods raise `SyncError` if Postgres fails."""
-
-    def __init__(self, postgres: Postgres) -> None:
-        self._postgres = postgres
 
     async def add_request_counts(self, counts: Iterable[RequestCount]) -> None:
         """Add a replica's new requests to the totals."""
         rows = to_json(list(counts), inf_nan_mode="strings").decode()
-        await self._postgres.execute("count_requests", counts=rows, transaction_id=new_transaction())
+        await self._postgres.execute("count_requests", counts=rows)
 
     async def list_request_counts(self) -> list[RequestCount]:
         """List the all-time request counts of all replicas, ordered by route."""
@@ -101,7 +97,7 @@ class MetricsStore:
 
     async def record_success(self, task: str) -> None:
         """Record that a periodic task has just succeeded."""
-        await self._postgres.execute("routine_succeeded", task=task, transaction_id=new_transaction())
+        await self._postgres.execute("routine_succeeded", task=task)
 
     async def get_last_successes(self) -> dict[str, datetime]:
         """Return when each periodic task last succeeded, by the database's clock."""
@@ -118,7 +114,7 @@ class MetricsStore:
             RequestError: 404 for an unknown person.
         """
         row = {"measure": measure, "subject": subject, "person": None if measure == "entity_f1" else subject}
-        await self._postgres.execute("put_evaluation", **row, value=value, transaction_id=new_transaction())
+        await self._postgres.execute("put_evaluation", **row, value=value)
 
     async def get_evaluations(self, measure: str) -> dict[str, float]:
         """Return a metric's latest values by subject."""
@@ -136,7 +132,7 @@ class MetricsStore:
     async def record_reconciliation(self, report: ReconciliationReport) -> None:
         """Replace a person's reconciliation report, unless the person no longer exists."""
         row = {"person": report.person, "report": report.model_dump_json()}
-        await self._postgres.execute("put_reconciliation", **row, transaction_id=new_transaction())
+        await self._postgres.execute("put_reconciliation", **row)
 
     async def list_reconciliations(self) -> list[ReconciliationReport]:
         """List everyone's latest reconciliation report, ordered by person."""

@@ -42,12 +42,6 @@ class KeywordIndex:
         self._lengths: dict[str, int] = {}
         self._total_terms = 0
 
-    def __len__(self) -> int:
-        return len(self._term_counts)
-
-    def __contains__(self, id: str) -> bool:
-        return id in self._term_counts
-
     def add(self, id: str, text: str) -> None:
         """Index a text; one with the same id is replaced."""
         self.remove(id)

@@ -206,8 +206,6 @@ class ConsentLog:
             case Submitted(submission=submission):
                 self._shown[str(episode.id)] = self._offered
                 self._record_submission(str(episode.id), submission, episode.recorded_at)
-            case _:
-                pass
 
     def get_version(self, id: str) -> int:
         """Return how many edits preceded the vote with this journal ID or, for an answer, its question."""
@@ -281,5 +279,3 @@ class ConsentLog:
             case IssuesReviewed(issues=issues) if issues:
                 self._issues.append(issues)
                 self._findings.clear()
-            case _:
-                pass

@@ -161,8 +161,6 @@ class OwnVote:
                 case Left() | Removed(discards_vetoes=True):
                     standing, self.scores, self.unseen_times = [], {}, set()
                     self._missed_drops, self.removed_vetoes = False, {}
-                case _:
-                    pass
         return standing
 
     def _outlasts_vote(self, own: OwnMark, marked: set[Target]) -> bool:

@@ -42,10 +42,8 @@ async def add_webhook(replica: Replica, access: Access, id: Uid, body: WebhookIn
     Adding the same URL again returns the same webhook and secret.
     """
     await replica.adapters.registry.get_project(id)
-    url, webhooks = (
-        await _validate_url(body.url, replica.settings.webhooks.networks),
-        WebhookStore(replica.adapters.postgres),
-    )
+    url = await _validate_url(body.url, replica.settings.webhooks.networks)
+    webhooks = WebhookStore(replica.adapters.postgres)
     if sum(each.url != url for each in await webhooks.list_for_project(id)) >= _MAX_WEBHOOKS:
         raise RequestError(f"A project has at most {_MAX_WEBHOOKS} webhooks.", 409, "Remove one first.")
     caller = access.caller

@@ -111,10 +111,8 @@ class ProjectorHost(RoomHost):
                     log.warning("the projector is waiting for Postgres", extra={"error": str(error)})
                     await asyncio.sleep(_POLL_S)
         finally:
-            erasing.cancel()
-            warming.cancel()
-            scheduling.cancel()
-            listening.cancel()
+            for task in (erasing, warming, scheduling, listening):
+                task.cancel()
             await adapters.close()
 
     async def _connect(self) -> Adapters:

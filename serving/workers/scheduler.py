@@ -7,7 +7,7 @@ from datetime import timedelta
 from typing import Any
 
 from ingestion.pipeline import JobOutcome
-from memory.jobs import JobHandler, JobRunner, QueuedJob, RetryJob, enqueue
+from memory.jobs import JobHandler, JobRunner, QueuedJob, RetryJob
 from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.uploads import READ_FILE_TASK
 from memory.monitoring.clock_jumps import ClockJumpMonitor
@@ -127,7 +127,7 @@ class Scheduler:
         delay_s = _POSTPONEMENT.compute_delay(postponed) * self._adapters.settings.pause_scale
         at = SystemClock().now() + timedelta(seconds=delay_s)
         later = job.replace(args=job.args | {_POSTPONED: postponed + 1}, at=at)
-        await self._adapters.postgres.run(lambda connection: enqueue(connection, [later]))
+        await self._adapters.postgres.enqueue([later])
 
     async def _settle(self, job: QueuedJob, outcome: JobOutcome) -> None:
         if not outcome.again:

@@ -10,6 +10,7 @@ import psycopg
 from psycopg import sql
 
 from graph import embedded_falkordb
+from graph.drivers import FalkorBackend
 from graph.graphiti_graph import GraphitiGraph
 from memory import embedded_postgres
 from memory.journal.events import PostgresJournal
@@ -72,7 +73,7 @@ def facts(server: RunningServer, group: str) -> list[dict[str, Any]]:
 
     async def read() -> list[dict[str, Any]]:
         socket = embedded_falkordb.start_or_join(server.state / "graph")
-        graph = GraphitiGraph.falkordb(socket, WordsEmbedder(), FixedClock(datetime.fromisoformat(server.now)))
+        graph = GraphitiGraph(FalkorBackend(socket), WordsEmbedder(), FixedClock(datetime.fromisoformat(server.now)))
         try:
             return sorted(await graph.cypher(group, FACTS), key=lambda row: row["id"])
         finally:

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from graph import embedded_falkordb
+from graph.drivers import FalkorBackend
 from graph.graphiti_graph import GraphitiGraph
 from graph.ontology import topic, twin
 from parley.clock import FixedClock
@@ -46,8 +47,8 @@ def folder(tmp_path: Path) -> Iterator[Path]:
 @pytest.fixture
 async def graph(folder: Path) -> AsyncIterator[GraphitiGraph]:
     socket = embedded_falkordb.start_or_join(folder)
-    opened = GraphitiGraph.falkordb(
-        socket, WordsEmbedder(), FixedClock(NOW), restart=lambda: embedded_falkordb.start_or_join(folder)
+    opened = GraphitiGraph(
+        FalkorBackend(socket), WordsEmbedder(), FixedClock(NOW), restart=lambda: embedded_falkordb.start_or_join(folder)
     )
     yield opened
     await opened.close()
@@ -79,7 +80,7 @@ async def test_concurrent_calls_survive_restart(graph: GraphitiGraph, folder: Pa
 
 
 async def test_outage_without_restart_is_retryable(folder: Path) -> None:
-    graph = GraphitiGraph.falkordb(embedded_falkordb.start_or_join(folder), WordsEmbedder(), FixedClock(NOW))
+    graph = GraphitiGraph(FalkorBackend(embedded_falkordb.start_or_join(folder)), WordsEmbedder(), FixedClock(NOW))
     await graph.put_facts([likes("opera")])
     kill(folder)
     with pytest.raises(RetrievalError, match="unavailable") as gone:

@@ -11,6 +11,7 @@ import pytest
 from psycopg import AsyncConnection, waiting
 
 from graph import embedded_falkordb
+from graph.drivers import FalkorBackend
 from graph.graphiti_graph import GraphitiGraph
 from memory import embedded_postgres
 from memory.postgres import Postgres
@@ -119,7 +120,9 @@ async def test_hanging_graph_raises_a_retryable_error(falkordb_of_its_own: Path)
     folder = falkordb_of_its_own
     socket = embedded_falkordb.start_or_join(folder)
     revived: list[str] = []
-    graph = GraphitiGraph.falkordb(socket, WordsEmbedder(), FixedClock(NOW), restart=lambda: revived.append("again"))
+    graph = GraphitiGraph(
+        FalkorBackend(socket), WordsEmbedder(), FixedClock(NOW), restart=lambda: revived.append("again")
+    )
     async with asyncio.timeout(TIMEOUT_S):
         assert await graph.list_facts("person-ana", NOW) == []
         with hanging_briefly(folder / "falkordb.pid"):

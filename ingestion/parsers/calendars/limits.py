@@ -93,8 +93,6 @@ class _CostEstimator:
                 self.rules.append(value)
             case "RDATE" | "EXDATE":
                 self.dates += value.count(",") + 1
-            case _:
-                pass
 
     def _begin(self, part: str) -> None:
         self.stack.append(part)

@@ -66,8 +66,6 @@ def test_edited_index_equals_fresh_index() -> None:
     fresh.add("a", "camping in the rain")
 
     assert edited.search("camping rain tents") == fresh.search("camping rain tents") != {}
-    assert len(edited) == 2
-    assert "gone" not in edited
 
 
 def test_stemming_and_stop_words() -> None:
