@@ -112,10 +112,7 @@ def _is_generated(event: Event) -> bool:
     """Return whether the twin or a room caused an event, rather than the person."""
     if isinstance(event, Retracted):
         return event.room is not None
-    return isinstance(
-        event,
-        MessageAnswered | VerdictRemembered | Disclosed | Explained | TimeBooked,
-    )
+    return isinstance(event, MessageAnswered | VerdictRemembered | Disclosed | Explained | TimeBooked)
 
 
 def build_twin_fact(person: str, name: str) -> Fact:

@@ -238,12 +238,7 @@ class CommandRunner:
             later = {entry.id for entry in self.recorded.entries if not contains_words(self._lead_in, entry.quote)}
         sentences = {key: text for source in sources for key, text in source.sentences.items()}
         targets = [
-            CommandTarget(
-                entry.id,
-                self._name_entry(entry),
-                _locate_entry(entry, sources, sentences.keys()),
-                entry,
-            )
+            CommandTarget(entry.id, self._name_entry(entry), _locate_entry(entry, sources, sentences.keys()), entry)
             for entry in reversed(entries)
             if entry.id not in later and (entry.audience != "group" or self.command.action != "share")
         ]

@@ -254,11 +254,7 @@ class WebsiteSettings(SettingsGroup):
     """The website crawler. It obeys robots.txt and blocks private networks by default."""
 
     ports: str = Field("80,443", pattern=r"^\d+(,\d+)*$", description="Allowed ports")
-    networks: str = Field(
-        "",
-        pattern=_CIDR_LIST_PATTERN,
-        description="Allowed private networks: 10.1.0.0/16,fd00::/8",
-    )
+    networks: str = Field("", pattern=_CIDR_LIST_PATTERN, description="Allowed private networks: 10.1.0.0/16,fd00::/8")
 
 
 class CalendarSettings(SettingsGroup):

@@ -67,11 +67,7 @@ class WebClient:
 
     def __init__(self, config: WebClientConfig) -> None:
         self._config = config
-        self._pool = httpcore.AsyncConnectionPool(
-            max_connections=2,
-            network_backend=_GuardedBackend(config),
-            retries=0,
-        )
+        self._pool = httpcore.AsyncConnectionPool(max_connections=2, network_backend=_GuardedBackend(config), retries=0)
 
     async def __aenter__(self) -> Self:
         return self

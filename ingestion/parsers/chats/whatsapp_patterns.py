@@ -13,12 +13,7 @@ GENERATED = "\u200e"
 
 _MEDIA_TYPES = r"image|imagem|imagen|immagine|bild|foto|afbeelding|video|vídeo|vidéo|video note|videonotiz|audio|áudio|ficheiro de áudio|sticker|figurinha|gif|document|documento|dokument|contact card|cartão do contato|contacto|tarjeta de contacto|kontaktkarte|fiche contact|scheda contatto|contactkaart|media"
 _OMITTED_WORDS = r"omitted|omitid[oa]s?|ocultad[oa]s?|ocult[oa]s?|weggelassen|ausgelassen|ausgeschlossen|absente?s?|omis(?:e|es)?|retirée?s?|manquante?s?|omess[aoie]|esclus[aoie]|non incluso|weggelaten|não revelad[oa]s?"
-_OMITTED = re.compile(
-    rf"(?:(?:{_MEDIA_TYPES}) (?:{_OMITTED_WORDS})"
-    r"|<[^<>\n]{1,80}>"
-    r"|null)\.?",
-    re.IGNORECASE,
-)
+_OMITTED = re.compile(rf"(?:(?:{_MEDIA_TYPES}) (?:{_OMITTED_WORDS})" r"|<[^<>\n]{1,80}>" r"|null)\.?", re.IGNORECASE)
 """A placeholder for omitted media or a view-once message ("null")."""
 
 _TAG = r"<(?:attached|angehängt|anhang|anexado|anexo|adjunto|pièce jointe|fichier joint|allegato|bijgevoegd|bijlage) ?: ?[^<>\n]{1,200}>"
@@ -62,9 +57,7 @@ MEDIA_PLACEHOLDER = re.compile(rf"{_OMITTED.pattern}|{_ATTACHED.pattern}", re.IG
 """A first line that represents media. A caption may follow."""
 SYSTEM_TEXT = re.compile(rf"{_DELETED.pattern}|{_CALL.pattern}|{_LOCATION.pattern}", re.IGNORECASE)
 """A deleted message, call or location."""
-POLL = re.compile(
-    r"[^\W\d_]{3,20}(?: [^\W\d_]{2,20})?\s*:\s*\n(?P<question>[^\n]+)(?:\n[^\n]*)*",
-)
+POLL = re.compile(r"[^\W\d_]{3,20}(?: [^\W\d_]{2,20})?\s*:\s*\n(?P<question>[^\n]+)(?:\n[^\n]*)*")
 POLL_OPTION = re.compile(
     rf"^[{INVISIBLE_CHARS}]*[^\W\d_]{{2,12}} ?: [^\n]*\(\d+ ?[^\W\d_]+\.?\)[{INVISIBLE_CHARS}\r]*$", re.MULTILINE
 )
