@@ -5,7 +5,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any, NamedTuple
 
-from graph import rows
 from graph.ontology import LABELS
 from graph.timeline import FactInterval, compute_end_times
 from parley.identity import derive_id
@@ -165,23 +164,23 @@ class StoredFact(NamedTuple):
     """A stored fact's interval and its row from `queries.SLOT_FACTS`."""
 
     interval: FactInterval
-    row: rows.Row
+    row: Row
 
 
 def select_changed(facts: Sequence[Fact], stored: Mapping[str, StoredFact]) -> dict[str, Fact]:
     """Return, by ID, the facts that are new or differ from a stored one of no higher priority."""
-    by_priority = sorted(facts, key=lambda fact: rows.build_interval(fact).priority)
-    winners = {rows.derive_fact_id(fact): fact for fact in by_priority}
+    by_priority = sorted(facts, key=lambda fact: build_interval(fact).priority)
+    winners = {derive_fact_id(fact): fact for fact in by_priority}
     return {id: fact for id, fact in winners.items() if id not in stored or _should_replace(fact, stored[id])}
 
 
 def _should_replace(fact: Fact, stored: StoredFact) -> bool:
-    interval, (current, row) = rows.build_interval(fact), stored
+    interval, (current, row) = build_interval(fact), stored
     if interval.priority < current.priority:
         return False
     same = (row["text"], row["attributes"], row["target"], current.stated_end, current.evidence_id)
-    target = rows.derive_entity_id(fact.group, fact.target)
-    return same != (fact.text, rows.dump_attributes(fact.attributes), target, interval.stated_end, interval.evidence_id)
+    target = derive_entity_id(fact.group, fact.target)
+    return same != (fact.text, dump_attributes(fact.attributes), target, interval.stated_end, interval.evidence_id)
 
 
 def find_retargeted(changed: Mapping[str, Fact], stored: Mapping[str, StoredFact]) -> list[FactInterval]:
@@ -189,7 +188,7 @@ def find_retargeted(changed: Mapping[str, Fact], stored: Mapping[str, StoredFact
     return [
         stored[id].interval
         for id, fact in changed.items()
-        if id in stored and stored[id].row["target"] != rows.derive_entity_id(fact.group, fact.target)
+        if id in stored and stored[id].row["target"] != derive_entity_id(fact.group, fact.target)
     ]
 
 

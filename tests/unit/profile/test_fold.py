@@ -89,7 +89,7 @@ def test_style_counts_each_own_sentence_once() -> None:
     again = ProfileFold("ana", "Ana", "UTC")
     again.restore(FoldState.model_validate_json(folded.state.model_dump_json()))
     again.read([make_preference(8, "more", span=span, quote="I like sushi and tea.")])
-    assert again.style.sentences == 3
+    assert again.state.style.sentences == 3
 
 
 def make_message(number: int, session: str = "s", **fields: Any) -> Episode:
