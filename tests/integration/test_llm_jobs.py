@@ -134,7 +134,7 @@ async def test_an_oversized_request_is_split_and_a_retry_keeps_finished_ones(rig
 async def test_reading_outlasts_any_outage(rig: JobRig, monkeypatch: pytest.MonkeyPatch, failure: object) -> None:
     uid, dispatch = await rig.harness.person("patient"), AsyncMock(side_effect=[*[failure] * 100, DONE])
     queued = [QueuedJob(id=1, task=READ_TEXT_TASK, args={"person": uid}, attempts=0)]
-    monkeypatch.setattr("serving.workers.scheduler.enqueue", AsyncMock(side_effect=lambda _, jobs: queued.extend(jobs)))
+    monkeypatch.setattr("memory.postgres.enqueue", AsyncMock(side_effect=lambda _, jobs: queued.extend(jobs)))
     scheduler = Scheduler(rig.adapters, dispatch)
     for job in queued:
         await scheduler._handle(job)
