@@ -5,10 +5,10 @@ jobs and recovers those of a killed predecessor. Jobs can therefore run twice an
 """
 
 import asyncio
-import importlib.util
 import logging
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
+from importlib.metadata import distribution
 from pathlib import Path
 from typing import Any, override
 
@@ -243,7 +243,7 @@ def _create_retry_strategy() -> Any:
 
 async def migrate_queue(connection: AsyncConnection[Any]) -> None:
     """Apply procrastinate's own migrations in the caller's transaction."""
-    sql_folder = _find_sql_folder()
+    sql_folder = Path(str(distribution("procrastinate").locate_file("procrastinate/sql")))  # without importing it
     await connection.execute("CREATE TABLE IF NOT EXISTS queue_migration (name text PRIMARY KEY)")
     rows = await (await connection.execute("SELECT name FROM queue_migration")).fetchall()
     applied = {name for (name,) in rows}
@@ -254,10 +254,3 @@ async def migrate_queue(connection: AsyncConnection[Any]) -> None:
             if applied:
                 await connection.execute(file.read_bytes())
             await connection.execute("INSERT INTO queue_migration VALUES (%s)", [file.name])
-
-
-def _find_sql_folder() -> Path:
-    """Locate procrastinate's SQL without importing it: every process migrates, but few run jobs."""
-    spec = importlib.util.find_spec("procrastinate")
-    assert spec is not None and spec.submodule_search_locations, "procrastinate is one of our dependencies"
-    return Path(spec.submodule_search_locations[0]) / "sql"

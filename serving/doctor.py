@@ -156,11 +156,8 @@ def _check_packages() -> Iterator[_Check]:
         except importlib.metadata.PackageNotFoundError:
             yield False, name, "not installed; reinstall Parley"
     shadowed = find_shadowed_packages()
-    yield (
-        not shadowed,
-        "shadowed packages",
-        "; ".join(f"{name} from {place}" for name, place in shadowed.items()) or "none",
-    )
+    places = "; ".join(f"{name} from {place}" for name, place in shadowed.items())
+    yield not shadowed, "shadowed packages", places or "none"
 
 
 def _check_extras(settings: Settings) -> Iterator[_Check]:
@@ -168,11 +165,8 @@ def _check_extras(settings: Settings) -> Iterator[_Check]:
         if has_extra(extra):
             yield True, f"extra {extra}", "installed"
         else:
-            yield (
-                extra not in list_required_extras(settings),
-                f"extra {extra}",
-                f"not installed. {format_install_hint(extra)}",
-            )
+            is_optional = extra not in list_required_extras(settings)
+            yield is_optional, f"extra {extra}", f"not installed. {format_install_hint(extra)}"
 
 
 def _check_stores(settings: Settings) -> Iterator[_Check]:
@@ -195,11 +189,8 @@ def _check_server(settings: Settings) -> Iterator[_Check]:
     except httpx.HTTPError as error:
         yield False, "server", f"running but not responding at {found.url}: {error}"
         return
-    yield (
-        health["status"] == "ok",
-        "server",
-        f"{found.url}, {health['status']}, {health['lag']['rows']} events to project",
-    )
+    detail = f"{found.url}, {health['status']}, {health['lag']['rows']} events to project"
+    yield health["status"] == "ok", "server", detail
     status = health["llm"]["status"] if health.get("llm") else None
     for trouble in describe_trouble(status, health.get("llm_budget")):
         yield True, "server's LLM", f"weak: {trouble}"
@@ -225,8 +216,5 @@ def _stop_unused_postgres(settings: Settings) -> None:
 
 def _check_optional_features() -> Iterator[_Check]:
     java = shutil.which("java") and shutil.which("mvn")
-    yield (
-        True,
-        "Neo4j for tests",
-        "available with `parley neo4j start`" if java else "needs: apt-get install openjdk-17-jre-headless maven",
-    )
+    hint = "needs: apt-get install openjdk-17-jre-headless maven"
+    yield True, "Neo4j for tests", "available with `parley neo4j start`" if java else hint

@@ -78,4 +78,4 @@ def load_connectors(settings: Settings) -> Mapping[str, Connector]:
 
         connectors.append(GoogleCalendarConnector(settings.google, settings.clock))
     installed = {each.kind: each for each in connectors}
-    return {kind: installed.get(kind) or MissingConnector(kind, kind.replace("_", "-")) for kind in CONNECTOR_KINDS}
+    return {kind: installed.get(kind) or MissingConnector(kind) for kind in CONNECTOR_KINDS}

@@ -13,14 +13,13 @@ from actors.profile.citations import (
     cite_entries,
     cite_value,
     describe_entry,
-    format_period,
 )
 from actors.profile.validity import is_outdated, list_stand_ins
 from actors.profile.voice import build_style_prompt
 from parley.ports import ChatMessage
 from parley.profile.account import ValueStatement
 from parley.profile.calendars import KnownBusy
-from parley.profile.description import format_day
+from parley.profile.description import format_day, format_period
 from parley.profile.entries import ProfileEntry
 from parley.records import Evidence
 from parley.text.quotation import sanitise_name

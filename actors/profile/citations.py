@@ -1,7 +1,7 @@
 """Turn parts of a profile into citable evidence, and name the authors of evidence."""
 
 from collections.abc import Iterable
-from datetime import datetime, time, timedelta
+from datetime import timedelta
 from functools import lru_cache
 from zoneinfo import ZoneInfo
 
@@ -104,15 +104,6 @@ def introduce_author(evidence: Evidence) -> str:
     if evidence.whose == "unknown" and evidence.speaker is None:
         return "One of my files says"
     return f"{sanitise_name(evidence.speaker or '', 'Somebody')} {'shared' if evidence.whose == 'unknown' else 'wrote'}"
-
-
-def format_period(start: datetime, end: datetime, zone: ZoneInfo) -> str:
-    """Format [start, end) in local time. Whole days have no hours."""
-    start, end = start.astimezone(zone), end.astimezone(zone)
-    if start.time() == end.time() == time.min:
-        return " to ".join(dict.fromkeys([format_day(start), format_day(max(start, end - timedelta(days=1)))]))
-    separator = "-" if start.date() == end.date() else f" to {format_day(end)} "
-    return f"{format_day(start)} {start:%H:%M}{separator}{end:%H:%M}"
 
 
 @lru_cache(maxsize=20_000)

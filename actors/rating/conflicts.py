@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Literal
 from weakref import WeakValueDictionary
 
-from actors.profile.citations import cite_appointment, cite_entries, format_period
+from actors.profile.citations import cite_appointment, cite_entries
 from actors.rating.checks import find_clashes
 from actors.rating.evaluation import Evaluation, Evaluator
 from actors.rating.workload import list_exceeded
@@ -14,6 +14,7 @@ from parley.conflicts import ConflictCause, ConflictQuery
 from parley.identity import derive_id, sanitize_title
 from parley.options import Candidate
 from parley.profile.base import CheckContext
+from parley.profile.description import format_period
 from parley.profile.entries import Profile
 from parley.profile.facts import Knowledge
 from parley.profile.tastes import Opinion, Preference

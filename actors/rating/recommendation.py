@@ -10,7 +10,6 @@ from actors.matching.occasions import judge_occasions
 from actors.matching.offline import find_likes, select_candidates
 from actors.matching.prompts import PROPOSE_PROMPT, Idea, Ideas
 from actors.prediction.precedents import list_earlier_choices
-from actors.profile.citations import format_period
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.selection import select_for_question
 from actors.rating.evaluation import Evaluation, Evaluator
@@ -27,6 +26,7 @@ from parley.options import EVEN_ODDS, Candidate, Choice, Option
 from parley.ports import ChatModel
 from parley.profile.agenda import check_interval
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, Decision, RatedOption
+from parley.profile.description import format_period
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.hours import compute_working_hours
 from parley.proposals import Proposal

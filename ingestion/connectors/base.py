@@ -76,6 +76,11 @@ def parse_config[W: ConnectorConfig](model: type[W], config: Mapping[str, Any]) 
         ) from None
 
 
+def access_error(message: str, what_to_do: str) -> RejectedInputError:
+    """Return the permanent error for a service that refuses access."""
+    return RejectedInputError("access_denied", message, what_to_do)
+
+
 def retryable_error(message: str, retry_after_s: float | None = None) -> IngestionError:
     """Build the error for a temporary failure, with the seconds to wait if known."""
     return IngestionError(message, retryable=True, retry_after_s=retry_after_s)

@@ -21,6 +21,7 @@ from ingestion.connectors.base import (
     ConnectorConfig,
     FetchedFile,
     FetchResult,
+    access_error,
     parse_config,
     retryable_error,
     run_with_timeout,
@@ -175,9 +176,7 @@ class _Sync:
         except RefreshError as error:  # Drop the cause, which contains the token endpoint's response.
             if error.retryable:
                 raise retryable_error("Google could not refresh the access token") from None
-            raise RejectedInputError(
-                "access_denied", "Google no longer accepts the refresh token.", "Connect the calendar again."
-            ) from None
+            raise access_error("Google no longer accepts the refresh token.", "Connect the calendar again.") from None
         except (GoogleAuthError, httplib2.HttpLib2Error, OSError, Error, ValueError) as error:
             raise retryable_error(f"Google did not answer: {type(error).__name__}") from None
         if not isinstance(page, dict) or not all(isinstance(item, dict) for item in page.get("items") or []):
@@ -242,7 +241,5 @@ def _translate_error(error: HttpError, calendar: str, incremental: bool) -> Exce
             "not_found", f"This Google account has no calendar {calendar!r}.", "See its settings."
         )
     if status in (401, 403):
-        return RejectedInputError(
-            "access_denied", f"Google denied access to the calendar {calendar!r}.", "Connect it again."
-        )
+        return access_error(f"Google denied access to the calendar {calendar!r}.", "Connect it again.")
     return retryable_error(f"Google answered {status}")

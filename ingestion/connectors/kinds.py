@@ -101,14 +101,13 @@ def list_setup_steps(kind: str, settings: Settings) -> list[str]:
 
 @dataclass(frozen=True)
 class MissingConnector:
-    """Rejects every use of the source `kind` with the command that installs `extra`."""
+    """Rejects every use of the source `kind` with the command that installs its extra."""
 
     kind: str
-    extra: str
 
     def validate(self, config: Mapping[str, Any]) -> NoReturn:
         """Reject a new connection."""
-        advice = f"{format_install_hint(self.extra)} Then restart the server."
+        advice = f"{format_install_hint(self.kind.replace('_', '-'))} Then restart the server."
         raise RejectedInputError("not_configured", f"The {self.kind} connector is not installed.", advice)
 
     async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> NoReturn:

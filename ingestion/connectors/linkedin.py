@@ -9,7 +9,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ingestion.connectors.base import FetchedFile, FetchResult, parse_config, retryable_error
+from ingestion.connectors.base import FetchedFile, FetchResult, access_error, parse_config, retryable_error
 from ingestion.connectors.web.client import FetchError, WebClient, WebClientConfig, WebResponse
 from ingestion.connectors.web.robots import REDIRECTS, RobotsCache
 from ingestion.connectors.web.ssrf import AddressGuard, WebAddress, resolve
@@ -92,7 +92,5 @@ def _require_profile(page: WebResponse) -> bytes:
     if page.too_large:
         raise RejectedInputError("too_large", "The profile's page is too large.", _EXPORT_ADVICE)
     if not LinkedInPageParser().can_parse("profile.html", page.body):
-        raise RejectedInputError(
-            "access_denied", "LinkedIn shows this profile only to people who are signed in.", _EXPORT_ADVICE
-        )
+        raise access_error("LinkedIn shows this profile only to people who are signed in.", _EXPORT_ADVICE)
     return page.body

@@ -22,6 +22,7 @@ from ingestion.connectors.base import (
     ConnectorConfig,
     FetchedFile,
     FetchResult,
+    access_error,
     parse_config,
     retryable_error,
     run_with_timeout,
@@ -106,9 +107,7 @@ class TelegramConnector:
         async with _translate_errors(config.chat), self._connect(config) as client:
             me: Any = await client.get_me()
             if me is None:
-                raise _access_error(
-                    "Telegram no longer accepts the session it was given.", "Connect the account again."
-                )
+                raise access_error("Telegram no longer accepts the session it was given.", "Connect the account again.")
             entity = await _resolve_chat(client, config.chat, cursor.get("peer"))
             poll = _Poll(client, entity, cursor, self._clock.now())
             await poll.fetch_new(_FIRST_POLL_HISTORY)
@@ -273,7 +272,7 @@ async def _resolve_chat(client: TelegramClient, chat: str, peer: Mapping[str, An
             "bad_connection", f"{chat!r} is not a group.", "Private chats are read from their export."
         )
     if not isinstance(entity, types.Chat | types.Channel) or (isinstance(entity, types.Chat) and entity.left):
-        raise _access_error(f"The account is not a member of {chat!r}.", "Join the chat with it.")
+        raise access_error(f"The account is not a member of {chat!r}.", "Join the chat with it.")
     return entity
 
 
@@ -316,11 +315,11 @@ async def _translate_errors(chat: str) -> AsyncGenerator[None]:
             "not_configured", "Telegram rejected this server's API ID.", "Check PARLEY_TELEGRAM__API_ID."
         ) from None
     except (errors.UnauthorizedError, errors.AuthKeyError, AuthKeyNotFound):
-        raise _access_error(
+        raise access_error(
             "Telegram no longer accepts the session it was given.", "Connect the account again."
         ) from None
     except _ACCESS_ERRORS:
-        raise _access_error(f"The account may not read {chat!r} (any more).", "Join the chat with it.") from None
+        raise access_error(f"The account may not read {chat!r} (any more).", "Join the chat with it.") from None
     except (errors.RPCError, OSError, EOFError, ValueError, BufferError) as error:
         raise retryable_error(f"Telegram did not answer: {type(error).__name__}") from None
     except asyncio.CancelledError:
@@ -328,10 +327,6 @@ async def _translate_errors(chat: str) -> AsyncGenerator[None]:
         if task is not None and task.cancelling():
             raise
         raise retryable_error("Telegram closed the connection") from None  # Telethon cancels pending requests.
-
-
-def _access_error(message: str, what_to_do: str) -> RejectedInputError:
-    return RejectedInputError("access_denied", message, what_to_do)
 
 
 def _get_chat_type(entity: Any) -> str:

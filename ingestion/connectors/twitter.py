@@ -16,6 +16,7 @@ from ingestion.connectors.base import (
     ConnectorConfig,
     FetchedFile,
     FetchResult,
+    access_error,
     parse_config,
     retryable_error,
     run_with_timeout,
@@ -166,9 +167,9 @@ class TwitterConnector:
         except (tweepy.TwitterServerError, requests.ConnectionError, requests.Timeout) as error:
             raise retryable_error(f"X did not answer: {type(error).__name__}") from None
         except tweepy.Unauthorized:
-            raise _access_error("X rejected this server's bearer token.", "Make a new one and set it.") from None
+            raise access_error("X rejected this server's bearer token.", "Make a new one and set it.") from None
         except tweepy.Forbidden:
-            raise _access_error("X does not let this server read timelines.", "Check the API plan.") from None
+            raise access_error("X does not let this server read timelines.", "Check the API plan.") from None
         except tweepy.NotFound:
             raise _not_found_error(handle) from None
         except (tweepy.HTTPException, requests.RequestException, ValueError) as error:
@@ -191,7 +192,7 @@ def _check_response(response: Any, handle: str) -> dict[str, Any]:
     if any(str(error.get("type", "")).endswith("/resource-not-found") for error in errors):
         raise _not_found_error(handle)
     if errors:
-        raise _access_error(f"@{handle} is protected or suspended.", "Upload the archive of your account instead.")
+        raise access_error(f"@{handle} is protected or suspended.", "Upload the archive of your account instead.")
     raise retryable_error("X returned an invalid response")
 
 
@@ -212,10 +213,6 @@ def _is_id(value: object) -> bool:
 
 def _not_found_error(handle: str) -> RejectedInputError:
     return RejectedInputError("not_found", f"X has no account @{handle}.", "Check the spelling.")
-
-
-def _access_error(message: str, what_to_do: str) -> RejectedInputError:
-    return RejectedInputError("access_denied", message, what_to_do)
 
 
 def _build_client(settings: TwitterSettings, base_url: str) -> tweepy.Client:

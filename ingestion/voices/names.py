@@ -4,7 +4,7 @@
 import calendar
 import re
 
-from parley.text.locale import join_relation_words
+from parley.text.locale import get_locale, join_patterns
 from parley.text.quotation import FIRST_PERSON
 from parley.text.words import load_given_names, split_words
 
@@ -22,7 +22,8 @@ _CHAT_WORDS = frozenset(
 )
 _TITLES = frozenset({"mr", "mrs", "ms", "dr", "frau", "herr", "mum", "mom", "dad"})
 _AFFILIATION = re.compile(r"(?<=.)(?:[(\[|/@]|,(?= \S+$)| [-\u2013\u2014] )")
-_OTHER_PERSON = re.compile(rf"\b(?:he|she|his|her|their|guests?|{join_relation_words('en')}s?)\b", re.IGNORECASE)
+_RELATIONS = join_patterns(get_locale("en").people)
+_OTHER_PERSON = re.compile(rf"\b(?:he|she|his|her|their|guests?|{_RELATIONS}s?)\b", re.IGNORECASE)
 _MAX_NAME_WORDS = 5
 
 NUMBERED_SPEAKER = re.compile(r"speaker[ _]?(?:\d+|[a-z])", re.IGNORECASE)

@@ -115,8 +115,7 @@ class Outbox:
 
     async def measure_lag(self) -> OutboxLag:
         """Measure the backlog over all streams."""
-        row = await self._postgres.fetch_one("outbox_lag")
-        rows, oldest_s, attempts, last_error = row or (0, 0.0, 0, None)
+        rows, oldest_s, attempts, last_error = await self._postgres.fetch_one("outbox_lag") or (0, 0.0, 0, None)
         return OutboxLag(rows=rows, oldest_s=oldest_s, attempts=attempts or 0, last_error=last_error)
 
     async def refill(self, prefix: str = "") -> int:

@@ -136,7 +136,5 @@ class MetricsStore(PostgresStore):
 
     async def list_reconciliations(self) -> list[ReconciliationReport]:
         """List everyone's latest reconciliation report, ordered by person."""
-        return [
-            ReconciliationReport.model_validate(report)
-            for (report,) in await self._postgres.fetch_all("reconciliations")
-        ]
+        rows = await self._postgres.fetch_all("reconciliations")
+        return [ReconciliationReport.model_validate(report) for (report,) in rows]

@@ -38,6 +38,7 @@ from parley.records import Memory
 from parley.settings import configure_vendors
 
 _COLLECTION = "memory"
+_CONNECTIONS = 4
 _NO_LIMIT = 1_000_000_000
 _MAX_WINDOW_LOOKUPS = 8  # for more events, reading all windows is faster
 _ORIGINAL_TEXT = "original_text"
@@ -98,23 +99,14 @@ class Mem0Recall:
         source: A Postgres connection string, or a function that starts the server and returns one.
         embedder: Embeds memories and queries.
         clock: Decides which memories have expired.
-        connections: The maximum pool size.
         deadline_s: How long an operation keeps retrying an unavailable server.
     """
 
-    def __init__(
-        self,
-        source: PostgresSource,
-        embedder: Embedder,
-        clock: Clock,
-        *,
-        connections: int = 4,
-        deadline_s: float = 10.0,
-    ) -> None:
+    def __init__(self, source: PostgresSource, embedder: Embedder, clock: Clock, *, deadline_s: float = 10.0) -> None:
         self._embedder, self._clock = embedder, clock
         self._blocking_embedder = BlockingEmbedder(embedder, asyncio.get_running_loop())
         spec = CollectionSpec(collection=_COLLECTION, model=embedder.model, dimension=embedder.dimension)
-        self._collection = VectorCollection(source, spec, connections=connections, deadline_s=deadline_s)
+        self._collection = VectorCollection(source, spec, connections=_CONNECTIONS, deadline_s=deadline_s)
         self._liveness = LivenessMonitor(lambda: ping(self._collection.conninfo))
         self._client: tuple[ConnectionPool, Any] | None = None
         self._write_locks = WeakValueDictionary[str, asyncio.Lock]()  # by person; a window is rewritten in steps

@@ -2,7 +2,7 @@
 
 from calendar import day_name
 from collections.abc import Sequence
-from datetime import date, time, timedelta
+from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from parley.schedule import Interval, Recurrence
@@ -18,13 +18,16 @@ _DAYS = _WEEKDAYS | {
 
 def describe_interval(interval: Interval, zone: ZoneInfo) -> str:
     """Describe an interval in a time zone, such as "Tuesday 16 March 2027 09:00-10:00"."""
-    start, end = interval.start.astimezone(zone), interval.end.astimezone(zone)
+    return format_period(interval.start, interval.end, zone)
+
+
+def format_period(start: datetime, end: datetime, zone: ZoneInfo) -> str:
+    """Format [start, end) in local time. Whole days have no hours."""
+    start, end = start.astimezone(zone), end.astimezone(zone)
     if start.time() == end.time() == time.min:
-        first, last = format_day(start), format_day(end - timedelta(days=1))
-        return first if first == last else f"{first} to {last}"
-    if start.date() == end.date():
-        return f"{format_day(start)} {start:%H:%M}-{end:%H:%M}"
-    return f"{format_day(start)} {start:%H:%M} to {format_day(end)} {end:%H:%M}"
+        return " to ".join(dict.fromkeys([format_day(start), format_day(max(start, end - timedelta(days=1)))]))
+    separator = "-" if start.date() == end.date() else f" to {format_day(end)} "
+    return f"{format_day(start)} {start:%H:%M}{separator}{end:%H:%M}"
 
 
 def describe_recurrence(recurrence: Recurrence) -> str:

@@ -11,8 +11,8 @@ from pydantic import AliasChoices, Field
 
 from parley.profile.base import Audience, Importance
 from parley.records import Value
+from parley.schedule import SUPPORTED_YEARS
 
-_YEARS = range(1900, 2200)
 # An unknown field is ignored, which must not happen to this one under another name.
 _PRIVACY_MARKS = AliasChoices("private", "is_private", "privacy", "confidential", "secret", "sensitive")
 
@@ -50,7 +50,7 @@ class ExtractedClaim(Value):
 def parse_day(text: str) -> date:
     """Parse an ISO 8601 date. Raises ValueError, also for a year outside 1900 to 2199."""
     day = date.fromisoformat(text.strip())
-    if day.year not in _YEARS:
+    if day.year not in SUPPORTED_YEARS:
         raise ValueError("the year is out of range")
     return day
 

@@ -184,11 +184,6 @@ def get_locale(code: str) -> Locale:
     return next(locale for locale in load_locales() if locale.code == code)
 
 
-def list_full_names(lists: Iterable[str]) -> tuple[str, ...]:
-    """Return the first name of each space-separated group: "january" for "january jan"."""
-    return tuple(names.split()[0] for names in lists)
-
-
 def join_month_prefixes(languages: Iterable[Locale]) -> str:
     """Build a regex for the capitalised first three letters of the locales' months: "Jan", "Mär"."""
     names = {name[:3].capitalize() for locale in languages for names in locale.months for name in names.split()}
@@ -201,11 +196,6 @@ def parse_month(name: str) -> int | None:
     if wanted in MONTHS:
         return MONTHS[wanted]
     return next((number for month, number in MONTHS.items() if len(wanted) > 2 and month.startswith(wanted)), None)
-
-
-def join_relation_words(code: str) -> str:
-    """Build a regex for one locale's words for related people, such as "sister" and "flatmate"."""
-    return join_patterns(get_locale(code).people)
 
 
 def look_up_pattern[Value](table: Mapping[str, Value], text: str) -> Value:

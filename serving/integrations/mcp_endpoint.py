@@ -1,27 +1,20 @@
 """The /mcp endpoint: stateless Streamable HTTP, so that any replica can answer any request."""
 
 import asyncio
-from functools import cache
+from importlib import import_module
 
 from fastapi import APIRouter, Depends, Request, Response
-from starlette.types import ASGIApp, Receive, Scope, Send
+from starlette.types import Receive, Scope, Send
 
 from serving.api.dependencies import AccessDep, ReplicaDep, hold_stream
 
 router = APIRouter(include_in_schema=False)
 
 
-@cache
-def _load_server() -> ASGIApp:
-    from serving.integrations.mcp_tools import handle_request
-
-    return handle_request
-
-
 class _McpResponse(Response):
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        server = await asyncio.to_thread(_load_server)
-        await server(scope, receive, send)
+        tools = await asyncio.to_thread(import_module, "serving.integrations.mcp_tools")  # The SDK loads on first use.
+        await tools.handle_request(scope, receive, send)
 
 
 @router.post("/mcp", dependencies=[Depends(hold_stream)])

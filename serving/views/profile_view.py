@@ -7,7 +7,7 @@ from functools import partial
 from itertools import pairwise
 from zoneinfo import ZoneInfo
 
-from actors.profile.citations import cite_decision, cite_statement, cite_value, format_period
+from actors.profile.citations import cite_decision, cite_statement, cite_value
 from actors.profile.memories import as_stored, build_memories, cite_memory
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImported, ItemImported
@@ -18,6 +18,7 @@ from parley.profile import entries as typed
 from parley.profile.calendars import KnownBusy
 from parley.profile.claims import identify_claim, restore_reasons
 from parley.profile.decisions import Decision
+from parley.profile.description import format_period
 from parley.profile.entries import Profile
 from parley.records import Evidence
 from serving.composition import Adapters

@@ -14,6 +14,7 @@ from ingestion.connectors.base import (
     ConnectorConfig,
     FetchedFile,
     FetchResult,
+    access_error,
     parse_config,
     retryable_error,
     silence_loggers,
@@ -142,7 +143,7 @@ async def send_request(
 def _check_response(response: WebResponse) -> WebResponse:
     if response.status in (401, 403):
         advice = "Check the URL, the password and your rights, and connect it again."
-        raise RejectedInputError("access_denied", "The calendar server denied access.", advice)
+        raise access_error("The calendar server denied access.", advice)
     if response.status in (404, 405, 410):
         raise RejectedInputError("not_found", "There is no calendar at this URL.", "Connect it with its current URL.")
     if response.status >= 300:

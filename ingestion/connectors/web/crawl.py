@@ -7,7 +7,7 @@ from collections.abc import Awaitable, Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from ingestion.connectors.base import FetchedFile, FetchResult, retryable_error
+from ingestion.connectors.base import FetchedFile, FetchResult, access_error, retryable_error
 from ingestion.connectors.web.client import FetchError, WebClient, WebResponse
 from ingestion.connectors.web.links import PageLinks, extract_links, is_below
 from ingestion.connectors.web.robots import REDIRECTS, RobotsCache
@@ -322,9 +322,7 @@ def _build_page_error(page: WebResponse) -> Exception:
     if page.status in (404, 410):
         return RejectedInputError("not_found", f"There is no page at {page.address}.", "Check the URL.")
     if 400 <= page.status < 500:
-        return RejectedInputError(
-            "access_denied", f"{page.address} denied access ({page.status}).", "Allow the crawler."
-        )
+        return access_error(f"{page.address} denied access ({page.status}).", "Allow the crawler.")
     if page.too_large:
         return RejectedInputError(
             "too_large", f"{page.address} is too large.", "Connect a page that leads to the others."

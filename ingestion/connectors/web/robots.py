@@ -164,6 +164,3 @@ class _SitemapHandler:
         if self._text is not None and len(self.urls) < 10_000:
             self.urls.append("".join(self._text))
         self._text = None
-
-    def close(self) -> None:
-        pass

@@ -17,13 +17,13 @@ from ingestion.parsers.calendars.occurrences import (
     get_recurrence_id,
 )
 from ingestion.parsers.calendars.recurrence import Component
-from parley.text.locale import get_locale, list_full_names
+from parley.text.locale import get_locale
 
 _MAX_NOTE_LENGTH = 400
 _PASTED = re.compile(r"(?m)^(?:>|.*:(?: .*)?\r?\n)")
 """The start of pasted text: a quoted line, or a label such as "From: Otto" with more lines below."""
 _UNITS = {"daily": "day", "weekly": "week", "monthly": "month", "yearly": "year"}
-_WEEKDAYS = {name[:2].upper(): name.title() for name in list_full_names(get_locale("en").weekdays)}
+_WEEKDAYS = {names[:2].upper(): names.split()[0].title() for names in get_locale("en").weekdays}
 
 
 class RenderedAgenda(NamedTuple):

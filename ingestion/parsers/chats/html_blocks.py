@@ -55,10 +55,8 @@ def split_blocks(name: str, page: str, opening: re.Pattern[str]) -> Iterator[tup
             name, page[current.start() : min(end, current.start() + _MAX_BLOCK_LENGTH)], TEXT_ATTRIBUTES
         )
         try:
-            yield (
-                current,
-                HtmlBlock(fragment_fromstring(sanitized, create_parent=True, parser=HTMLParser(encoding="utf-8"))),
-            )
+            tree = fragment_fromstring(sanitized, create_parent=True, parser=HTMLParser(encoding="utf-8"))
+            yield current, HtmlBlock(tree)
         except (etree.LxmlError, ValueError, AssertionError):
             continue
 

@@ -57,11 +57,8 @@ def _collect_message(collector: MessageCollector, message: Record, thread: str) 
     at = None if milliseconds is None else from_unix_time(milliseconds / 1000)
     author = clean_name(_fix_mojibake(get_str(message, "sender_name") or get_str(message, "senderName")))
     text = _fix_mojibake(get_str(message, "content") or get_str(message, "text"))
-    is_activity = any(key in message for key in ACTIVITY_FIELDS) or get_str(message, "type") not in (
-        "",
-        "Generic",
-        "text",
-    )
+    is_text = get_str(message, "type") in ("", "Generic", "text")
+    is_activity = any(key in message for key in ACTIVITY_FIELDS) or not is_text
     if at is None:
         collector.skip(SkipReason.UNREADABLE)
     elif _is_system_message(text, author, is_activity=is_activity):

@@ -133,16 +133,12 @@ def _score_order(dates: Sequence[DateParts], today: date, order: DateOrder) -> t
     if (
         order == "ymd"
         and all(numbers[0] <= 99 and numbers[2] <= 31 for numbers in dates)
-        and not _has_leading_year(dates)
+        and not any(first > 31 for first, _, _ in dates)
     ):
         return len(dates) + 1, 0, 0, 0  # A leading two-digit year is the last resort.
     backwards = sum(later < earlier for earlier, later in pairwise(days))
     span = (max(days) - min(days)).days + 1 if days else 0
     return len(dates) - len(days), backwards, sum(day > today for day in days), span
-
-
-def _has_leading_year(dates: Sequence[DateParts]) -> bool:
-    return any(first > 31 for first, _, _ in dates)
 
 
 def guess_order_from_zone(zone: str) -> DateOrder:

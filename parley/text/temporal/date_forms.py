@@ -6,6 +6,7 @@ from datetime import date, timedelta
 from functools import cache
 from typing import Literal, NamedTuple
 
+from parley.schedule import SUPPORTED_YEARS
 from parley.text.locale import (
     MONTH,
     MONTHS,
@@ -24,8 +25,6 @@ type MissingYear = Literal["next", "near", "latest"]
 """How to infer a year: the next occurrence, the next unless one is within `RECENT_PAST`, or the latest past one."""
 
 RECENT_PAST = timedelta(days=60)
-YEARS = range(1900, 2200)
-"""Numbers outside this range are not read as years."""
 
 
 class DateRange(NamedTuple):
@@ -91,7 +90,7 @@ class DayOfMonth(NamedTuple):
     def to_date(self, year: int) -> date | None:
         """Return this day in the given year, or None if that is not a valid date."""
         try:
-            return date(year, self.month, self.day) if year in YEARS else None
+            return date(year, self.month, self.day) if year in SUPPORTED_YEARS else None
         except ValueError:
             return None
 

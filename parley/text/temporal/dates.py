@@ -8,6 +8,7 @@ from collections.abc import Callable
 from datetime import date, timedelta
 from functools import cache
 
+from parley.schedule import SUPPORTED_YEARS
 from parley.text.locale import (
     MONTH,
     MONTHS,
@@ -28,7 +29,6 @@ from parley.text.temporal.date_forms import (
     NUMBER,
     ORDINAL,
     YEAR,
-    YEARS,
     DateContext,
     DateRange,
     DayOfMonth,
@@ -135,7 +135,7 @@ def _parse_month_range(parts: Groups, context: DateContext) -> DateRange | None:
 def _parse_month(parts: Groups, context: DateContext) -> DateRange | None:
     month, year = MONTHS[parts["month"]], parts.get("year")
     for each in [int(year)] if year else list_candidate_years(context):
-        if each not in YEARS:
+        if each not in SUPPORTED_YEARS:
             continue
         first = date(each, month, 1)
         if year or fits_context(first, find_month_end(first), context):
@@ -183,7 +183,7 @@ def _parse_season(parts: Groups, context: DateContext) -> DateRange | None:
     for each in (
         [int(year)] if year else (context.on.year - 1, *list_candidate_years(context))
     ):  # the winter we are in began last year
-        if each not in YEARS:
+        if each not in SUPPORTED_YEARS:
             continue
         days = DateRange(date(each, first, 1), find_month_end(date(each + (last < first), last, 1)))
         if year or fits_context(days.first, days.last, context):
