@@ -18,10 +18,7 @@ from ingestion.extraction.offline.values import (
     read_known_foods,
     read_limits,
 )
-from parley.text.prices import parse_prices
 from parley.text.words import split_words
-
-_LEAST_BUSINESS_BUDGET = 100_000
 
 
 def _read_restriction(text: str, context: ExtractionContext) -> list[Finding]:
@@ -67,8 +64,7 @@ def read_field(label: str, text: str, context: ExtractionContext) -> list[Findin
         return findings
     context, text = replace(context, clause=f"{label} {text}", is_form=True), text.rstrip(".")
     if reader is read_budget:
-        is_personal = all(price.amount < _LEAST_BUSINESS_BUDGET for price in parse_prices(text))
-        return read_sentence(f"My budget is {text}", context) if is_personal else []
+        return read_sentence(f"My budget is {text}", context)
     if reader in (BUSY, FREE):
         return reader(text, context)
     return join_readings([reader(part, context) for part in re.split("[,;] (?:and )?", text)])
