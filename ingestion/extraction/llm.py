@@ -96,7 +96,8 @@ alone is no reason to set it. If you cannot tell which project is meant, name it
 - A limit in a post holds only in that project. Set `everywhere` if the text says more: "in general", or a real \
 absence such as a journey or a shift.
 - Give what holds for a while its `until`. A wish or limit for one event ("no pizza this time") has an `occasion`, \
-and lasts until the event's day, or else for a week. A position on what a group should do has no end.
+and lasts until the event's day. If that is unknown, a wish lasts for a week, and a limit has no end. Nor has a \
+position on what a group should do.
 
 If the texts themselves change something for good, list only the final state. List what is temporary or narrower \
 beside what lasts. A one-off exception does not end a routine: list \
