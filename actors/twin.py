@@ -11,7 +11,6 @@ from actors.brief import MemberBrief, TwinAnswer, answer_inquiry, write_brief
 from actors.chat.conversation import TwinChat, build_answer_draft
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.similarity import SimilarityService
-from actors.prediction.replay import replay_votes
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import drop_credential_entries
 from actors.profile.golden import GoldenFact, GoldenFactResult
@@ -20,6 +19,7 @@ from actors.rating.ballot import cast_ballot, propose_days
 from actors.rating.conflicts import ConflictChecker
 from actors.rating.evaluation import Evaluator
 from actors.rating.recommendation import Adviser
+from actors.rating.replay import replay_votes
 from actors.speaking import Speaker
 from actors.twin_memory import TwinMemory
 from parley.answers import Answer

@@ -15,9 +15,9 @@ from functools import partial
 from itertools import batched
 from zoneinfo import ZoneInfo
 
-from ingestion.claims import PROFILE_KINDS, ClaimHistory
 from ingestion.events.authorship import adapt_upload, build_item_id
 from ingestion.events.chunking import ChunkBoundaries, Wordpieces
+from ingestion.events.claims import PROFILE_KINDS, ClaimHistory
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems, build_appointment_drafts, build_fact_versions, list_item_ids
 from ingestion.events.normalise import build_document_drafts, mark_private, summarize_contents

@@ -3,10 +3,10 @@
 import logging
 from collections.abc import Awaitable, Callable, Collection
 
+from negotiation.bookings import book_result
 from negotiation.deadline import find_deadline, find_retry, has_noted_deadline
 from negotiation.journal import RoomJournal, RoundSuperseded, is_transient
 from negotiation.lifecycle import find_close_reason, list_lasting_questions, waits_only_for
-from negotiation.outcomes.bookings import book_result
 from negotiation.questions import keep_most_urgent
 from negotiation.record import state_result
 from negotiation.state import RoomHistory, RoundRecord

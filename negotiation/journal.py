@@ -6,8 +6,8 @@ from collections.abc import Callable, Coroutine, Sequence
 from datetime import datetime
 from typing import Any
 
+from negotiation.bookings import release_bookings
 from negotiation.lifecycle import admit_submission
-from negotiation.outcomes.bookings import release_bookings
 from negotiation.state import RoomHistory, apply_event
 from parley.clock import next_timestamp
 from parley.errors import Fenced, SyncError, TwinError

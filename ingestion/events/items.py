@@ -8,10 +8,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, datetime, timedelta
 from functools import cache, cached_property
 
-from ingestion.claims import ClaimHistory
 from ingestion.events.attribution import Provenance, attribute_passages, find_provenance
 from ingestion.events.authorship import DocumentAuthorship, build_item_id
 from ingestion.events.chunking import Wordpieces, split_passages
+from ingestion.events.claims import ClaimHistory
 from ingestion.events.drafts import UploadContext, build_draft, build_preference_draft, shorten_key
 from ingestion.events.names import normalize_name
 from ingestion.events.replies import EarlierMessage, add_context, link_replies, order_oldest_first

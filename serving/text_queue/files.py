@@ -12,7 +12,7 @@ from zoneinfo import ZoneInfo
 
 from actors.profile.fold import ProfileFold
 from actors.profile.merging import hide_successors, merge_readings
-from ingestion.claims import PROFILE_KINDS, ClaimHistory
+from ingestion.events.claims import PROFILE_KINDS, ClaimHistory
 from ingestion.events.drafts import UploadContext, build_draft, build_preference_draft
 from ingestion.events.versions import hash_parts
 from ingestion.extraction.job import build_extractor

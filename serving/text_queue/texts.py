@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass
 
-from ingestion.claims import ClaimHistory
+from ingestion.events.claims import ClaimHistory
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import add_origin
 from ingestion.events.normalise import mark_private
