@@ -66,9 +66,8 @@ def find_byline(text: str, person: Author) -> Byline:
     shown = [name for line in front if ":" in line for name in _read_names(line, person)]
     shown += _read_head(head, person, is_english=is_english)
     if not shown:  # A title may read like a sentence.
-        shown = [
-            name for line in lines[1:3] if _is_apart(line) for name in _read_names(line, person) if name.is_declared
-        ]
+        below = [line for line in lines[1:3] if not _BODY.match(line)]
+        shown = [name for line in below for name in _read_names(line, person) if name.is_declared]
     if (greeted and signed.name) or any(word in greeted for each in shown for word in split_words(each.name)):
         return signed
     edges = "\n".join(lines[:3] + _split_lines(text[-_EDGE_CHARS:])[-2:])

@@ -12,6 +12,7 @@ from tests.unit.ingestion.test_authorship import ASKS, UPLOAD, answer, decide, l
 WORDS = "I am allergic to celery."
 FILLER = "<p>This page is written by hand and changes a few times a year, whenever the boatyard is quiet.</p>"
 LAYOUTS = [
+    "Deep Water\nAn essay by {name} (please be honest with me but not too honest)\n\n{words}",
     "CURRICULUM VITAE\n\n{NAME}\nMobile: +44 7700 900123\n\n{words}",
     "# {name}\nWelder, 07700 900123\n\n## Profile\n{words}",
     "Résumé of {name}\n\n{words}",
