@@ -39,6 +39,10 @@ def resolve_entries(statements: Mapping[str, Statement], now: datetime | None = 
         )  # What it replaced is gone.
         for ended_key in {key, *statement.supersedes}:
             successors[ended_key].append(as_stated)
+    for change in [each for each in entries if each.begins_later and not each.superseded_at]:
+        for index, entry in enumerate(entries):
+            if not entry.superseded_at and _is_still_ahead(change, entry):
+                entries[index] = _resolve_entry(entry.id, entry, [change], now)
     return _merge_into_confirmed(_prefer_dated(entries[::-1]))
 
 
@@ -140,7 +144,12 @@ def _replaces(later: Statement, earlier: Statement) -> bool:
         return False
     if later.is_ending:
         return _ends_value(later, earlier)
-    return later.is_temporary == earlier.is_temporary
+    return later.is_temporary == earlier.is_temporary and not _is_still_ahead(earlier, later)
+
+
+def _is_still_ahead(change: Statement, present: Statement) -> bool:
+    """Whether a change was announced and had not begun: "I live in Porto" does not call off a move in June."""
+    return change.stated_at < present.stated_at < change.valid_from and not present.begins_later
 
 
 def _hold_together(later: Statement, earlier: Statement) -> bool:

@@ -52,7 +52,7 @@ _UNDATED = (
 )
 _SEPARATE_FILES = (
     "\n\n<file/> begins a separate file. List all that each file states, also what another repeats. If one file ends "
-    "or contradicts what another states, set `files_conflict` and list nothing: you then get them one by one."
+    "or contradicts what another states, set `files_conflict` and list nothing: you then get fewer at a time."
 )
 _TAG_START = re.compile(r"<(?=\s*/?\s*(?:text|context|question|known|author|file|source|projects)\b)", re.IGNORECASE)
 _KEYWORD = re.compile(r"\w{4,}")
@@ -256,11 +256,12 @@ def _select_known(known: Sequence[Statement], segments: Sequence[Segment]) -> li
 
 def _update_known(known: Sequence[Statement], new: Statement) -> list[Statement]:
     """Add a statement, and drop what it ends. A temporary or narrower one stands beside the lasting one."""
+    takes_over = not (new.is_temporary or new.begins_later)
 
     def is_ended(old: Statement) -> bool:
         if old.key not in (new.key, *new.supersedes) or new.softens(old) or new.yields_to(old):
             return False
-        return old.stated_at <= new.stated_at and new.scope.covers(old.scope) and not new.is_temporary
+        return old.stated_at <= new.stated_at and new.scope.covers(old.scope) and takes_over
 
     kept = [each for each in known if not is_ended(each)]
     return kept if new.is_ending else [*kept, new]

@@ -62,6 +62,13 @@ def test_an_announced_change_takes_effect_on_its_day() -> None:
     assert list_current(*statements, today=20) == [VEGETARIAN]
 
 
+def test_a_word_about_the_present_calls_off_no_announced_change_unless_it_says_so() -> None:
+    change = state(VEGETARIAN, 1, valid_from=day(20))
+    assert list_current(change, state(VEGAN, 2)) == [VEGETARIAN, VEGAN]
+    assert list_current(change, state(VEGAN, 2), today=20) == [VEGETARIAN]
+    assert list_current(change, state(VEGAN, 2, supersedes=[change.key]), today=20) == [VEGAN]
+
+
 def test_a_permanent_constraint_outlasts_a_temporary_one() -> None:
     assert list_current(state(VEGETARIAN, 1), state(VEGAN, 2, valid_until=day(5))) == [VEGETARIAN]
 
