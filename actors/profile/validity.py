@@ -66,7 +66,8 @@ def find_protected(statement: Statement, profile: Profile) -> tuple[ProfileEntry
         if stands_in(statement, entry):
             return False
         if statement.softens(entry) or statement.is_temporary:
-            return entry.key in (statement.key, *statement.supersedes) and entry.value != statement.value
+            keys = statement.key, statement.value.key, *statement.supersedes
+            return entry.key in keys and entry.value != statement.value
         return _is_protected(entry, statement) and contradicts(statement, entry)
 
     return tuple(filter(resists, profile.constraints))
@@ -80,6 +81,9 @@ def contradicts(later: Statement, earlier: Statement) -> bool:
 def stands_in(exception: Statement, rule: Statement) -> bool:
     """Whether `exception` takes the place of `rule` where and while it applies. If both are temporary, it is newer."""
     if rule.is_vital or not rule.scope.covers(exception.scope) or (rule.is_temporary and not exception.is_temporary):
+        return False
+    is_wide_post = exception.source_file == CONVERSATION and not exception.scope.project
+    if exception.softens(rule) or (is_wide_post and _is_protected(rule, exception)):
         return False
     is_narrower = not exception.scope.covers(rule.scope) or bool(get_category(exception) and not get_category(rule))
     is_shorter = exception.is_temporary and (not rule.is_temporary or exception.stated_at > rule.stated_at)
@@ -185,12 +189,8 @@ def _is_protected(earlier: Statement, later: Statement) -> bool:
     """Confirming an entry approves its value, but not the other keys that its extractor claimed to end."""
     is_approved = (later.status == "confirmed" or earlier.unused) and later.key == earlier.key
     is_extracted = later.origin in ("llm", "offline") and not is_approved
-    return is_extracted and earlier.value.is_hard and (earlier.status == "confirmed" or _outweighs_post(earlier, later))
-
-
-def _outweighs_post(earlier: Statement, later: Statement) -> bool:
-    """Others write the context in which a project's message is read, so it ends no allergy or access need."""
-    return earlier.is_vital and later.source_file == CONVERSATION
+    outweighs_post = earlier.is_vital and later.source_file == CONVERSATION  # Others write a post's context.
+    return is_extracted and earlier.value.is_hard and (earlier.status == "confirmed" or outweighs_post)
 
 
 def _merge_into_confirmed(entries: Sequence[ProfileEntry]) -> tuple[ProfileEntry, ...]:

@@ -11,10 +11,11 @@ import pytest
 from actors.matching.occasions import judge_occasions
 from actors.matching.tables import check_limits
 from actors.profile.selection import select_for_question
-from actors.profile.validity import resolve_entries
+from actors.profile.validity import find_protected, resolve_entries
 from actors.rating.checks import build_bare_request, list_match_options
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from parley.errors import LlmUnavailable
+from parley.events.project import CONVERSATION
 from parley.profile.access import AccessNeed
 from parley.profile.entries import ProfileEntry
 from parley.profile.facts import PersonalFact
@@ -164,3 +165,16 @@ def test_a_passing_taste_counts_only_for_its_own_days(when: str, days: int, scor
     proposal = build_room_config(request, RoomEnvironment(room="r", names={"ana": "Ana"}, asked_at=NOW)).proposal
     profile = select_for_question(make_profile(*resolve_entries({"1": lasting, "2": passing}, NOW)), proposal, {})
     assert [x.value for x in profile.current if "hiking" not in x.exempt] == [Preference(subject="hiking", score=score)]
+
+
+@pytest.mark.parametrize("narrowing", [{"valid_until": NEXT_WEEK}, {"scope": Scope(project="choir")}])
+async def test_a_soft_limit_lifts_no_hard_one(narrowing: dict[str, object]) -> None:
+    hard, soft = budget(20), make_entry(PriceLimit(amount=15, soft=True), **narrowing)
+    assert await check([hard, soft], "Which boat?", *PRICES) == ["met", "violated", "violated"]
+    assert find_protected(soft, make_profile(hard))
+
+
+@pytest.mark.parametrize(("project", "expected"), [(None, "violated"), ("choir", "met")])
+async def test_a_post_lifts_a_confirmed_limit_only_for_its_project(project: str | None, expected: str) -> None:
+    posted = budget(60, project=project, valid_until=NEXT_WEEK, origin="llm", source_file=CONVERSATION)
+    assert await check([budget(20, status="confirmed"), posted], "Which?", *PRICES) == ["met", expected, "violated"]
