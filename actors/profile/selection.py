@@ -72,7 +72,7 @@ def select_for_question(profile: Profile, proposal: Proposal, judged: Fits) -> P
         elif set(fits[entry.id].values()) != {"no"}:
             stand_ins = [each for each in exceptions if stands_in(each, entry)]
             timed = guessed if isinstance(entry.value, Preference) else subjects
-            entries.append(_apply_to_subjects(entry, stand_ins, timed, fits, proposal.asked_at))
+            entries.append(_apply_to_subjects(entry, stand_ins, timed, fits, (proposal.asked_at, likely[1])))
     return profile.replace(entries=entries)
 
 
@@ -99,19 +99,19 @@ def _apply_to_subjects(
     stand_ins: Sequence[ProfileEntry],
     subjects: Sequence[_Subject],
     fits: Mapping[str, Mapping[str, Fit]],
-    now: datetime,
+    soon: _Period,
 ) -> ProfileEntry:
-    """A subject without a time may be at any time from `now` on, but only a stand-in that holds now counts for it."""
+    """A subject without a time may be at any time to come. Its stand-in must cover `soon`: now to its likely end."""
     applies = dict[str, Fit]()
     for _, candidate, period, categories in subjects:
-        start, end = period or (now, now + _INSTANT)
+        start, end = period or soon
         covering = [each for each in stand_ins if get_category(each) in (None, get_category(entry), *categories)]
         rivals = [_get_period(each) for each in covering if fits[each.id][candidate.id] == "yes"]
         gives_way = any(first <= start and end <= last for first, last in rivals)
         if entry.holds_during(start, end if period else _LATEST) and not gives_way:
             applies[candidate.id] = fits[entry.id][candidate.id]
     if stand_ins and not applies:
-        return entry.replace(superseded_at=now)
+        return entry.replace(superseded_at=soon[0])
     entry = _pause(entry, [each for each in stand_ins if set(fits[each.id].values()) == {"yes"}])
     entry = entry.replace(exempt={id for id in fits[entry.id] if applies.get(id, "no") == "no"})
     if entry.doubt != "occasion":

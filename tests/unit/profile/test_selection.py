@@ -178,3 +178,9 @@ async def test_a_soft_limit_lifts_no_hard_one(narrowing: dict[str, object]) -> N
 async def test_a_post_lifts_a_confirmed_limit_only_for_its_project(project: str | None, expected: str) -> None:
     posted = budget(60, project=project, valid_until=NEXT_WEEK, origin="llm", source_file=CONVERSATION)
     assert await check([budget(20, status="confirmed"), posted], "Which?", *PRICES) == ["met", expected, "violated"]
+
+
+@pytest.mark.parametrize(("when", "expected"), [("tonight", "met"), (f"in March {NOW.year + 1}", "violated")])
+async def test_an_exception_has_to_last_until_the_days_that_are_mentioned(when: str, expected: str) -> None:
+    entries = [budget(20), budget(60, valid_until=NOW.replace(hour=0, minute=0) + timedelta(days=1))]
+    assert await check(entries, f"Where do we eat {when}?", *PRICES) == ["met", expected, "violated"]
