@@ -68,7 +68,7 @@ async def _ask_llm(model: ChatModel, occasions: Sequence[str], proposal: Proposa
             require_numbers(each.only_to, subjects, "option")
             found: dict[str, Fit] = {QUESTION: "unclear" if each.only_to else each.applies}
             for number, id in subjects.items() if each.only_to else ():
-                found[id] = each.applies if number in each.only_to else "no"
+                found[id] = "no" if number not in each.only_to else "yes" if each.applies == "yes" else "unclear"
             fits[numbered[each.occasion]] = found
         return fits
 

@@ -184,3 +184,8 @@ async def test_a_post_lifts_a_confirmed_limit_only_for_its_project(project: str 
 async def test_an_exception_has_to_last_until_the_days_that_are_mentioned(when: str, expected: str) -> None:
     entries = [budget(20), budget(60, valid_until=NOW.replace(hour=0, minute=0) + timedelta(days=1))]
     assert await check(entries, f"Where do we eat {when}?", *PRICES) == ["met", expected, "violated"]
+
+
+async def test_an_option_may_be_of_an_occasion_although_its_question_is_not() -> None:
+    model = answer({"occasion": 1, "applies": "no", "only_to": [2]})
+    assert await check(MEALS[:1], "How do we celebrate?", *PRICES, model=model) == ["met", "unknown", "met"]
