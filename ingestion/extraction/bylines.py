@@ -28,7 +28,7 @@ _BODY = re.compile(
     r"|(?!#)(?:(?=.* [^\W\dA-Z]{2})[^@]*[.!?]$|.*\bI[ '][a-z])"  # A sentence
 )
 _SEPARATOR = re.compile(
-    r"""[,;|·•()<"\t\u2013\u2014]| [-/&] | {3,}|['\u2019]s (?=[A-Z])"""
+    r"""[,;|·•()<"\t\u2013\u2014]| [-/&] | {3,}"""
     r"| (?:[a-z]{2} )?(?:[A-Z]\w+ (?=\d\d?, ))?[\d+]+"  # A number, or a date such as "on May 3, 2026"
 )
 _MAIL = re.compile(r"[\w.+-]{1,64}@[\w-]+\.[\w.-]+")
@@ -132,7 +132,9 @@ def _read_names(line: str, person: Author, *, may_be_rare: bool = False) -> list
     A name starts with a common given name. After a label, or if it `may_be_rare`, uncommon words are enough.
     """
     names: list[Byline] = []
-    for part in _SEPARATOR.split(re.sub(r"^[# ]*([A-Z]{3,}), (\w+)$", r"\2 \1", line)):  # As in "HALL, Ben".
+    line = re.sub(r"^[# ]*([A-Z]{3,}), (\w+)$", r"\2 \1", line)  # "HALL, Ben"
+    line = re.sub(r"['\u2019]s (?=[A-Z])", ", ", line)  # "Ben Hall's CV"
+    for part in _SEPARATOR.split(line):
         words = part.strip("#-=~. ").replace(":", ": ").split()
         shape = "".join(map(_classify_word, words))
         for start in range(min(len(words), _MAX_LEAD_WORDS + 1)):
