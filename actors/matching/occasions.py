@@ -67,8 +67,10 @@ async def _ask_llm(model: ChatModel, occasions: Sequence[str], proposal: Proposa
         for each in answer.fits:
             require_numbers(each.only_to, subjects, "option")
             found: dict[str, Fit] = {QUESTION: "unclear" if each.only_to else each.applies}
-            for number, id in subjects.items() if each.only_to else ():
-                found[id] = "no" if number not in each.only_to else "yes" if each.applies == "yes" else "unclear"
+            for id in subjects.values() if each.only_to else ():
+                found[id] = "no"
+            for number in each.only_to:
+                found[subjects[number]] = "yes" if each.applies == "yes" else "unclear"
             fits[numbered[each.occasion]] = found
         return fits
 
