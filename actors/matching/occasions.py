@@ -28,7 +28,7 @@ class OccasionFit(Value):
 
     occasion: int
     applies: Literal["yes", "no", "unclear"]
-    only_to: tuple[int, ...] = Field(default=(), description="The options that are of this kind, if others are not")
+    only_to: tuple[int, ...] = Field(default=(), description="With yes: the options of this kind, if others are not")
 
 
 class OccasionFits(Value):
