@@ -33,7 +33,8 @@ from parley.ports import ChatModel
 from parley.settings import Settings
 from serving.composition import Adapters, build_directory
 from serving.ingestion_composition import build_ingestion_stores, load_connectors
-from serving.monitoring.reconciler import reconcile, run_selftests
+from serving.monitoring.reconciler import reconcile
+from serving.monitoring.selftest import run_selftests
 from serving.room_index import load_listed_rooms
 from serving.text_queue.job import QueueReader
 from serving.views.calendar_events import RoomCalendar, render_icalendar
