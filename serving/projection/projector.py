@@ -8,7 +8,7 @@ import asyncio
 import logging
 import time
 from collections import defaultdict
-from collections.abc import AsyncGenerator, Callable, Collection, Iterable, Sequence
+from collections.abc import AsyncGenerator, Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from itertools import batched
@@ -153,6 +153,16 @@ class Projector:
         async for episodes in read_rooms(journal, await self._list_rooms(project)):
             await self._deps.graph.put_entities(project_group(project), build_proposal_nodes(episodes))
             await self._write_shared_facts(project, episodes, [*list_all_participants(episodes)])
+
+    async def repair_project(self, project: str, changed: Mapping[str, Collection[str]]) -> None:
+        """Bring a project's graph and decision log in line with an erasure. Pause the changed streams first.
+
+        Args:
+            changed: The former IDs of the events that were blanked, replaced or deleted, by the address of the
+                project or of one of its rooms. For a deleted room, the IDs of all its events.
+        """
+        if changed:
+            await self.rebuild_project(project)
 
     async def restore_project_facts(self, project: str) -> None:
         """Write a project's facts to an emptied graph. Only its own new events wait meanwhile."""
