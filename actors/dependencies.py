@@ -2,11 +2,12 @@
 
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Protocol
 
+from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerGenerator
 from actors.chat.workspace import Workspace
-from graph.decisions import ProjectLog
 from memory.journal.registry import Person, Project
 from parley.errors import RetrievalError
 from parley.events.chat import ChatTurn
@@ -31,6 +32,10 @@ async def _schedule_nothing(person: str) -> None:
 
 async def _queue_nothing(person: str, ids: Sequence[str]) -> None:
     pass
+
+
+async def _find_no_decisions(project: str, query: str, at: datetime) -> list[FoundDecision]:
+    return []
 
 
 async def _open_no_workspace() -> Workspace:
@@ -97,7 +102,7 @@ class TwinDependencies:
     answerer: AnswerGenerator
     model: ChatModel | None = None
     default_mode: SpeakingMode = "show_me_first"  # of a member who has not chosen
-    load_decision_log: Callable[[str], Awaitable[ProjectLog]] | None = None  # of a project
+    find_decisions: Callable[[str, str, datetime], Awaitable[list[FoundDecision]]] = _find_no_decisions
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing
     queue_messages: Callable[[str, Sequence[str]], Awaitable[None]] = _queue_nothing  # for `TwinMemory.read_messages`
     schedule_values: Callable[[str], Awaitable[None]] = _schedule_nothing  # `ProfileEditor.refresh_values`

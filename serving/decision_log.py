@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
+from actors.chat.decisions import FoundDecision, find_decisions
 from graph.decisions import DecisionGraph, LogPage, ProjectLog, join_pages
 from memory.journal.events import PostgresJournal
 from memory.journal.rows import InvalidEventError
@@ -44,6 +45,10 @@ class GraphDecisionLog:
     ) -> list[LoggedDecision]:
         """Search the decisions that held at a time, or all, best first. A match stands for its whole succession."""
         return await (await self.load(project)).search(query, at, limit)
+
+    async def find_for_chat(self, project: str, query: str, at: datetime) -> list[FoundDecision]:
+        """Return the decisions that held at a time and may answer a question, best first."""
+        return await find_decisions(await self.load(project), query, at)
 
     async def describe_sequel(self, proposal: Proposal, *, with_quotes: bool = False) -> str:
         """Say what later decisions have done to a closed room's result. Empty if nothing, or if the graph is down.

@@ -87,7 +87,7 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         extractor=build_extractor(adapters.model),
         matcher=build_matcher(adapters.model),
         default_mode="speak_for_me" if settings.auth.issuer is None else "show_me_first",
-        load_decision_log=adapters.decisions.load,
+        find_decisions=adapters.decisions.find_for_chat,
         is_importing=adapters.documents.has_unfinished_import,
         queue_messages=lambda person, ids: TextQueue(adapters.postgres, person).add_messages(ids),
         schedule_values=partial(schedule_values, adapters),

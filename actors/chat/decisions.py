@@ -42,11 +42,12 @@ class FoundDecision:
 
     decision: LoggedDecision
     headline: str
-    project: str
+    voters: Sequence[str]
     wordings: Sequence[str]
     is_plan: bool
     is_amended: bool
     is_doubted: bool
+    project: str = ""
     participants: Sequence[str] = ()
 
     def cite(self, query: str, zone: ZoneInfo, *, in_full: bool = False) -> ToolResult:
@@ -93,34 +94,34 @@ class FoundDecision:
         return "; ".join(parts)
 
 
-async def search_logs(
-    logs: Sequence[tuple[str, ProjectLog]], query: str, at: datetime, load_name: Callable[[str], Awaitable[str]]
+async def merge_projects(
+    projects: Sequence[tuple[str, Sequence[FoundDecision]]], load_name: Callable[[str], Awaitable[str]]
 ) -> list[FoundDecision]:
-    """Return the decisions that held at a time, best first, from logs with their projects' titles.
-
-    Each project's newest decisions and plan follow its best matches, since a question about them names no topic.
-
-    Raises:
-        RetrievalError: The graph is unavailable.
-    """
+    """Interleave the ranked decisions of projects, given with their titles, and name who made the best ones."""
     ranked, names = [], dict[str, str]()
-    for title, log in logs:
-        newest = log.succession.list_decisions(at)[::-1]
-        plans = [each for each in newest if log.succession.entries[each.id].first_version]
-        matches = await log.search(query, at, MAX_DECISIONS)
-        decisions = dict.fromkeys([*matches[:_BEST], *newest[:_NEWEST], *plans[:1], *matches, *newest[:MAX_DECISIONS]])
-        project = title if len(logs) > 1 else ""
-        found = [_add_history(each, log, project, at) for each in list(decisions)[:MAX_DECISIONS]]
+    for title, decisions in projects:
+        found = [replace(each, project=title if len(projects) > 1 else "") for each in decisions]
         for position, each in enumerate(found[: _BEST + _NEWEST]):
-            people = log.succession.entries[each.decision.id].voters
-            if len(people) <= _MAX_NAMES:
-                names |= {uid: await load_name(uid) for uid in people if uid not in names}
-                found[position] = replace(each, participants=[names[uid] for uid in people])
+            if len(each.voters) <= _MAX_NAMES:
+                names |= {uid: await load_name(uid) for uid in each.voters if uid not in names}
+                found[position] = replace(each, participants=[names[uid] for uid in each.voters])
         ranked.append(found)
     return list(filter(None, chain(*zip_longest(*ranked))))
 
 
-def _add_history(decision: LoggedDecision, log: ProjectLog, project: str, at: datetime) -> FoundDecision:
+async def find_decisions(log: ProjectLog, query: str, at: datetime) -> list[FoundDecision]:
+    """Return the decisions that held at a time, best first. Raises RetrievalError.
+
+    The newest decisions and plan follow the best matches, since a question about them names no topic.
+    """
+    newest = log.succession.list_decisions(at)[::-1]
+    plans = [each for each in newest if log.succession.entries[each.id].first_version]
+    matches = await log.search(query, at, MAX_DECISIONS)
+    decisions = dict.fromkeys([*matches[:_BEST], *newest[:_NEWEST], *plans[:1], *matches, *newest[:MAX_DECISIONS]])
+    return [_add_history(each, log, at) for each in list(decisions)[:MAX_DECISIONS]]
+
+
+def _add_history(decision: LoggedDecision, log: ProjectLog, at: datetime) -> FoundDecision:
     succession, entries = log.succession, log.succession.entries
     wordings = [*decision.items, *(entries[id].search_text for id in succession.list_relatives(decision.id))]
     for each in entries[decision.id].replaces:
@@ -130,7 +131,8 @@ def _add_history(decision: LoggedDecision, log: ProjectLog, project: str, at: da
     is_amended = any(each.item is not None and each.start > at for each in succession.replacements[decision.id])
     is_doubted = any(decision.id in each.related for each in succession.list_related(decision.id))
     is_plan = entries[decision.id].first_version is not None
-    return FoundDecision(decision, entries[decision.id].headline, project, wordings, is_plan, is_amended, is_doubted)
+    entry = entries[decision.id]
+    return FoundDecision(decision, entry.headline, entry.voters, wordings, is_plan, is_amended, is_doubted)
 
 
 def _select_items(items: Collection[str], query: str, limit: int) -> list[str]:

@@ -10,7 +10,7 @@ from datetime import datetime
 from itertools import accumulate, batched, islice
 from math import sumprod
 
-from actors.chat.decisions import FoundDecision, search_logs
+from actors.chat.decisions import FoundDecision, merge_projects
 from actors.chat.project_context import SharedContext
 from actors.dependencies import Principal, TwinDependencies
 from actors.profile.memories import as_stored, build_memories, cite_memory, list_retracted_ids
@@ -196,14 +196,11 @@ class Retrieval:
 
     async def search_decisions(self, request: RetrievalRequest, query: str, at: datetime) -> list[FoundDecision]:
         """Return the decisions that held at a time in the sender's projects, best first. Raises `RetrievalError`."""
-        load, logs = self._dependencies.load_decision_log, []
-        if load is None:
-            return []
+        projects = []
         for project in await self._list_projects(request):
-            decided = await load(project)
-            if decided.succession.entries:
-                logs.append(((await self._dependencies.people.get_project(project)).title, decided))
-        return await search_logs(logs, query, at, self.shared.load_name)
+            if found := await self._dependencies.find_decisions(project, query, at):
+                projects.append(((await self._dependencies.people.get_project(project)).title, found))
+        return await merge_projects(projects, self.shared.load_name)
 
     async def _list_projects(self, request: RetrievalRequest) -> list[str]:
         """The guest of a room is no member of its project."""

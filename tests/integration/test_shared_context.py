@@ -42,7 +42,10 @@ async def ask(harness: TwinHarness, question: str, containing: str) -> list[dict
     log = GraphDecisionLog(harness.adapters.journal, harness.graph, harness.embedder)
     later = FixedClock(harness.adapters.clock.now() + timedelta(days=1))
     twin = await harness.activate(
-        "ilse", answerer=build_answerer(cast(Any, model), harness.embedder), load_decision_log=log.load, clock=later
+        "ilse",
+        answerer=build_answerer(cast(Any, model), harness.embedder),
+        find_decisions=log.find_for_chat,
+        clock=later,
     )
     await harness.say("ilse", question, session, "1")
     await twin.reply(session, "1")

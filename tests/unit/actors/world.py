@@ -6,6 +6,7 @@ from datetime import datetime, timedelta
 from typing import Any, cast
 from unittest.mock import AsyncMock
 
+from actors.chat.decisions import find_decisions
 from actors.chat.job import build_answerer
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
@@ -225,7 +226,9 @@ class TwinWorld:
         """Give the project a decision log that is not projected yet."""
         graph = AsyncMock(search=AsyncMock(return_value=[]))
         log = ProjectLog(Succession(entries), entries, graph, self.dependencies.embedder)
-        self.dependencies = replace(self.dependencies, load_decision_log=AsyncMock(return_value=log))
+        self.dependencies = replace(
+            self.dependencies, find_decisions=lambda _, query, at: find_decisions(log, query, at)
+        )
 
     async def decide(self, question: str, *options: str) -> list[str]:
         """Run a room with everybody, and return the text of its messages."""

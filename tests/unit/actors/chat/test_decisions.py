@@ -110,7 +110,7 @@ async def test_only_members_get_decisions(members: list[str], asker: str, monkey
 
 async def test_an_answer_says_that_the_log_is_unavailable() -> None:
     world = make_world(None)
-    world.dependencies = replace(world.dependencies, load_decision_log=AsyncMock(side_effect=RetrievalError("down")))
+    world.dependencies = replace(world.dependencies, find_decisions=AsyncMock(side_effect=RetrievalError("down")))
     assert (await send(world, "What did we decide?")).missing_sources == ("the decision log",)
 
 
