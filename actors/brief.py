@@ -120,7 +120,7 @@ def _present_entry(entry: ProfileEntry) -> BriefEntry:
 async def _rank_sources(policy: DisclosurePolicy, topic: str, similarity: SimilarityService) -> dict[Source, float]:
     """Return all that a planner may read, with its cosine similarity to the topic, highest first."""
     wordings = [Source(id=entry.id, text=entry.wording) for entry in _list_sayable(policy)]
-    sources = list({each.text: each for each in (*policy.list_posts(), *wordings)}.values())
+    sources = list({each.text: each for each in (*policy.posts, *wordings)}.values())
     [cosines] = await similarity.compare([topic], [each.text for each in sources])
     return {sources[index]: float(cosines[index]) for index in (-cosines).argsort(kind="stable")}
 

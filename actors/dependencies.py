@@ -15,6 +15,7 @@ from parley.extraction import PreferenceExtractor
 from parley.journal import Draft, Episode
 from parley.matching import OptionMatcher
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, Recall, Snapshots
+from parley.posts import FoundText, TextQuery
 from parley.records import Fence
 from parley.rooms.debate import SpeakingMode
 
@@ -53,6 +54,12 @@ class ChatJournal(Journal, Protocol):
 
     async def find_by_id(self, id: str) -> Episode | None:
         """Return the event with this ID, or None if there is none."""
+
+    async def search_texts(self, query: TextQuery) -> list[FoundText]:
+        """Search a project's notes, passages and messages."""
+
+    async def read_disclosures(self, stream: str, ids: Sequence[str]) -> list[Episode]:
+        """Return at least the events in which a twin used or took back these entries and posts, oldest first."""
 
     async def read_trail(self, id: str) -> list[Episode]:
         """Return an event with its earlier equal statements, corrections and retractions, oldest first."""

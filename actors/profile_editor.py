@@ -132,13 +132,10 @@ class ProfileEditor:
             if drafts := plan_release(self._fold, set(ids), transaction, self._dependencies.clock.now()):
                 await self._dependencies.journal.append(drafts, transaction, fence=self._memory.fence)
 
-    async def load_policy(self, project: str, proposal: Proposal | None = None, topic: str = "") -> DisclosurePolicy:
-        """Return what the twin may use and say in a project, for a room's proposal or on a topic."""
-        conversation, occasions = (), None
-        if proposal:
-            listed = select_listed(proposal)
-            occasions = await judge_occasions(self._fold.profile, listed, self._dependencies.model)
-            conversation = await self._memory.retrieval.shared.search_messages(listed)
+    async def load_policy(self, project: str, proposal: Proposal | None = None) -> DisclosurePolicy:
+        """Return what the twin may use and say in a project, or for a room's proposal."""
+        model = self._dependencies.model
+        occasions = await judge_occasions(self._fold.profile, select_listed(proposal), model) if proposal else None
         return DisclosurePolicy(
             self._fold,
             project,
@@ -146,8 +143,6 @@ class ProfileEditor:
             default_mode=self._dependencies.default_mode,
             proposal=proposal,
             occasions=occasions,
-            conversation=conversation,
-            posts=await self._memory.retrieval.shared.list_own_posts(project, proposal.question if proposal else topic),
         )
 
 

@@ -184,7 +184,7 @@ class Speaker:
         return [each.original.label for issue in self.proposal.issues for each in issue.list_subjects()]
 
     async def _select_sources(self, raised: Sequence[str] = ()) -> list[Source]:
-        return await self._select([*map(_word_entry, self._entries), *self.policy.list_posts()], MAX_SOURCES, raised)
+        return await self._select([*map(_word_entry, self._entries), *self.policy.posts], MAX_SOURCES, raised)
 
     async def _select_note(self) -> list[Source]:
         """Code cannot tell what a wish bears on. Only a choice without food or an outing surely needs no diet."""

@@ -15,7 +15,7 @@ from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import drop_credential_entries
 from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile_editor import ProfileEditor
-from actors.rating.ballot import cast_ballot, propose_days
+from actors.rating.ballot import Cast, cast_ballot, propose_days, select_listed
 from actors.rating.conflicts import ConflictChecker
 from actors.rating.evaluation import Evaluator
 from actors.rating.recommendation import Adviser
@@ -163,7 +163,9 @@ class Twin:
 
     async def _prepare_policy(self, project: str, topic: str) -> DisclosurePolicy:
         await self.memory.read_ahead_of_queue()
-        return await self.editor.load_policy(project, topic=topic)
+        policy = await self.editor.load_policy(project)
+        policy.posts = await self.memory.retrieval.shared.search_posts(policy, topic)
+        return policy
 
     async def _log_briefing(
         self, project: str, said: Sequence[Source], question: str = "", audience: tuple[str, ...] = ()
@@ -186,12 +188,14 @@ class Twin:
         """Return the person's position and confidential note, after journaling their sources. Raises VoteError."""
         importing = await self.memory.has_waiting_text()  # Ask first, or an import that ends meanwhile is missed.
         async with self._enter_room(proposal) as policy:
+            await self._load_posts(policy, proposal)
             opening = await self._build_speaker(policy, proposal).write_position()
         return opening.replace(importing=importing)
 
     async def write_reply(self, proposal: Proposal) -> Message | None:
         """Return the reply to the proposal's messages, if any, after journaling its sources. Raises VoteError."""
         async with self._enter_room(proposal) as policy:
+            await self._load_posts(policy, proposal)
             return await self._build_speaker(policy, proposal).write_reply()
 
     async def propose_days(self, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
@@ -203,7 +207,7 @@ class Twin:
         """Rate every candidate and the mediator's proposal, and check the `lines` of its text. Raises VoteError."""
         importing = await self.memory.has_waiting_text()
         async with self._enter_room(proposal) as policy:
-            ballot, explanations, checked = await cast_ballot(self._evaluator, policy, proposal, lines)
+            ballot, explanations, checked = await self._cast(policy, proposal, lines)
             await self._save_explanations(proposal, policy, explanations)
             await self._log_disclosure(self._build_record(proposal).replace(checked=checked))
             cited = {each.evidence_id for each in ballot.objections}
@@ -213,7 +217,16 @@ class Twin:
     async def preview_ballot(self, proposal: Proposal) -> Ballot:
         """Return the ballot that the twin would cast now, without quotes, for the server's use. Nothing is logged."""
         async with self._enter_room(proposal) as policy:
-            return (await cast_ballot(self._evaluator, policy, proposal)).ballot
+            return (await self._cast(policy, proposal)).ballot
+
+    async def _load_posts(self, policy: DisclosurePolicy, proposal: Proposal) -> None:
+        if self._dependencies.model:  # Offline, a twin speaks only from entries.
+            policy.posts = await self.memory.retrieval.shared.search_posts(policy, proposal.question)
+
+    async def _cast(self, policy: DisclosurePolicy, proposal: Proposal, lines: Sequence[str] = ()) -> Cast:
+        if self._dependencies.model and not policy.is_guest:
+            policy.conversation = await self.memory.retrieval.shared.search_messages(select_listed(proposal))
+        return await cast_ballot(self._evaluator, policy, proposal, lines)
 
     async def find_conflicts(self, query: ConflictQuery) -> list[ConflictCause]:
         """List what speaks against a decision or a vote, for the person's eyes only. Raises VoteError."""
@@ -264,10 +277,11 @@ class Twin:
                 return
             noted = [each.id for each in policy.list_entries("mediator") if each.id in ids]
             record = self._build_record(proposal).replace(named=sorted(set(ids)), noted=noted)
-            await self._log_disclosure(record.replace(is_unsent=policy.mode != "speak_for_me"))
+            record = record.replace(is_unsent=policy.mode != "speak_for_me")
+            await self._log_disclosure(record)
             await self.memory.catch_up()
             await self.memory.withdraw_restricted()
-            if not self._fold.state.told.rooms[proposal.project][proposal.room].keys() >= set(ids):
+            if not self._fold.state.told.covers(record):
                 raise VoteError("what it may say has just changed", retryable=True)
 
         model = self._dependencies.model

@@ -17,7 +17,7 @@ from actors.profile.memories import (
     make_style_memory_id,
 )
 from actors.profile.recording import Recorder
-from actors.profile.withdrawals import build_withdrawal_drafts, find_restricted
+from actors.profile.withdrawals import build_withdrawal_drafts, find_restricted, fingerprint_restricted
 from actors.reconciliation import repair_projections, write_projections
 from parley.errors import LlmError, RetrievalError, SyncError, is_outage
 from parley.events.chat import MessageSent
@@ -37,7 +37,7 @@ log = logging.getLogger(__name__)
 
 _BATCH_SIZE = 1000
 _SNAPSHOT_INTERVAL = 200  # events
-_SNAPSHOT_SCHEMA = "profile-12"  # Change it when the fold changes, so that older snapshots are ignored.
+_SNAPSHOT_SCHEMA = "profile-13"  # Change it when the fold changes, so that older snapshots are ignored.
 
 
 class _Snapshot(Value):
@@ -64,7 +64,7 @@ class TwinMemory:
         self.unprojected: list[Episode] = []  # read, but not yet projected
         self._skipped_to, self._backlog_lock = 0, asyncio.Lock()  # see `_load_backlog`
         self._profile_texts: dict[str, str] = {}  # of the stored memories of style and values, by their IDs
-        self._withdrawn_up_to, self._withdrawal_lock = 0, asyncio.Lock()  # see `withdraw_restricted`
+        self._withdrawal_lock = asyncio.Lock()
         self._position = self._snapshot_position = 0  # the last journal version in the projections, and in the snapshot
         self._fence: Fence | None = None
 
@@ -162,17 +162,28 @@ class TwinMemory:
 
     async def withdraw_restricted(self) -> None:
         """Take back from each room what the person has forgotten or restricted since the twin used it there."""
-        journal, told = self._dependencies.journal, self.fold.state.told
+        told = self.fold.state.told
         async with self._withdrawal_lock:
-            version = told.changed_version
-            for project in list(told.rooms) if version > self._withdrawn_up_to else ():
-                posts = await self.retrieval.shared.list_own_posts(project, "")
-                for lost in list(find_restricted(self.fold, project, posts)):
-                    own, in_room = build_withdrawal_drafts(self.fold, lost, self._dependencies.clock.now())
-                    drafts = [own, in_room] if await journal.head(in_room.stream) else [own]  # It may be deleted.
-                    await journal.append(drafts, new_transaction(), fence=self.fence)
-                    await self.catch_up()
-            self._withdrawn_up_to = version
+            version = self.fold.position
+            if version > told.checked_version and (projects := list(filter(told.list_unchecked, told.sources))):
+                withheld = fingerprint_restricted(self.fold)
+                for project in projects:
+                    await self._withdraw(project, withheld)
+                told.withheld = withheld
+            told.checked_version = version
+
+    async def _withdraw(self, project: str, withheld: frozenset[str]) -> None:
+        """Posts that were checked before are read again only if a further sentence is `withheld`."""
+        journal, told = self._dependencies.journal, self.fold.state.told
+        since = told.checked_version if withheld <= told.withheld else 0
+        ids = [id for id, each in told.sources[project].items() if withheld and each.post and each.version > since]
+        lost = find_restricted(self.fold, project, await self.retrieval.shared.load_posts(project, ids), withheld)
+        if lost.allowed:
+            disclosures = await journal.read_disclosures(self._stream, list(lost.allowed))
+            drafts = build_withdrawal_drafts(self.fold, lost, disclosures, self._dependencies.clock.now())
+            drafts = [each for each in drafts if await journal.head(each.stream)]  # A room may be deleted.
+            await journal.append(drafts, new_transaction(), fence=self.fence)
+            await self.catch_up()
 
     # --- waiting text
 

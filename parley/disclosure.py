@@ -1,10 +1,21 @@
 """How a person lets their twin speak in a project, and the log of what it has used."""
 
+from enum import IntEnum
+
 from parley.records import Value
 from parley.rooms.debate import SpeakingMode
 
 BRIEF_PREFIX = "brief-"
 """Starts the `room` of a `DisclosureRecord` that is about a planner's brief or inquiry."""
+
+
+class Reach(IntEnum):
+    """How far words go: into a confidential note, into a position that is not sent, or to the whole room."""
+
+    NOBODY = 0
+    NOTE = 1
+    UNSENT = 2
+    POSTED = 3
 
 
 class DisclosureChange(Value):
@@ -34,3 +45,11 @@ class DisclosureRecord(Value):
     is_unsent: bool = False
     checked: tuple[str, ...] = ()
     question: str = ""
+
+    @property
+    def reaches(self) -> dict[str, Reach]:
+        """How far each entry and post went in its room, by ID. Empty for a brief, which cannot be taken back."""
+        if self.room.startswith(BRIEF_PREFIX):
+            return {}
+        said = Reach.UNSENT if self.is_unsent else Reach.POSTED
+        return {id: Reach.NOTE if id in self.noted else said for id in self.named}

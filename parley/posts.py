@@ -1,13 +1,14 @@
-"""Build the events by which words in a project reach their author's twin, and leave it again."""
+"""Words in a project: how they are searched, and the events by which they reach and leave their author's twin."""
 
 from collections.abc import Sequence
 from datetime import datetime
+from typing import Literal, NamedTuple
 
 from parley.events.base import ByteRange
-from parley.events.project import MessagePosted, MessageWithdrawn, QuestionRaised
+from parley.events.project import MessagePosted, MessageWithdrawn, ProjectText, QuestionRaised
 from parley.events.twin import Forgotten, WordsPosted
 from parley.identity import derive_id, project_address, twin_address
-from parley.journal import Draft
+from parley.journal import Draft, Episode
 from parley.rooms.config import RoomConfig
 
 PLANNER = "Planner"
@@ -15,6 +16,36 @@ PLANNER = "Planner"
 
 CONTEXT_MESSAGES = 3
 """How many of the preceding messages a twin reads to understand one."""
+
+
+class TextQuery(NamedTuple):
+    """Asks for `limit` of a project's current texts: the best keyword matches of `text`, and then the newest.
+
+    Attributes:
+        scope: `own` is what the reader wrote, `heard` only the matching messages of others, and `ids` only those IDs.
+        reader: Of a passage that several members shared, this person's copy is returned, or else the oldest.
+    """
+
+    project: str
+    scope: Literal["all", "passages", "own", "heard", "ids"]
+    limit: int
+    text: str = ""
+    reader: str = ""
+    ids: Sequence[str] = ()
+
+
+class FoundText(NamedTuple):
+    """A text with its BM25 score.
+
+    Attributes:
+        is_common: Several members claim it as their own words.
+        withheld: The fingerprints of the sentences that those who shared it have disowned, ended or made private.
+    """
+
+    episode: Episode[ProjectText]
+    score: float
+    is_common: bool
+    withheld: set[str]
 
 
 def build_message_drafts(

@@ -1,6 +1,5 @@
 """Gathers a project's context from its entries, shared documents and earlier rooms."""
 
-import asyncio
 import logging
 from collections.abc import Sequence
 
@@ -9,8 +8,6 @@ from memory.journal.project_context import ContextStore, ProjectNote
 from negotiation.context.reader import ContextReader
 from parley.context import UNCHECKED_DECISIONS, ContextSource
 from parley.errors import RetrievalError
-from parley.events.project import PassageShared, PassagesReplaced, SentencesWithheld
-from parley.identity import project_address
 from parley.rooms.config import RoomConfig
 from serving.composition import Adapters
 from serving.decision_sources import DecisionQuery, list_search_texts, select_sources
@@ -43,7 +40,9 @@ class ProjectContextService:
         Args:
             query: Selects the decisions. By default, they are those that best match the question.
         """
-        passages = await self._search_documents(project, question) if self.reader.model else []
+        passages = []
+        if self.reader.model:
+            passages = await search_shared_documents(self._journal, project, question, _MAX_PASSAGES)
         entries = [each for each in await self.list_entries(project) if not each.is_description]
         owner = (await self._registry.get_project(project)).owner
         entries.sort(key=lambda each: each.by in (owner, None))
@@ -81,9 +80,3 @@ class ProjectContextService:
         except RetrievalError as error:
             log.warning("the decision log is unavailable", exc_info=error)
             return [UNCHECKED_DECISIONS]
-
-    async def _search_documents(self, project: str, question: str) -> list[ContextSource]:
-        events = await self._journal.read_kinds(
-            project_address(project), [PassageShared, PassagesReplaced, SentencesWithheld]
-        )
-        return await asyncio.to_thread(search_shared_documents, events, question, _MAX_PASSAGES)

@@ -270,10 +270,12 @@ class Retrieval:
             if request.projects is None:  # Only one's own votes are read here; those of others in their room.
                 await self._search_facts(project_group(project), request.text, found)
             try:
-                found.add(await self.shared.search(project, words, _MAX_SHARED))
-                if request.wide:
-                    found.surrounding += await self.shared.search(project, words, _MAX_SURROUNDING)
-                found.add(await self.shared.search_graph(project, request.text, _MAX_FACTS))
+                texts, is_all = await self.shared.search(project, words, _MAX_SHARED)
+                found.add(texts)
+                if request.wide and not is_all:
+                    found.surrounding += (await self.shared.search(project, words, _MAX_SURROUNDING))[0]
+                if not is_all:
+                    found.add(await self.shared.search_graph(project, request.text, _MAX_FACTS))
             except RetrievalError:
                 found.missing.append(f"project {project}")
 

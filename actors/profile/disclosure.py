@@ -1,6 +1,5 @@
 """What a twin may use in one project or room: the profile that votes, and the words that each audience may hear."""
 
-from collections.abc import Sequence
 from functools import cached_property
 
 from pydantic import Field
@@ -15,12 +14,10 @@ from parley.profile.base import Audience
 from parley.profile.claims import identify_claim, list_outdated, list_standing
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.scope import Fits
-from parley.profile.withheld import fingerprint_statements, remove_withheld
+from parley.profile.withheld import fingerprint_statements
 from parley.proposals import Proposal
 from parley.records import Evidence, Value
 from parley.rooms.debate import SpeakingMode
-
-_MAX_POSTS = 20
 
 
 class DisclosureOut(Value):
@@ -44,11 +41,11 @@ class DisclosurePolicy:
         default_mode: The mode of a member who has not chosen one.
         proposal: The question of the room in which the twin takes part, if any.
         occasions: What an LLM has judged about that question and the person's occasions.
-        posts: The paragraphs that the person has posted to all members, the most relevant first.
-        conversation: What others have written to the project about the room's question. A guest may read none of it.
 
     Attributes:
         whole: The profile with its unused entries.
+        posts: The person's relevant paragraphs in the project. A twin sets them only for work that reads them.
+        conversation: The same for what others have written to the project about the room's question.
     """
 
     def __init__(
@@ -60,15 +57,14 @@ class DisclosurePolicy:
         default_mode: SpeakingMode = "show_me_first",
         proposal: Proposal | None = None,
         occasions: Fits | None = None,
-        posts: Sequence[Source] = (),
-        conversation: Sequence[Evidence] = (),
     ) -> None:
-        self._fold, self._proposal, self._occasions, self._posts = fold, proposal, occasions or {}, posts
+        self._fold, self._proposal, self._occasions = fold, proposal, occasions or {}
         self._admits_guests = proposal is not None and proposal.admits_guests
         self.project, self.is_guest = project, is_guest
-        self.conversation = () if is_guest else conversation
+        self.posts, self.conversation = list[Source](), list[Evidence]()
         self.booking_version = fold.state.booking_version
         self.mode: SpeakingMode = fold.state.modes.get(project, "only_vote" if is_guest else default_mode)
+        self.may_repeat_posts = self.mode != "only_vote" and not self._admits_guests
         self.whole = drop_credential_entries(fold.profile)
 
     @cached_property
@@ -123,16 +119,12 @@ class DisclosurePolicy:
         """Return whether an entry was drawn from a post to this project."""
         return entry.source_file == CONVERSATION and self._fold.state.projects.get(entry.id) == self.project
 
-    def list_posts(self) -> list[Source]:
-        """Return the person's most relevant posts, except those that state what is outdated or was taken back."""
-        if self.mode == "only_vote" or self._admits_guests or not self._posts:
-            return []
+    @cached_property
+    def withheld(self) -> frozenset[str]:
+        """The fingerprints of the sentences that are outdated or were taken back. No post with one is repeated."""
         private = [entry for entry in self._fold.profile.entries if entry.private and entry.audience != "group"]
-        withheld = self._fold.state.silenced | fingerprint_statements(
-            [*private, *self.unused, *list_outdated(self.profile)]
-        )
-        posts = [each for each in self._posts if each.text and remove_withheld(each.text, withheld) == each.text]
-        return posts[:_MAX_POSTS]
+        outdated = list_outdated(self.profile)
+        return self._fold.state.silenced | fingerprint_statements([*private, *self.unused, *outdated])
 
     def build_overview(self) -> DisclosureOut:
         """Return the mode and each audience's wordings, for the person alone."""

@@ -1,64 +1,68 @@
-"""Keep track of the entries and posts from which a twin has written for each room."""
+"""Keep track of the entries and posts from which a twin has written for a project's rooms."""
 
 from collections.abc import Mapping
-from enum import IntEnum
 
 from pydantic import BaseModel, Field
 
-from parley.disclosure import BRIEF_PREFIX, DisclosureRecord
+from parley.disclosure import DisclosureRecord, Reach
 from parley.events.chat import MessageSent
 from parley.events.twin import ConsentChanged, Corrected, Disclosed, DisclosureWithdrawn, Forgotten, PreferenceStated
+from parley.identity import parse_owner
 from parley.journal import Episode
+from parley.posts import derive_post_id
 from parley.profile.entries import Statement
 
 
-class Reach(IntEnum):
-    """How far words go: into a confidential note, into a position that is not sent, or to the whole room."""
-
-    NOBODY = 0
-    NOTE = 1
-    UNSENT = 2
-    POSTED = 3
-
-
 class Told(BaseModel):
-    """How far an entry or a post went in one room. An entry has its stored `quote` and `wording` of that time."""
+    """The furthest that an entry or a post went, and the journal version of that. An entry has its words of then."""
 
     reach: Reach
+    version: int
     quote: str = ""
     wording: str = ""
+    post: str = ""  # of a post: the ID of the twin's copy, which is forgotten if it is withdrawn
 
 
 class ToldState(BaseModel):
-    """What rooms have been told, and still have.
+    """What rooms have been told, and still have. Only the journal says which rooms those are.
 
     Attributes:
-        rooms: By project, by room, and by the ID of the entry or post.
-        changed_version: Of the latest event that may call for a withdrawal.
+        sources: By project, and by the ID of the entry or post.
+        changed_version: Of the latest event that may restrict any of them.
         withdrawn_version: Of the latest withdrawal.
+        checked_version: Up to which all withdrawals have been made.
+        withheld: The fingerprints of the sentences that were withheld at that time.
     """
 
-    rooms: dict[str, dict[str, dict[str, Told]]] = Field(default_factory=dict)
+    sources: dict[str, dict[str, Told]] = Field(default_factory=dict)
     changed_version: int = 0
     withdrawn_version: int = 0
+    checked_version: int = 0
+    withheld: frozenset[str] = frozenset()
 
     def apply(self, episode: Episode, statements: Mapping[str, Statement]) -> None:
         """Read the next event of the twin's stream."""
         match episode.event:
-            case Disclosed(record=record) if record.named and not record.room.startswith(BRIEF_PREFIX):
-                self._add(record, statements)
-                self.changed_version = episode.version
-            case DisclosureWithdrawn(project=project, room=room, ids=ids):
-                for id in ids:
-                    self.rooms.get(project, {}).get(room, {}).pop(id, None)
+            case Disclosed(record=record):
+                for id, reach in record.reaches.items():
+                    sources = self.sources.setdefault(record.project, {})
+                    if id not in sources or sources[id].reach < reach:
+                        words = statements[id].model_dump(include={"quote", "wording"}) if id in statements else {}
+                        text, is_paragraph, _ = id.partition(":")
+                        post = derive_post_id(parse_owner(episode.stream), text) if is_paragraph else ""
+                        sources[id] = Told(reach=reach, version=episode.version, post=post, **words)
+            case DisclosureWithdrawn(project=project, allowed=allowed):
+                for id in allowed.keys() & self.sources.get(project, {}).keys():
+                    self.sources[project][id].reach = allowed[id]
                 self.withdrawn_version = episode.version
             case Corrected() | Forgotten() | ConsentChanged() | PreferenceStated() | MessageSent(requests_secrecy=True):
                 self.changed_version = episode.version
 
-    def _add(self, record: DisclosureRecord, statements: Mapping[str, Statement]) -> None:
-        sources = self.rooms.setdefault(record.project, {}).setdefault(record.room, {})
-        for id in record.named:
-            reach = Reach.NOTE if id in record.noted else Reach.UNSENT if record.is_unsent else Reach.POSTED
-            if id not in sources or sources[id].reach < reach:
-                words = statements[id].model_dump(include={"quote", "wording"}) if id in statements else {}
-                sources[id] = Told(reach=reach, **words)
+    def covers(self, record: DisclosureRecord) -> bool:
+        """Return whether nothing of a record that was just read has been taken back."""
+        return all(self.sources[record.project][id].reach >= reach for id, reach in record.reaches.items())
+
+    def list_unchecked(self, project: str) -> dict[str, Told]:
+        """Return what may have to leave a project's rooms, by ID."""
+        since = 0 if self.changed_version > self.checked_version else self.checked_version
+        return {id: each for id, each in self.sources[project].items() if each.version > since and each.reach}

@@ -4,52 +4,75 @@ It compares the two states, so it covers every way of forgetting or restricting,
 An entry that a newer statement has merely replaced is not taken back.
 """
 
-from collections.abc import Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
 from datetime import datetime
 
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from actors.profile.told import Reach, Told
+from actors.profile.told import Told
+from parley.disclosure import Reach
 from parley.events.room import Submitted
-from parley.events.twin import DisclosureWithdrawn
+from parley.events.twin import Disclosed, DisclosureWithdrawn
 from parley.identity import derive_id, room_address, twin_address
-from parley.journal import Draft
-from parley.messages import Source, Withdrawal
+from parley.journal import Draft, Episode, select_events
+from parley.messages import Withdrawal
 from parley.profile.withheld import fingerprint_statements, remove_withheld
 
 _BY_AUDIENCE = {"self": Reach.NOBODY, "mediator": Reach.NOTE, "group": Reach.POSTED}
 _BY_MODE = {"only_vote": Reach.NOBODY, "show_me_first": Reach.UNSENT, "speak_for_me": Reach.POSTED}
 
 
-def find_restricted(fold: ProfileFold, project: str, posts: Sequence[Source]) -> Iterator[DisclosureWithdrawn]:
-    """Yield what has to leave each of a project's rooms. `posts` are all of the person's; a withdrawn one is empty."""
-    policy = DisclosurePolicy(fold, project)
+def fingerprint_restricted(fold: ProfileFold) -> frozenset[str]:
+    """Return the fingerprints of the sentences that the person has forgotten, confided or taken out of use."""
+    policy, state = DisclosurePolicy(fold, ""), fold.state
+    confided = [each for each in policy.whole.entries if each.confidential]
+    shared = [each for each in fold.profile.entries if each.id in state.corrected and each.id in state.projects]
+    recalled = [each for each in shared if each.private or state.corrected[each.id] == "not_any_more"]
+    return state.silenced | fingerprint_statements([*policy.unused, *confided, *recalled])
+
+
+def find_restricted(
+    fold: ProfileFold, project: str, posts: Mapping[str, str], withheld: frozenset[str]
+) -> DisclosureWithdrawn:
+    """Return what has to leave a project's rooms. `posts` are the texts, by ID, that may have `withheld` sentences."""
+    policy, forgotten = DisclosurePolicy(fold, project), fold.state.forgotten
     entries, unused = {each.id: each for each in policy.whole.entries}, {each.id for each in policy.unused}
-    confided = [each for each in entries.values() if each.confidential]
-    withheld = fold.state.silenced | fingerprint_statements([*confided, *policy.unused])
-    texts = {each.id: each.text for each in posts}
 
     def find_allowed(id: str, told: Told) -> Reach:
-        if id in fold.state.forgotten or id in unused or texts.get(id) == "":
+        if id in forgotten or id in unused or told.post in forgotten:
             return Reach.NOBODY
         if id in entries:
             is_made_bare = entries[id].confidential and fold.statements[id].wording != told.wording
             return Reach.NOBODY if is_made_bare else _BY_AUDIENCE[entries[id].audience]
-        sentences = texts.get(id, told.quote)  # of a post, or of an entry whose file has been read again
-        return told.reach if remove_withheld(sentences, withheld) == sentences else Reach.NOBODY
+        sentences = posts.get(id, told.quote)  # of a post, or of an entry whose file has been read again
+        return Reach.NOBODY if sentences and remove_withheld(sentences, withheld) != sentences else told.reach
 
     by_mode = _BY_MODE[fold.state.modes.get(project, "speak_for_me")]  # Only a choice restricts, and no default.
-    for room, sources in fold.state.told.rooms[project].items():
-        lost = [id for id, told in sources.items() if told.reach > min(by_mode, find_allowed(id, told))]
-        if lost:
-            yield DisclosureWithdrawn(project=project, room=room, ids=tuple(lost))
+    unchecked = fold.state.told.list_unchecked(project)
+    allowed = {id: min(by_mode, find_allowed(id, told)) for id, told in unchecked.items()}
+    return DisclosureWithdrawn(project=project, allowed={id: x for id, x in allowed.items() if x < unchecked[id].reach})
 
 
-def build_withdrawal_drafts(fold: ProfileFold, lost: DisclosureWithdrawn, at: datetime) -> tuple[Draft, Draft]:
-    """Build the twin's event and the room's, which are appended together."""
-    key = f"withdrawal:{derive_id('withdrawal', fold.person, lost.room, fold.position).hex}"
-    submitted = Submitted(submission=Withdrawal(person=fold.person, sources=lost.ids))
-    return (
-        Draft(stream=twin_address(fold.person), key=key, occurred_at=at, event=lost),
-        Draft(stream=room_address(lost.room), key=key, occurred_at=at, event=submitted),
-    )
+def build_withdrawal_drafts(
+    fold: ProfileFold, lost: DisclosureWithdrawn, disclosures: Sequence[Episode], at: datetime
+) -> list[Draft]:
+    """Build the twin's event and then each room's, to be appended together, from the `disclosures` of what is lost."""
+    held = defaultdict[str, dict[str, Reach]](dict)  # by source and room
+    for event in select_events(disclosures, Disclosed, DisclosureWithdrawn):
+        if isinstance(event, Disclosed) and event.record.project == lost.project:
+            for id, reach in event.record.reaches.items():
+                held[id][event.record.room] = max(reach, held[id].get(event.record.room, reach))
+        elif isinstance(event, DisclosureWithdrawn) and event.project == lost.project:
+            for id, allowed in event.allowed.items():
+                held[id] = {room: reach for room, reach in held[id].items() if reach <= allowed}
+    by_room = defaultdict[str, list[str]](list)
+    for id, allowed in lost.allowed.items():
+        for room in (room for room, reach in held[id].items() if reach > allowed):
+            by_room[room].append(id)
+    key = f"withdrawal:{derive_id('withdrawal', fold.person, lost.project, fold.position).hex}"
+    drafts: list[Draft] = [Draft(stream=twin_address(fold.person), key=key, occurred_at=at, event=lost)]
+    for room, ids in by_room.items():
+        submitted = Submitted(submission=Withdrawal(person=fold.person, sources=tuple(ids)))
+        drafts.append(Draft(stream=room_address(room), key=key, occurred_at=at, event=submitted))
+    return drafts

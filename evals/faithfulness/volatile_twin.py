@@ -16,6 +16,7 @@ from actors.profile.golden import GoldenFact
 from actors.profile.memories import as_stored
 from actors.rating.recommendation import record_choice
 from actors.twin import Twin
+from evals.twin_journal import TwinJournal
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems
 from ingestion.events.normalise import ChatTurnInput, build_document_drafts, build_message_draft
@@ -39,7 +40,7 @@ from parley.ports import ChatModel, FactGraph, NewMemory, Recall
 from parley.profile.decisions import Decision, RatedOption
 from parley.recommendations import RecommendationRecord, RecommendationRequest
 from parley.records import Evidence, Memory
-from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+from scenarios.volatile_journal import VolatileLeases
 
 NOW = datetime(2026, 6, 1, tzinfo=UTC)
 
@@ -88,7 +89,7 @@ class _Recall:
         self._stored = [each for each in self._stored if each[0].metadata["journal_id"] not in journal_ids]
 
 
-class _Journal(VolatileJournal):
+class _Journal(TwinJournal):
     async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode[ChatTurn]]:
         return []  # every message here has a session of its own
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
 from itertools import count
-from typing import get_args
+from typing import cast, get_args
 
 from psycopg.errors import UniqueViolation
 from psycopg.types.json import Jsonb
@@ -19,12 +19,13 @@ from parley.errors import Fenced, RequestError
 from parley.events import JournalEvent
 from parley.events.base import Event
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
-from parley.events.project import PassagesReplaced, ProjectEvent, QuestionRaised, SentencesWithheld
+from parley.events.project import PassagesReplaced, ProjectEvent, ProjectText, QuestionRaised, SentencesWithheld
 from parley.events.room import BallotCast, BallotCounted, ResultReached, RoomOpened, Submitted, SupersessionConfirmed
 from parley.events.twin import Disclosed, DisclosureWithdrawn, Explained, Recommended, TwinEvent
 from parley.identity import new_transaction
 from parley.journal import Draft, Episode, select
 from parley.ports import Clock
+from parley.posts import FoundText, TextQuery
 from parley.records import Fence
 
 _UNPROJECTED = (
@@ -260,6 +261,18 @@ class PostgresJournal:
     async def read_trail(self, id: str) -> list[Episode]:
         """Return an event with its earlier equal statements, corrections and retractions, oldest first."""
         return await self.query_events("trail_of_entry", id=id)
+
+    async def search_texts(self, query: TextQuery) -> list[FoundText]:
+        """Search a project's notes, passages and messages."""
+        rows = await self._postgres.fetch_all("search_texts", **query._replace(ids=list(query.ids))._asdict())
+        return [
+            FoundText(cast("Episode[ProjectText]", parse_episode(row)), score, is_common, set(withheld))
+            for *row, score, is_common, withheld in rows
+        ]
+
+    async def read_disclosures(self, stream: str, ids: Sequence[str]) -> list[Episode]:
+        """Return the events in which a twin used or took back any of these entries and posts, oldest first."""
+        return await self.query_events("disclosures_of_sources", stream=stream, ids=list(ids))
 
     async def read_turns(self, person: str, session_id: str, last: int = 6, offset: int = 0) -> list[Episode[ChatTurn]]:
         """Return the last turns of a chat session, oldest first, leaving out the newest `offset`."""

@@ -75,6 +75,74 @@ CREATE TABLE chat_message (
 );
 CREATE INDEX chat_message_session ON chat_message (person, session_id, version);
 
+-- A keyword index of each project's notes, passages and messages, which triggers keep in step with their events.
+-- `weight` is BM25's term frequency factor, with k1 = 0.9, b = 0.3 and a usual length of 20 terms.
+CREATE TABLE project_term (
+    stream         text NOT NULL,
+    term           text NOT NULL,
+    version        bigint NOT NULL,
+    kind           text NOT NULL,
+    author         text,
+    weight         real NOT NULL,
+    transaction_id text NOT NULL,
+    PRIMARY KEY (stream, term, version) INCLUDE (kind, author, weight)
+);
+CREATE INDEX project_term_text ON project_term (version, stream);
+
+-- English stems, without accents, contractions and stop words. In Han and kana, each character is a word.
+CREATE FUNCTION terms_of(words text) RETURNS tsvector LANGUAGE sql IMMUTABLE
+RETURN to_tsvector('english', regexp_replace(
+    regexp_replace(lower(normalize(words, NFKD)), '[\u0300-\u036f]|n[''\u2019]t\M|(?<=\w)[''\u2019]\w\w?\M', '', 'g'),
+    '([\u3040-\u30ff\u3400-\u9fff])|[[:punct:]]', ' \1 ', 'g'));
+
+-- The person whose own words a text is, if any.
+CREATE FUNCTION author_of(payload jsonb) RETURNS text LANGUAGE sql IMMUTABLE
+RETURN CASE WHEN payload -> 'speaker' = payload -> 'person' THEN payload ->> 'person'
+            WHEN payload -> 'is_description' IS DISTINCT FROM 'true' THEN payload ->> 'by' END;
+
+CREATE FUNCTION index_terms() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    IF TG_OP <> 'INSERT' THEN
+        DELETE FROM project_term WHERE (stream, version) = (OLD.stream, OLD.version);
+    END IF;
+    INSERT INTO project_term
+    SELECT NEW.stream, lexeme, NEW.version, NEW.kind, author_of(NEW.payload),
+           uses * 1.9 / (uses + 0.9 * (0.7 + 0.3 * sum(uses) OVER () / 20)), NEW.transaction_id
+    FROM unnest(terms_of(coalesce(NEW.payload ->> 'text', NEW.payload #>> '{message,text}'))), cardinality(positions) uses;
+    RETURN NULL;
+END $$;
+CREATE TRIGGER index_terms AFTER INSERT ON event FOR EACH ROW
+    WHEN (NEW.kind IN ('note_added', 'passage_shared', 'message_posted')) EXECUTE FUNCTION index_terms();
+CREATE TRIGGER reindex_terms AFTER UPDATE OF payload OR DELETE ON event FOR EACH ROW
+    WHEN (OLD.kind IN ('note_added', 'passage_shared', 'message_posted')) EXECUTE FUNCTION index_terms();
+
+CREATE INDEX event_text_author ON event (stream, author_of(payload), version)
+    WHERE kind IN ('note_added', 'passage_shared', 'message_posted');
+CREATE INDEX event_passage ON event (stream, version) WHERE kind = 'passage_shared';
+CREATE INDEX event_passage_place ON event (stream, (payload -> 'sha256'), (payload -> 'start')) WHERE kind = 'passage_shared';
+CREATE INDEX event_replacing_text ON event USING gin (coalesce(payload -> 'replaces', payload -> 'ids'))
+    WITH (fastupdate = off) WHERE kind IN ('note_added', 'passages_replaced');
+CREATE INDEX event_withheld ON event ((payload ->> 'person')) WHERE kind = 'sentences_withheld';
+
+-- The notes, passages and messages that are neither withdrawn nor replaced.
+CREATE VIEW project_text AS
+SELECT * FROM event e
+WHERE kind IN ('note_added', 'passage_shared', 'message_posted') AND coalesce(CASE kind
+    WHEN 'message_posted' THEN (SELECT false FROM event WHERE stream = e.stream AND key = 'withdrawn:' || e.id)
+    ELSE (SELECT payload @> '{"is_undone": true}' FROM event
+          WHERE kind IN ('note_added', 'passages_replaced') AND coalesce(payload -> 'replaces', payload -> 'ids') ? e.id::text
+          ORDER BY version DESC LIMIT 1) END, true);
+
+-- Several members may share one file. These are the current copies of a passage: the reader's, and then the oldest.
+CREATE FUNCTION copies_of(address text, passage jsonb, reader text) RETURNS event[] LANGUAGE plpgsql STABLE AS $$
+BEGIN
+    RETURN ARRAY(
+        SELECT ROW(copy.*)::event FROM project_text copy
+        WHERE kind = 'passage_shared' AND stream = address AND payload -> 'sha256' = passage -> 'sha256'
+          AND payload -> 'start' = passage -> 'start' AND payload -> 'end' = passage -> 'end'
+        ORDER BY CASE WHEN payload ->> 'person' = reader THEN -version ELSE version END);
+END $$;
+
 -- Events that await projection. Times are the database's, so that a fixed clock (PARLEY_NOW) does not stop retries.
 CREATE TABLE outbox (
     id             bigserial PRIMARY KEY,
@@ -321,6 +389,10 @@ CREATE TABLE model_answer (
     transaction_id text NOT NULL,
     PRIMARY KEY (person, request)
 );
+
+-- Finds the rooms in which a twin has used an entry or a post.
+CREATE INDEX event_disclosed_source ON event USING gin (coalesce(payload #> '{record,named}', payload -> 'allowed'))
+    WITH (fastupdate = off) WHERE kind IN ('disclosed', 'disclosure_withdrawn');
 
 -- Feedback is read across streams, without activating a twin.
 CREATE INDEX event_feedback ON event (kind, stream, version)

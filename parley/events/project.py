@@ -119,6 +119,7 @@ class QuestionRaised(Event):
     room: str
 
 
+ProjectText = NoteAdded | PassageShared | MessagePosted
 ConversationEvent = MessagePosted | MessageWithdrawn | QuestionRaised
 
 ProjectEvent = NoteAdded | DocumentShared | PassageShared | PassagesReplaced | SentencesWithheld | ConversationEvent

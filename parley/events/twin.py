@@ -5,7 +5,7 @@ from typing import Literal
 from pydantic import AwareDatetime, Field
 
 from parley.cost import Cost
-from parley.disclosure import DisclosureChange, DisclosureRecord
+from parley.disclosure import DisclosureChange, DisclosureRecord, Reach
 from parley.events.base import ByteRange, Event, EventId, ProjectScoped
 from parley.events.chat import ChatEvent
 from parley.events.imports import ImportEvent, Revision
@@ -233,12 +233,11 @@ class Disclosed(Event):
 
 
 class DisclosureWithdrawn(Event):
-    """The twin took the entries and posts with these `ids` back from a room, whose `Withdrawal` has the same commit."""
+    """The twin took entries and posts, by ID, back from each room in which they went further than is now `allowed`."""
 
     kind: Literal["disclosure_withdrawn"] = "disclosure_withdrawn"
     project: str
-    room: str
-    ids: tuple[str, ...]
+    allowed: dict[str, Reach]
 
 
 class TimeBooked(Event):

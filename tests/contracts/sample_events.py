@@ -107,9 +107,8 @@ def list_twin_events() -> list[JournalEvent]:
         Forgotten(ids=[ID], remainders=[{"text": "Hello.", "said_at": AT}]),
         Recommended(recommendation={"request": request, "advice": []}),
         ConsentChanged(change={"project": "trip", "mode": "only_vote"}),
-        DisclosureWithdrawn(project="trip", room="r1", ids=[ID]),
         Explained(project="trip", room="r1", explanations={"dinner": {"soup": "You like soup."}}),
-        DisclosureWithdrawn(project="trip", room="r1", ids=[ID]),
+        DisclosureWithdrawn(project="trip", allowed={ID: 1}),
         Disclosed(record={"project": "trip", "room": "r1", "audience": ["ben"]}),
         make_time_booked(slots=[period]),
         ValuesWritten(

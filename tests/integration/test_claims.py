@@ -17,7 +17,7 @@ from actors.twin import Twin
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.uploads import NewFile
 from parley.events.twin import PreferenceStated
-from parley.identity import new_transaction, person_group, project_address, twin_address
+from parley.identity import new_transaction, person_group, twin_address
 from parley.ports import ChatMessage
 from parley.profile.entries import Change, ProfileEntry, Statement
 from parley.profile.food import Diet
@@ -204,7 +204,7 @@ async def test_the_words_do_not_return(ana: Member, form: str, change: str, mode
     await ana.change("olives", change)
     position = 0 if change == "erase" else await journal.head(twin_address(ana.uid))
     await ana.upload(form, "I love olives.", SAILING, CHESS, model=model, project=project)
-    shared = str(search_shared_documents(await journal.read(project_address(project)), "olives", 5))
+    shared = str(await search_shared_documents(journal, project, "olives", 5))
     assert "chess" in shared and "olive" not in shared
     if change in REMOVALS:
         assert "olive" not in str(await journal.read(twin_address(ana.uid), after=position))

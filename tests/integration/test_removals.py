@@ -10,7 +10,7 @@ import pytest_asyncio
 
 from actors.chat.project_context import SharedContext, search_shared_documents
 from parley.errors import RequestError
-from parley.identity import new_transaction, project_address
+from parley.identity import new_transaction
 from serving.erasure.receipts import ErasureTarget
 from serving.imports.replacements import list_replacements, open_replacements
 from tests.integration import test_items
@@ -141,7 +141,7 @@ async def test_edited_note_replaces_its_earlier_version_once_confirmed(harness: 
     shared = SharedContext("ida", harness.build_dependencies())
 
     async def find_sushi() -> list[bool]:
-        passages = search_shared_documents(await harness.adapters.journal.read(project_address("shed")), "sushi", 9)
+        passages = await search_shared_documents(harness.adapters.journal, "shed", "sushi", 9)
         return [
             "sushi" in str(each)
             for each in (*await ida.load_knowledge(), passages, await shared.search("shed", "sushi", 9))

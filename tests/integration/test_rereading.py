@@ -14,7 +14,7 @@ from ingestion.pipeline import IngestionPipeline
 from memory.journal.uploads import NewFile
 from memory.text_queue.store import TextQueue
 from parley.errors import LlmUnavailable, SyncError
-from parley.identity import new_transaction, project_address
+from parley.identity import new_transaction
 from parley.profile.entries import Change, ProfileEntry
 from serving.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import ScriptedExtraction, claim
@@ -154,8 +154,8 @@ async def test_a_sentence_found_to_be_private_is_withheld_from_the_project(owner
     project = await owner.harness.project("choir", owner.uid)
     await owner.import_offline("note", JAZZ, OPERA, project=project)
     await owner.reread(ScriptedExtraction([FINDS_OPERA | {"private": True}]))
-    events = await owner.harness.adapters.journal.read(project_address(project))
-    assert [each.quote for each in search_shared_documents(events, "Oper", 5)] == [JAZZ]
+    found = await search_shared_documents(owner.harness.adapters.journal, project, "Oper", 5)
+    assert [each.quote for each in found] == [JAZZ]
 
 
 async def test_only_own_calendar_notes_are_read_and_they_stay_private(owner: Owner) -> None:

@@ -11,6 +11,7 @@ from actors.chat.job import build_answerer
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from actors.twin import Twin
+from evals.twin_journal import TwinJournal
 from graph.decisions import ProjectLog
 from graph.projection import build_project_facts
 from graph.succession import Succession
@@ -39,7 +40,7 @@ from parley.questions.request import IssueRequest, OptionRequest
 from parley.records import Entity, Fact, Memory
 from parley.text.quotation import sanitise_name
 from scenarios.simulation.profile_twin import build_file_drafts
-from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+from scenarios.volatile_journal import VolatileLeases
 from serving.decision_log import list_room_entries
 from tests.encoders import RememberingEmbedder
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
@@ -47,7 +48,7 @@ from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_opti
 PROJECT = "trip"
 
 
-class FakeChatJournal(VolatileJournal):
+class FakeChatJournal(TwinJournal):
     """An in-memory journal that can list a session's turns."""
 
     async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode]:

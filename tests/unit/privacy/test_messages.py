@@ -129,7 +129,7 @@ async def test_forgetting_hides_a_message_from_other_twins_and_can_be_undone() -
 async def test_only_members_twins_judge_with_the_conversation(is_member: bool, monkeypatch: pytest.MonkeyPatch) -> None:
     group, model = await Group.create(ana="I love jazz.", ben=""), ScriptedModel(judge_all)
     await post(group, "ben", "The Cellar is the place with the zqxband.")
-    await restart(group, "ana", matcher=build_matcher(model))
+    await restart(group, "ana", model=model, matcher=build_matcher(model))
     if not is_member:
         monkeypatch.setattr(group.world, "get_memberships", AsyncMock(return_value=frozenset()))
     await group.decide("Cellar", "Loft")

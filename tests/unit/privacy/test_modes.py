@@ -7,21 +7,23 @@ import pytest
 
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from parley.events.twin import WordsPosted
-from parley.journal import Draft
-from parley.messages import Source
+from parley.events.project import MessagePosted
+from parley.messages import Message
+from parley.posts import build_message_drafts
 from parley.rooms.debate import SpeakingMode
 from tests.unit.actors.world import PROJECT
 from tests.unit.parsers.builders import NOW
 from tests.unit.privacy.group import Group
 
-POST = Source(id="post", text="I love tacos.")
+POST = MessagePosted(message=Message(id="post", person="ana", text="I love tacos."), by="ana")
 
 
 async def load_policy(group: Group, project: str = PROJECT, **arguments: Any) -> DisclosurePolicy:
     fold = ProfileFold("ana", "Ana", "UTC")
     fold.read(await group.world.journal.read("twin/ana"))
-    return DisclosurePolicy(fold, project, **arguments)
+    policy = DisclosurePolicy(fold, project, **arguments)
+    policy.posts = await group.twins["ana"].memory.retrieval.shared.search_posts(policy, "")
+    return policy
 
 
 @pytest.mark.parametrize("default", ["speak_for_me", "show_me_first"])
@@ -39,16 +41,15 @@ async def test_a_member_has_the_default_and_a_guest_only_votes_until_they_choose
 
 async def test_a_post_is_said_only_to_its_projects_members_and_counts_everywhere() -> None:
     group = await Group.create(ana="", ben="")
-    posted = Draft(stream="twin/ana", key="p", occurred_at=NOW, event=WordsPosted(project=PROJECT, text=POST.text))
-    await group.world.journal.append([posted], "t")
+    await group.world.journal.append(build_message_drafts(PROJECT, POST, NOW), "t")
     proposal = (await group.get_history(await group.decide("Tacos", "Pizza"))).get_config().proposal
 
-    among_members = await load_policy(group, proposal=proposal, posts=[POST])
+    among_members = await load_policy(group, proposal=proposal)
     [entry] = among_members.list_entries("group")
-    assert among_members.list_posts() == [POST]
-    with_guests = await load_policy(group, proposal=proposal.replace(admits_guests=True), posts=[POST])
+    assert [each.text for each in among_members.posts] == [POST.text]
+    with_guests = await load_policy(group, proposal=proposal.replace(admits_guests=True))
     for policy in (with_guests, await load_policy(group, "another")):
-        assert (policy.list_entries("group"), policy.list_posts(), policy.profile.current) == ([], [], (entry,))
+        assert (policy.list_entries("group"), policy.posts, policy.profile.current) == ([], [], (entry,))
 
     await group.twins["ana"].editor.correct(entry.id, "self", "restrict")
-    assert (await load_policy(group, posts=[POST])).list_posts() == []
+    assert (await load_policy(group)).posts == []

@@ -1,0 +1,66 @@
+"""An in-memory journal with the queries that only a twin needs, for benchmarks and tests."""
+
+import sys
+from collections.abc import Sequence
+
+from memory.retrieval.keyword_index import KeywordIndex
+from parley.events.project import (
+    MessagePosted,
+    MessageWithdrawn,
+    NoteAdded,
+    PassageShared,
+    PassagesReplaced,
+    ProjectText,
+    SentencesWithheld,
+)
+from parley.identity import project_address
+from parley.journal import Episode, select, select_events
+from parley.posts import FoundText, TextQuery
+from scenarios.volatile_journal import VolatileJournal
+
+
+class TwinJournal(VolatileJournal):
+    """Answers each query by reading the whole stream."""
+
+    async def read_disclosures(self, stream: str, ids: Sequence[str]) -> list[Episode]:
+        """Return the whole stream."""
+        return await self.read(stream, limit=sys.maxsize)
+
+    async def search_texts(self, query: TextQuery) -> list[FoundText]:
+        """Search a project's notes, passages and messages."""
+        events = await self.read(project_address(query.project), limit=sys.maxsize)
+        places, index, found = dict[object, list[Episode[ProjectText]]](), KeywordIndex(), list[FoundText]()
+        for each in _list_current(events):
+            places.setdefault(each.event.span if isinstance(each.event, PassageShared) else each.id, []).append(each)
+            index.add(str(each.id), each.event.text)
+        scores = index.search(query.text)
+        notices = {each.cause: each for each in select_events(events, SentencesWithheld)}.values()
+        for copies in places.values():
+            sharers = {x.event.person if isinstance(x.event, PassageShared) else x.event.by: x for x in copies}
+            text = sharers.get(query.reader, copies[0])
+            score, is_own = scores.get(str(text.id), 0.0), _find_author(text.event) == query.reader
+            scopes = {
+                "all": True,
+                "passages": isinstance(text.event, PassageShared),
+                "own": is_own,
+                "heard": isinstance(text.event, MessagePosted) and not is_own and score > 0,
+                "ids": str(text.id) in query.ids,
+            }
+            if scopes[query.scope]:
+                authors = {_find_author(each.event) for each in copies} - {None}
+                withheld = {key for each in notices if each.person in sharers for key in each.fingerprints}
+                found.append(FoundText(text, score, len(authors) > 1, withheld))
+        return sorted(found, key=lambda each: (-each.score, -each.episode.version))[: query.limit]
+
+
+def _list_current(events: Sequence[Episode]) -> list[Episode[ProjectText]]:
+    is_current = {id: each.is_undone for each in select_events(events, PassagesReplaced) for id in each.ids}
+    is_current |= {id: False for each in select_events(events, NoteAdded) for id in each.replaces}
+    is_current |= {each.message: False for each in select_events(events, MessageWithdrawn)}
+    return [x for x in select(events, NoteAdded, PassageShared, MessagePosted) if is_current.get(str(x.id), True)]
+
+
+def _find_author(text: ProjectText) -> str | None:
+    if isinstance(text, PassageShared):
+        return text.person if text.speaker == text.person else None
+    return None if isinstance(text, NoteAdded) and text.is_description else text.by
