@@ -422,6 +422,36 @@ def scale(
 
 
 @register
+def growth(
+    *,
+    only: Annotated[
+        list[str] | None, Option(metavar="NAME", help="Run only this tour, or that of this operation. Repeatable.")
+    ] = None,
+    baseline: Baseline = None,
+    rooms: Annotated[int, Option(min=0, help="Rooms of the aged project.")] = 1_000,
+    messages: Annotated[int, Option(min=0, help="Messages in its conversation.")] = 20_000,
+    memories: Annotated[int, Option(min=0, help="Chat messages that one member has imported.")] = 50_000,
+    repeats: Annotated[int, Option(min=1, help="Samples of each visit, whose median is reported.")] = 3,
+    stepped: Annotated[bool, Option("--stepped", help="Count exactly: one process, no polling, no batches.")] = False,
+    statements: Annotated[bool, Option("--statements", help="List the SQL statements that have grown.")] = False,
+) -> Benchmark:
+    """Measure every operation with its background work, in a fresh project and in an aged one.
+
+    With a baseline, the default is the tour `everyday`. Erasures are measured without the purge of the stores' files.
+    """
+    from evals.growth import runner
+    from evals.growth.report import print_growth
+    from evals.scale.runner import has_failed
+
+    if baseline and stepped:
+        raise BadParameter("A baseline cannot be stepped.")
+    options = {"only": only or (["everyday"] if baseline else []), "baseline": baseline, "repeats": repeats}
+    sizes = {"rooms": rooms, "messages": messages, "memories": memories}
+    flags = {"stepped": stepped, "statements": statements}
+    return Benchmark(runner.run, Path(), print_growth, options | sizes | flags, has_failed)
+
+
+@register
 def llm_service(
     baseline: Baseline = None,
     only: Parts = None,

@@ -1,0 +1,62 @@
+"""Gives a project its history, through the API alone. All of it is of today, except for the imported messages."""
+
+from concurrent.futures import ThreadPoolExecutor
+from datetime import timedelta
+from itertools import cycle
+from typing import Any
+
+from evals.growth.team import ANA, PAGE, PEOPLE, Team
+from evals.scale.chat_export import FILE_NAME, OWNER, generate_export
+from evals.scale.load import print_progress
+from parley.clock import SystemClock
+
+_MESSAGES_PER_CHAT_TURN = 40
+
+
+def found_project(team: Team) -> None:
+    """Create the people and their project, with just enough history to fill a page of each list."""
+    for uid in PEOPLE:
+        team.call("put_person", by=uid, name=uid.title(), aliases=[OWNER] if uid == ANA else [])
+    team.call("put_project", title="Team", members=PEOPLE)
+    for uid in PEOPLE:
+        if team.state and uid != ANA:
+            team.call("join_project", by=uid)
+        team.call("chat", by=uid, message=f"I love pizza. {team.prose.make_tastes()}")
+    for number in range(PAGE + 1):
+        team.call("open_room", **team.write_room())
+        team.send("post_message", person=ANA, text=team.prose.make_sentence())
+        team.send("add_context", text=team.prose.make_sentence())
+        team.send("chat", session_id=f"first{number}", message=team.prose.make_question())
+        team.call("upload", person=ANA, files={"files": (f"day{number}.md", team.prose.make_sentence().encode())})
+
+
+def age_project(team: Team, rooms: int, messages: int, memories: int, at_once: int) -> None:
+    """Add history. Ana, who makes most visits, has the most.
+
+    Args:
+        rooms: Rooms of five that the twins decide.
+        messages: Posts in the project's conversation, by all in turn. For every 40, Ana also asks her twin a question.
+        memories: Messages in a chat export of five years, which Ana imports.
+        at_once: The number of concurrent requests.
+    """
+
+    def hold_room(request: dict[str, Any]) -> None:
+        room = team.send("open_room", **request)["room_id"]
+        while not team.send("get_room", id=room, wait_s=50)["verdict"]:
+            pass
+
+    def post(uid: str, text: str) -> None:
+        team.send("post_message", by=uid, person=uid, text=text)
+
+    with ThreadPoolExecutor(at_once) as pool:
+        print_progress(f"holding {rooms:,} rooms")
+        list(pool.map(hold_room, [team.write_room() for _ in range(rooms)]))
+        print_progress(f"posting {messages:,} messages")
+        list(pool.map(post, cycle(PEOPLE), [team.prose.make_sentence() for _ in range(messages)]))
+    for number in range(messages // _MESSAGES_PER_CHAT_TURN):
+        team.send("chat", session_id=f"day{number // 5}", message=team.prose.make_question())
+    if memories:
+        print_progress(f"importing {memories:,} messages")
+        export = generate_export(memories, SystemClock().now() - timedelta(days=1))
+        team.send("upload", person=ANA, files={"files": (FILE_NAME, export)})
+    team.meter.settle()

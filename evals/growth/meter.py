@@ -1,0 +1,120 @@
+"""Measures what a server's processes and embedded stores use, from outside."""
+
+import time
+from collections import defaultdict
+from collections.abc import Callable
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+import psycopg
+import redis
+
+from graph import embedded_falkordb
+from memory import embedded_postgres
+from parley.processes import list_process_tree
+from scenarios.temporary_server import wait_until
+
+type Usage = defaultdict[tuple[str, str], float]
+"""Amounts by figure and by the SQL statement that caused them, or "" for none."""
+
+_STATEMENTS = "SELECT query, calls, rows, shared_blks_hit + shared_blks_read FROM pg_stat_statements"
+_DUE_WORK = """
+SELECT 'rooms' FROM stream s LEFT JOIN lease l USING (address)
+WHERE address LIKE 'room/%' AND head > 0 AND CASE WHEN released IS NOT true THEN true WHEN head > position THEN
+    EXISTS (SELECT FROM event WHERE stream = address AND version > position AND kind = 'submission') END
+UNION SELECT 'sources' FROM source_connection WHERE next_at <= now()
+UNION SELECT 'jobs' FROM procrastinate_jobs
+WHERE status = 'doing' OR status = 'todo' AND coalesce(scheduled_at <= now(), true)
+UNION SELECT 'projections' WHERE EXISTS (SELECT FROM outbox) OR EXISTS (SELECT FROM upload_file WHERE state = 'reading')
+UNION SELECT 'erasures' FROM erasure WHERE pending ->> 'person' IS NOT NULL
+UNION SELECT 'notifications' FROM notification_outbox WHERE next_at <= now()
+"""
+_IDLE_S = 10
+
+
+def configure_postgres(state: Path, **settings: str) -> None:
+    """Add settings for the next start of the embedded Postgres."""
+    with (state / "postgres/data/postgresql.auto.conf").open("a") as file:
+        file.writelines(f"{name} = '{value}'\n" for name, value in settings.items())
+
+
+class Meter:
+    """Meters a running server whose Postgres has loaded `pg_stat_statements`. Its CPU clocks need Linux.
+
+    Args:
+        state: The server's state folder.
+        pid: The process from which all others descend, apart from the stores.
+    """
+
+    def __init__(self, state: Path, pid: int) -> None:
+        sockets = (state / "postgres/data/postmaster.pid").read_text().splitlines()[4]
+        self._sql = psycopg.connect(
+            host=sockets, user=embedded_postgres.USER, dbname=embedded_postgres.DATABASE, autocommit=True
+        )
+        self._sql.execute("CREATE EXTENSION pg_stat_statements; SET pg_stat_statements.track = none")
+        self._graph = redis.Redis(unix_socket_path=embedded_falkordb.start_or_join(state / "graph"))
+        stores = (file for name in ("postgres", "graph") for file in (state / name).glob("*.pid"))
+        self._roots = [pid, *(int(file.read_text().split()[0]) for file in stores)]
+        self._idle_per_s: dict[tuple[str, str], float] = {}
+
+    def close(self) -> None:
+        """Disconnect from the stores."""
+        self._sql.close()
+        self._graph.close()
+
+    def measure(self, action: Callable[[], object]) -> Usage:
+        """Return what an action and its background work use, less what the idle server uses in that time."""
+        self._sql.execute("SELECT pg_stat_statements_reset()")
+        self._graph.config_resetstat()
+        before, started = self._read_cpu_clocks(), time.monotonic()
+        action()
+        self.settle()
+        after, seconds = self._read_cpu_clocks(), time.monotonic() - started
+        usage = self._read_counts()
+        usage["cpu_ms", ""] = 1000 * sum(used - before.get(pid, 0) for pid, used in after.items())
+        for key in usage:
+            usage[key] = max(0, usage[key] - seconds * self._idle_per_s.get(key, 0))
+        return usage
+
+    def measure_idle(self) -> Usage:
+        """Return what the idle server uses in a second. Later measurements leave that out."""
+        self._idle_per_s = {}
+        usage = self.measure(lambda: time.sleep(_IDLE_S))
+        self._idle_per_s = {key: amount / _IDLE_S for key, amount in usage.items()}
+        return defaultdict(float, self._idle_per_s)
+
+    def settle(self) -> None:
+        """Wait until no background work is due or running."""
+        while self._list_due_work():
+            wait_until(lambda: not self._list_due_work(), "the background work ends", 0.05)
+            time.sleep(0.05)  # A notification's work follows its claim.
+
+    def vacuum(self) -> None:
+        """Do what autovacuum would have done over the years, so that it does not fall into a measurement."""
+        self._sql.execute("VACUUM ANALYZE")
+
+    def skip_purges(self) -> None:
+        """Mark the erasures that wait for the purge of the stores' files as finished."""
+        self._sql.execute("UPDATE erasure SET pending = NULL WHERE pending IS NOT NULL")
+
+    def _list_due_work(self) -> set[str]:
+        return {kind for (kind,) in self._sql.execute(_DUE_WORK)}
+
+    def _read_cpu_clocks(self) -> dict[int, float]:
+        """Return the seconds by process. The times in /proc would be rounded to 10 ms."""
+        seconds = {}
+        for pid in {each for root in self._roots for each in list_process_tree(root)} - {self._sql.info.backend_pid}:
+            with suppress(OSError):  # it has ended
+                seconds[pid] = time.clock_gettime(~pid << 3 | 2)  # as clock_getcpuclockid(3) computes it
+        return seconds
+
+    def _read_counts(self) -> Usage:
+        usage: Usage = defaultdict(float)
+        for query, *amounts in self._sql.execute(_STATEMENTS):
+            for figure, amount in zip(("statements", "rows", "blocks"), amounts, strict=True):
+                usage[figure, query] += amount
+        info: Any = self._graph.info("stats", "commandstats")
+        usage["graph_queries", ""] = sum(each["calls"] for name, each in info.items() if "_graph." in name.lower())
+        usage["graph_kb", ""] = info["total_net_output_bytes"] / 1000
+        return usage

@@ -1,0 +1,74 @@
+"""The tables of `evals growth`."""
+
+import re
+from collections.abc import Mapping, Sequence
+from statistics import median
+from typing import TextIO
+
+from rich.console import Console
+from rich.table import Column, Table
+
+from evals.faithfulness.report import Result
+from evals.growth.meter import Usage
+from evals.growth.tours import SEARCHES, WHOLE_HISTORY
+from memory.postgres import SQL
+from scenarios.reporting import Figures
+
+_FIGURES = ("cpu_ms", "statements", "rows", "scanned", "blocks", "graph_queries", "graph_kb")
+_NOTABLE_GROWTH = 5  # calls or rows of one statement
+
+
+def summarise_samples(age: str, samples: Sequence[Usage]) -> dict[str, float | None]:
+    """Return the median of each figure's totals, under names such as `fresh_rows` for the age "fresh"."""
+    medians: dict[str, float | None] = {}
+    for figure in _FIGURES:
+        totals = [sum(amount for (name, _), amount in sample.items() if name == figure) for sample in samples]
+        medians[f"{age}_{figure}"] = round(median(totals), 1)
+    return medians
+
+
+def print_statements(visit: str, fresh: Usage, aged: Usage) -> None:
+    """Print the SQL statements of a visit that ran more often in the aged project, or read more rows."""
+    for query in sorted({query for _, query in aged}):
+        keys = [(figure, query) for figure in ("statements", "rows", "scanned")]
+        if grown := [key for key in keys if aged[key] >= fresh[key] + _NOTABLE_GROWTH]:
+            changes = ", ".join(f"{key[0]} {fresh[key]:.0f} > {aged[key]:.0f}" for key in grown)
+            print(f"{visit} | {changes} | {_name_statement(query)}")
+
+
+def _name_statement(query: str) -> str:
+    """Return the name that a statement has in `queries.sql`, or else its beginning."""
+
+    def list_words(text: str) -> list[str]:
+        return re.findall(r"[a-z_]{2,}", re.sub(r"%\(\w+\)s|'[^']*'|\b(true|false)\b", "", text))
+
+    names = [name for name, text in SQL.items() if list_words(text.decode()) == list_words(query)]
+    return " or ".join(names) or " ".join(query.split())[:200]
+
+
+def print_growth(title: str, result: Result, stream: TextIO) -> None:
+    """Print each visit's figures as "fresh > aged", first for the baseline, if there is one."""
+    console, baseline = Console(file=stream, width=200), result[1].get("baseline", {})
+    if baseline:
+        console.print(_build_table("baseline", baseline, {}))
+    console.print(_build_table(title, result[0], baseline))
+
+
+def _build_table(title: str, visits: Mapping[str, Figures], baseline: Mapping[str, Figures]) -> Table:
+    shown = [name for name in _FIGURES if any(each.get(f"aged_{name}") for each in visits.values())]
+    headers = [*shown, "CPU aged/fresh", *(["fresh CPU/baseline"] if baseline else [])]
+    table = Table("fresh > aged", *(Column(each, justify="right") for each in headers), "", title=title, box=None)
+    for visit, figures in visits.items():
+        if "failed" in figures:
+            table.add_row(visit, "failed")
+            continue
+        cells = [f"{figures[f'fresh_{name}']:,.0f} > {figures[f'aged_{name}']:,.0f}" for name in shown]
+        cells.append(_format_ratio(figures["aged_cpu_ms"], figures["fresh_cpu_ms"]))
+        if baseline:
+            cells.append(_format_ratio(figures["fresh_cpu_ms"], baseline.get(visit, {}).get("fresh_cpu_ms")))
+        table.add_row(visit, *cells, "searches" if visit in SEARCHES else WHOLE_HISTORY.get(visit, ""))
+    return table
+
+
+def _format_ratio(numerator: float | None, denominator: float | None) -> str:
+    return f"{numerator / denominator:.2f}" if numerator and denominator else ""

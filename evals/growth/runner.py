@@ -1,0 +1,136 @@
+"""Runs `evals growth`: the tours in a fresh project, and again after it has aged."""
+
+import inspect
+import re
+import threading
+import traceback
+from collections.abc import Callable, Generator, Mapping, Sequence
+from contextlib import closing, contextmanager
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
+
+import httpx
+
+from evals.bench import Bench
+from evals.faithfulness.report import Result
+from evals.growth.history import age_project, found_project
+from evals.growth.meter import Meter, Usage, configure_postgres
+from evals.growth.report import print_statements, summarise_samples
+from evals.growth.stepped import stepped_server
+from evals.growth.team import PEOPLE, Team
+from evals.growth.tours import TOURS, everyday
+from evals.prose import ProseGenerator
+from evals.scale.load import TIMEOUT_S, print_progress
+from scenarios.reporting import Figures, Progress
+from scenarios.temporary_server import Installation, temporary_server
+
+type Tour = Callable[[Team], None]
+
+_LEAP_DAY = "0 0 29 2 *"
+_SETTINGS = {
+    "NOW": "",
+    "STORES__RECONCILE": _LEAP_DAY,
+    "INGESTION__NIGHTLY": _LEAP_DAY,
+    "ERASURE__REWRITE_AFTER_S": "3600",  # The purge rewrites the stores' files, so it is known to grow.
+    "SERVE__RATE_LIMIT_SCALE": "1000",
+    "CALENDARS__NETWORKS": "127.0.0.0/8",
+    "WEBHOOKS__NETWORKS": "127.0.0.0/8",
+}
+_CALENDAR = b"""BEGIN:VCALENDAR
+VERSION:2.0
+BEGIN:VEVENT
+UID:run
+SUMMARY:Run
+DTSTART:20250106T050000Z
+DTEND:20250106T060000Z
+RRULE:FREQ=WEEKLY
+END:VEVENT
+END:VCALENDAR
+"""
+
+
+def run(bench: Bench, _: Progress) -> Result:
+    """Return the figures by visit, such as `fresh_rows` and `aged_rows`. A tour that fails has `failed: 1`."""
+    baselines = {}
+    if folder := bench.options["baseline"]:
+        baselines["baseline"] = _measure_checkout(Installation.from_checkout(folder), bench)
+    return _measure_checkout(Installation(), bench), baselines
+
+
+def find_tour(name: str) -> Tour:
+    """Return the tour with this name, or the first that visits this operation. Raises ValueError if there is none."""
+    for tour in TOURS:
+        if name == tour.__name__ or re.search(rf'(?<!call\()"{re.escape(name)}[":]', inspect.getsource(tour)):
+            return tour
+    raise ValueError(f"{name!r} is neither a visit nor one of {', '.join(tour.__name__ for tour in TOURS)}.")
+
+
+def _measure_checkout(checkout: Installation, bench: Bench) -> dict[str, Figures]:
+    options = bench.options
+    is_stepped, tours = options["stepped"], list(dict.fromkeys(map(find_tour, options["only"]))) or TOURS
+    has_sign_in = tours != [everyday]
+    settings = _SETTINGS | ({"AUTH__ISSUER": "local"} if has_sign_in else {})
+    with (
+        stepped_server(settings) if is_stepped else _live_server(settings, checkout) as (url, state, meter),
+        closing(meter),
+        httpx.Client(base_url=url, timeout=TIMEOUT_S) as http,
+        _serve_calendar() as site,
+    ):
+        team = Team(
+            http, meter, state if has_sign_in else None, site, ProseGenerator(bench.seed), 1 if is_stepped else 5
+        )
+        found_project(team)
+        fresh, failed = _take_tours(team, tours, options["repeats"])
+        age_project(team, options["rooms"], options["messages"], options["memories"], 1 if is_stepped else 8)
+        aged, failed_later = _take_tours(team, tours, options["repeats"])
+    figures: dict[str, Figures] = {name: {"failed": 1} for name in failed + failed_later}
+    for name in (each for each in fresh if each in aged):
+        figures[name] = summarise_samples("fresh", fresh[name]) | summarise_samples("aged", aged[name])
+        if options["statements"]:
+            print_statements(name, fresh[name][-1], aged[name][-1])
+    return figures
+
+
+def _take_tours(team: Team, tours: Sequence[Tour], repeats: int) -> tuple[dict[str, list[Usage]], list[str]]:
+    """Return the samples by visit, and the names of the tours that failed."""
+    team.samples.clear()
+    team.meter.vacuum()
+    team.samples["idle"].append(team.meter.measure_idle())
+    failed = []
+    for tour in tours:
+        print_progress(f"tour: {tour.__name__}")
+        try:
+            for _ in range(repeats):
+                for uid in PEOPLE:  # An erasure may have unloaded their twin.
+                    team.call("get_profile", by=uid)
+                tour(team)
+        except (ValueError, LookupError, httpx.HTTPError) as error:
+            traceback.print_exception(error, limit=2)
+            failed.append(tour.__name__)
+    return dict(team.samples), failed
+
+
+@contextmanager
+def _live_server(settings: Mapping[str, str], checkout: Installation) -> Generator[tuple[str, Path, Meter]]:
+    with temporary_server(settings, installation=checkout) as server:
+        server.stop()
+        configure_postgres(server.state, shared_preload_libraries="pg_stat_statements")
+        server.start()
+        yield server.url, server.state, Meter(server.state, server.pid)
+
+
+class _CalendarHandler(BaseHTTPRequestHandler):
+    def do_GET(self) -> None:
+        self.send_response_only(200)
+        self.end_headers()
+        self.wfile.write(_CALENDAR)
+
+
+@contextmanager
+def _serve_calendar() -> Generator[str]:
+    with HTTPServer(("127.0.0.1", 0), _CalendarHandler) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        try:
+            yield f"http://127.0.0.1:{server.server_port}/"
+        finally:
+            server.shutdown()

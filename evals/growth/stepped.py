@@ -1,0 +1,194 @@
+"""A server in this process whose counts do not depend on timing.
+
+Nothing polls, and no calls are batched. A room runs inside the request that starts it, and each other worker runs
+afterwards, alone, if it has work. The stores, the API and the workers are the real ones.
+"""
+
+import asyncio
+import os
+import re
+import tempfile
+import threading
+import time
+from collections import defaultdict
+from collections.abc import Callable, Generator, Mapping
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+from typing import Any, override
+from unittest.mock import AsyncMock, patch  # noqa: TID251  only Parley's own timers
+
+import uvicorn
+
+from actors.runtime import Actor, get_actor
+from evals.growth.meter import Meter, Usage, configure_postgres
+from evals.scale.checkout import build_environment
+from graph import embedded_falkordb
+from memory import embedded_postgres
+from parley.settings import load_settings
+from scenarios.temporary_server import wait_until
+from serving.app import create_app
+from serving.notifications.worker import NotificationWorker
+from serving.workers.hosts import PROJECTOR, Hosts, ProjectorHost
+from serving.workers.tasks import Dispatcher
+
+_POSTGRES = {
+    "shared_preload_libraries": "pg_stat_statements,auto_explain",
+    "auto_explain.log_min_duration": "0",
+    "auto_explain.log_analyze": "on",
+    "auto_explain.log_timing": "off",
+    "auto_explain.log_nested_statements": "on",
+    "auto_explain.log_parameter_max_length": "0",
+    "log_line_prefix": "query %Q ",
+    "enable_seqscan": "off",  # as if the tables were large
+    "autovacuum": "off",
+    "synchronous_commit": "off",
+}
+_TAKE_JOB = """
+DELETE FROM procrastinate_jobs WHERE id = (
+    SELECT id FROM procrastinate_jobs WHERE coalesce(scheduled_at <= now(), true) ORDER BY priority DESC, id LIMIT 1
+) RETURNING task_name, args
+"""
+_WORKERS = ("rooms", "sources", "jobs", "projections", "erasures", "notifications")
+_MAX_STEPS = 1_000
+# Timers send these: the check for a new LLM, and the set-up of a pool's next connection.
+_TIMED_STATEMENT = re.compile(r"FROM llm_connection|^SET TIME ZONE|^SELECT \$1$|^DEALLOCATE")
+_TABLE_SCAN = re.compile(r"(?:Seq|Heap|Index|Only) Scan .*rows=([\d.]+) loops=(\d+)")
+
+
+class SteppedHost(ProjectorHost):
+    """Runs its workers only when it is told to."""
+
+    @override
+    async def run(self) -> None:
+        """Start nothing."""
+
+    async def run_worker(self, worker: str) -> None:
+        """Run one step of a worker."""
+        eraser = await self._eraser()
+        adapters = eraser.adapters
+        match worker:
+            case "rooms":
+                await self._wake_rooms(adapters)
+            case "sources":
+                await adapters.connections.enqueue_due()
+            case "projections":
+                await eraser.projector.step()
+            case "erasures":
+                await eraser.catch_up()
+            case "notifications":
+                await NotificationWorker(adapters.settings, adapters.postgres, adapters.journal).notify_due()
+
+    async def run_job(self, task: str, args: dict[str, Any]) -> None:
+        """Run a job. Raises ValueError if it asks for a retry."""
+        outcome = await Dispatcher((await self._eraser()).adapters)(task, args)
+        if outcome.again:
+            raise ValueError(f"{task} failed: {outcome.reason}")
+
+
+class SteppedMeter(Meter):
+    """Drives the background work, and also counts the rows that Postgres has `scanned`."""
+
+    def __init__(self, state: Path, host: Actor[SteppedHost]) -> None:
+        super().__init__(state, os.getpid())
+        self._host, self._plans = host, state / "postgres/postgres.log"
+        self._sql.execute("SET auto_explain.log_min_duration = -1")
+
+    @override
+    def measure(self, action: Callable[[], object]) -> Usage:
+        self._plans.write_text("")
+        usage = super().measure(action)
+        scanned = count_scanned_rows(self._plans.read_text())
+        for id, query in self._sql.execute("SELECT queryid, query FROM pg_stat_statements"):
+            usage["scanned", query] += scanned.get(id, 0)
+        return defaultdict(float, {key: amount for key, amount in usage.items() if not _TIMED_STATEMENT.search(key[1])})
+
+    @override
+    def measure_idle(self) -> Usage:
+        """Return what it costs for each worker to look for work once."""
+        return self.measure(lambda: [self._step(worker) for worker in _WORKERS])
+
+    @override
+    def settle(self) -> None:
+        for _ in range(_MAX_STEPS):
+            if not (due := self._list_due_work()):
+                return
+            self._step(min(due, key=_WORKERS.index))
+        raise ValueError(f"the background work does not end: {self._list_due_work()}")
+
+    @override
+    def _read_cpu_clocks(self) -> dict[int, float]:
+        """Leave out the stores: Postgres is busy explaining its plans."""
+        return {os.getpid(): time.process_time()}
+
+    def _step(self, worker: str) -> None:
+        if worker != "jobs":
+            asyncio.run(self._host.call(SteppedHost.run_worker, worker))
+        elif job := self._sql.execute(_TAKE_JOB).fetchone():
+            asyncio.run(self._host.call(SteppedHost.run_job, job[0], job[1]))
+
+
+def count_scanned_rows(log: str) -> dict[int, float]:
+    """Add up the table rows that the plans of `auto_explain` have kept or filtered out, by the ID of their query."""
+    scanned, query, loops = defaultdict[int, float](float), 0, 0
+    for line in log.splitlines():
+        if line.startswith("query "):
+            query = int(line.split()[1])
+        elif "Bitmap Index" not in line and (scan := _TABLE_SCAN.search(line)):
+            loops = int(scan[2])
+            scanned[query] += float(scan[1]) * loops
+        elif "(actual " in line:
+            loops = 0
+        elif "Rows Removed by Filter" in line:
+            scanned[query] += float(line.split()[-1]) * loops
+    return scanned
+
+
+@contextmanager
+def stepped_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Meter]]:
+    """Yield the URL, the state folder and the meter. Its actors outlive it, so give it a process of its own.
+
+    Args:
+        settings: Environment variables, without their `PARLEY_` prefix.
+    """
+    with ExitStack() as stack:
+        state = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="parley-bench-")))
+        stack.callback(embedded_falkordb.stop, state / "graph")
+        stack.callback(embedded_postgres.stop, state / "postgres")
+        embedded_postgres.start_or_join(state / "postgres")
+        embedded_postgres.stop(state / "postgres")
+        configure_postgres(state, **_POSTGRES)
+        conninfo = embedded_postgres.start_or_join(state / "postgres")  # As a URL, so that no actor restarts it.
+        own = {**settings, "STATE": str(state), "RAY__ADDRESS": "none", "STORES__POSTGRES_URL": conninfo, "LOG_LEVEL": "WARNING"}
+        environment = build_environment() | {f"PARLEY_{name}": value for name, value in own.items()}
+        stack.enter_context(patch.dict("os.environ", environment, clear=True))
+
+        hosts = Hosts(load_settings())
+        host = get_actor(hosts.settings, PROJECTOR, SteppedHost, hosts)
+        replacements = {
+            "serving.workers.hosts.Hosts.start_room": lambda _, room: host.call(SteppedHost.run_room, room),
+            "serving.monitoring.requests.RequestCounter.flush_periodically": AsyncMock(),
+            "serving.services.portability._PROJECTION_WAIT_S": 0,
+            "serving.projection.projector._CHAT_BUDGET_S": 3600,
+            "negotiation.journal.HEARTBEAT_INTERVAL_S": 3600,
+            "parley.batching.BATCH_SIZE": 1,
+        }
+        for target, replacement in replacements.items():
+            stack.enter_context(patch(target, replacement))
+
+        server = uvicorn.Server(
+            uvicorn.Config(
+                create_app(hosts.settings),
+                port=0,
+                log_level="error",
+                timeout_keep_alive=3600,
+                timeout_graceful_shutdown=1,
+            )
+        )
+        thread = threading.Thread(target=server.run, daemon=True)
+        thread.start()
+        wait_until(lambda: server.started or not thread.is_alive(), "the API starts", 0.05)
+        try:
+            yield f"http://127.0.0.1:{server.servers[0].sockets[0].getsockname()[1]}", state, SteppedMeter(state, host)
+        finally:
+            server.should_exit = True
+            thread.join()

@@ -1,0 +1,256 @@
+"""Short stories that together visit every operation. Each can be repeated, and leaves no room open."""
+
+from datetime import timedelta
+from hashlib import sha256
+from typing import Any
+
+from evals.growth.team import ANA, BEN, BROWSER, DISHES, PAGE, PEOPLE, PROJECT, Team
+from parley.clock import SystemClock
+from parley.settings import Settings
+from serving.auth.sessions import issue_sign_in_link
+
+EXEMPT = {
+    "connect_llm": "It needs an LLM.",
+    "run_llm_checks": "It needs an LLM, and sends it fixed samples.",
+    "start_google_consent": "It needs a client of Google's, and builds a URL.",
+    "request_sign_in_email": "It needs a mail server, and finds an address by its index.",
+    "confirm_email_address": "It needs a mailed token, which it finds by its index.",
+    "unsubscribe": "It needs a mailed token, which it finds by its index.",
+    "list_people": "It is refused with sign-in, and returns all that it reads.",
+}
+"""Why an operation is not visited."""
+
+SEARCHES = {
+    "chat: question", "chat: a colleague", "chat: about a decision", "complete_chat", "list_memories: search",
+    "list_decisions: search", "ask_twins", "get_brief: topic", "run_selftest", "chat: after an erasure",
+}  # fmt: skip
+WHOLE_HISTORY = {
+    "export_person": "returns all of a person's history",
+    "get_profile": "returns all entries",
+    "get_disclosure": "returns all entries",
+    "change_disclosure": "returns all entries",
+}
+"""The visits whose cost may grow, and why."""
+
+
+def everyday(team: Team) -> None:
+    """The most common actions. Version 0.2.0 has them too, and they need no sign-in."""
+    team.visit("chat: question", message=team.prose.make_question())
+    team.visit("chat: new liking", message=f"I love {team.prose.make_word()} chess.")
+    room = team.visit("open_room", **team.write_room(*DISHES))["room_id"]
+    team.visit("get_room", id=room)
+    team.visit("list_rooms")
+    team.visit("list_decisions")
+    team.visit("list_notifications")
+    team.visit("get_profile")
+    team.visit("post_message", person=ANA, text=team.prose.make_sentence())
+    team.visit("list_messages")
+    team.visit("get_brief")
+    room = _open_poll(team)
+    team.visit("list_open_proposals")
+    team.visit("cast_vote", id=room, answers={"Dish": {"pizza": "yes", "sushi": "if_need_be"}})
+    team.visit("change_room: cancel", id=room, cancelled=True)
+
+
+def overview(team: Team) -> None:
+    """Read what needs no preparation."""
+    for name in (
+        "get_server", "get_me", "get_health", "get_person", "get_project", "list_projects", "list_own_rooms",
+        "list_questions", "list_notices", "list_disclosures", "get_disclosure", "list_context", "list_memories",
+        "list_sessions", "list_uploads", "get_ingestion_status", "get_rereading", "list_models",
+    ):  # fmt: skip
+        team.visit(name)
+    team.visit("get_model", model=ANA)
+    team.visit("list_memories: search", about="the garden in Porto")
+    team.visit("list_decisions: search", q="What did we eat at the meeting?")
+    tasks = team.visit("a2a: list tasks", jsonrpc="2.0", id=1, method="ListTasks", params={"pageSize": PAGE})
+    team.visit(
+        "a2a: get a task", jsonrpc="2.0", id=1, method="GetTask", params={"id": tasks["result"]["tasks"][0]["id"]}
+    )
+
+
+def twin(team: Team) -> None:
+    """Talk to a twin, teach it, and take its advice."""
+    word = team.prose.make_word()
+    answer = team.visit(
+        "chat: about a decision", session_id=word, project=PROJECT, message="What did we decide to eat?"
+    )
+    team.visit("list_turns", session_id=word)
+    team.visit("rate_answer", session_id=word, message_id=answer["message_id"], content=4)
+    team.visit("chat: a colleague", by=BEN, uid=ANA, message=team.prose.make_question())
+    team.visit("complete_chat", model=ANA, messages=[{"role": "user", "content": team.prose.make_question()}])
+    team.visit("run_selftest", facts=[{"question": "Do I like chess?", "said": "I love chess."}])
+    values = team.visit("add_value", text=f"Fairness matters more to me than {word}.")["values"]
+    team.visit("refresh_values")
+    team.visit("delete_value", id=values[-1]["id"])
+    [entry] = team.visit("add_entries", entries=[{"value": {"type": "allergy", "allergen": word}}])["entries"]
+    advice = team.visit("recommend", person=ANA, project=PROJECT, context="What shall I eat?", options=["Stew", "Pie"])
+    team.visit("get_recommendation", id=advice["id"])
+    team.visit("answer_recommendation", id=advice["id"], option="Stew", answer="yes")
+    team.visit("choose", id=advice["id"], option="Stew")
+    room = _open_poll(team)
+    question = team.visit("list_room_questions", id=room)[0]
+    team.visit("answer_question", question=question["id"], answer=question["answers"][0])
+    team.call("change_room", id=room, cancelled=True)
+    team.visit("correct_entry", entry=entry["id"], change="not_any_more")
+    team.visit("change_disclosure", mode="only_vote")
+    team.call("change_disclosure", mode="speak_for_me")
+
+
+def debate(team: Team) -> None:
+    """Take part in a room, close it and reopen it."""
+    team.visit("preview_room", **team.write_room(*DISHES))
+    room = _open_poll(team)
+    team.visit("get_room: open", id=room)
+    team.visit("get_ballot", id=room)
+    comment = team.visit("post_room_message", id=room, text="Is there a terrace?")
+    team.visit("request_pass", id=room)
+    team.visit("send_position", id=room, text="Pizza is easy to share.")
+    team.visit("correct_note", id=room, text="Anything quick will do.")
+    team.visit("withdraw_room_message", id=room, message=comment["id"])
+    team.visit("remove_participant", id=room, uid=BEN)
+    team.visit("add_participant", id=room, uid=BEN)
+    team.call("cast_vote", id=room, answers={"Dish": {"pizza": "yes"}})
+    team.visit("close_room", id=room)
+    team.visit("ask_to_reopen", by=BEN, id=room)
+    team.visit("reopen_room", id=room)
+    team.visit("mark_notifications_read", room_id=room)
+    team.visit("delete_room", id=room)
+
+
+def decision(team: Team) -> None:
+    """Book a time, read its record, and decide the same question again."""
+    start = SystemClock().now().replace(hour=12, minute=0, second=0, microsecond=0) + timedelta(days=7)
+    slot = {"label": "Noon", "start": start.isoformat(), "end": (start + timedelta(hours=1)).isoformat()}
+    request = team.write_room(*DISHES)
+    timed: dict[str, Any] = request | {
+        "issues": [*request["issues"], {"name": "When", "kind": "day", "options": [slot]}]
+    }
+    opened = team.visit("open_room: with a time", **timed)
+    room = opened["room_id"]
+    for name in ("get_record", "get_record_markdown", "get_room_calendar", "stream_room_events"):
+        team.visit(name, id=room)
+    team.visit("get_proposal_status", pid=opened["proposal_id"])
+    team.visit("record_action", id=room, status="accepted")
+    feed = team.visit("create_calendar_feed")
+    team.visit("get_calendar_feed", secret=_get_secret(feed["url"]).removesuffix(".ics"))
+    team.visit("revoke_calendar_feed")
+    again = team.call("open_room", **request)
+    warning = again["understanding"]["decisions"][0]
+    team.visit("confirm_supersession", id=again["room_id"], decision=warning["decision"], item=warning["item"])
+    team.call("change_room", id=room, cancelled=True)
+
+
+def planning(team: Team) -> None:
+    """Do a planner's work."""
+    team.visit("admit_planner", planner="bot")
+    team.visit("remove_planner", planner="bot")
+    webhook = team.visit("add_webhook", url=team.site)["id"]
+    team.visit("redrive_webhook", webhook=webhook)
+    team.visit("remove_webhook", webhook=webhook)
+    team.visit("get_brief: topic", topic="dinner")
+    team.visit("ask_twins", question="Do you like lentil soup?")
+    plan = team.visit("submit_plan", project=PROJECT, title=team.prose.make_word(), items=[{"label": "Visit a museum"}])
+    team.call("change_room", id=plan["room_id"], cancelled=True)
+    note = team.visit("add_context", text=team.prose.make_sentence())
+    team.visit("erase_context", note=note["id"])
+
+
+def conversation(team: Team) -> None:
+    """Post a message, make it a question, and take it back."""
+    seen = {"last-event-id": str(team.call("list_messages")["last_event_id"])}
+    message = team.call("post_message", text=f"Tea or coffee for {team.prose.make_word()}?")["id"]
+    team.visit("stream_messages", **seen)
+    team.visit("get_message", message=message)
+    room = team.visit("raise_question", message=message)["room_id"]
+    team.call("change_room", id=room, cancelled=True)
+    corrected = team.visit("correct_message", message=message, text=team.prose.make_sentence())
+    team.visit("withdraw_message", message=corrected["id"])
+
+
+def imports(team: Team) -> None:
+    """Import small files and a calendar, and review them."""
+    word = team.prose.make_word()
+    old, new = (f"# {word}\n\nI love {word} {drink}.\n".encode() for drink in ("tea", "coffee"))
+    team.call("upload", person=ANA, files={"files": (f"{word}.md", old)})
+    upload = team.visit("upload", person=ANA, files={"files": (f"{word}.md", new)})["upload_id"]
+    for name in ("get_upload", "review_upload", "release_upload"):
+        team.visit(name, id=upload)
+    team.visit("get_excerpt", sha256=sha256(new).hexdigest())
+    team.visit("set_replacement", sha256=sha256(new).hexdigest(), earlier=sha256(old).hexdigest(), replaces=True)
+    chat = f"13/01/2025, 10:00 - {word}: I love jazz\n13/01/2025, 10:01 - Sam: See you there\n".encode()
+    team.call("upload", person=ANA, files={"files": (f"WhatsApp Chat with {word}.txt", chat)})
+    team.visit("set_speaker", sha256=sha256(chat).hexdigest(), names=[word])
+    team.visit("set_rereading", running=False)
+    team.visit("list_dead_letters", person=ANA)
+    team.visit("redrive", person=ANA)
+    team.visit("connect", kind="ical", name=word, wanted={"url": team.site})
+    team.visit("poll_source", kind="ical", name=word)
+    team.visit("disconnect", kind="ical", name=word, erase=True)
+
+
+def membership(team: Team) -> None:
+    """Invite a guest, promote them, and see them leave."""
+    team.visit("put_person", by=BEN, name="Ben")
+    team.visit("put_project", title="Team", members=PEOPLE)
+    team.visit("change_email_settings", kinds=["decided"])
+    guest, room = team.add_person(), _open_poll(team)
+    link = team.visit("create_link", room=room)
+    team.visit("list_links")
+    team.visit("preview_invitation", token=_get_secret(link["url"]))
+    team.visit("join_project", by=guest, token=_get_secret(link["url"]))
+    team.visit("promote_guests", guests=[guest])
+    team.visit("revoke_link", link=link["id"])
+    team.visit("transfer_project", owner=BEN)
+    team.call("transfer_project", by=BEN, owner=ANA)
+    team.visit("leave_project", by=guest)
+    team.call("change_room", id=room, cancelled=True)
+
+
+def erasure(team: Team) -> None:
+    """Erase a little of a long history, and all of a newcomer's."""
+    note = f"I love {team.prose.make_word()} tea.".encode()
+    upload = team.call("upload", person=ANA, project=PROJECT, files={"files": ("tea.md", note)})
+    team.visit("erase_upload", id=upload["upload_id"])
+    liking = {"type": "preference", "subject": team.prose.make_word(), "score": 1}
+    [entry] = team.call("add_entries", entries=[{"value": liking}])["entries"]
+    team.visit("erase_memory", id=entry["id"])
+    team.visit("chat: after an erasure", message=team.prose.make_question())
+    team.visit("export_person")
+    newcomer, link = team.add_person(), team.call("create_link")
+    team.call("join_project", by=newcomer, token=_get_secret(link["url"]))
+    team.call("revoke_link", link=link["id"])
+    team.call("post_message", by=newcomer, text="I love pizza.")
+    team.call("open_room", **team.write_room(*DISHES) | {"participants": [ANA, BEN, newcomer]})
+    export = team.visit("export_person: a newcomer", by=newcomer)
+    team.visit("erase_person", by=newcomer)
+    team.visit("import_person", by=team.add_person(), files={"file": ("export.zip", export)})
+
+
+def operator(team: Team) -> None:
+    """Sign in with a set-up link, and run the server."""
+    token = _get_secret(issue_sign_in_link(Settings(state=team.state), "", None))
+    team.call("sign_in", by=BROWSER, token=token, person=ANA)
+    token = _get_secret(team.visit("create_sign_in_link", by=BROWSER, uid=ANA)["url"])
+    team.visit("preview_sign_in", by=BROWSER, token=token)
+    team.visit("sign_in", by=BROWSER, token=token)
+    for name in ("get_metrics", "get_job_counts", "list_accounts", "get_llm", "disconnect_llm"):
+        team.visit(name, by=BROWSER)
+    team.visit("set_account_policy", by=BROWSER, **team.visit("get_account_policy", by=BROWSER))
+    team.visit("publish_evaluation", by=BROWSER, measure="golden_recall", values={ANA: 1})
+    team.visit("change_account", by=BROWSER, uid=ANA, storage_mb=3000)
+    team.visit("delete_account", by=BROWSER, uid=team.add_person())
+    team.visit("run_task: trim", by=BROWSER, task="trim")
+    team.visit("sign_out", by=BROWSER)
+
+
+def _open_poll(team: Team) -> str:
+    """Open a room that waits for one more person than it has, and return its ID."""
+    return team.call("open_room", **team.write_room(*DISHES), wait_for_people=True, expected=6)["room_id"]
+
+
+def _get_secret(url: str) -> str:
+    return url.rpartition("/")[2]
+
+
+TOURS = (everyday, overview, twin, debate, decision, planning, conversation, imports, membership, erasure, operator)
