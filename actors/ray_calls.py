@@ -3,6 +3,7 @@
 Ray is imported inside the functions, so that single-process mode never loads it.
 """
 
+import asyncio
 import logging
 import time
 from collections.abc import Generator, Mapping
@@ -45,7 +46,7 @@ class ActorFailed(Exception):
 
 
 class RayActor[T]:
-    """An `actors.runtime.Actor` on Ray. It is detached, so it outlives the process that started it.
+    """An `actors.runtime.Actor` on Ray. By default it is detached, so it outlives the process that started it.
 
     See `actors.runtime.get_actor` for the arguments.
     """
@@ -99,6 +100,13 @@ class RayActor[T]:
         """Call a method without waiting for the result. Blocks while the actor is looked up."""
         getattr(self._handle or self._connect(), method.__name__).remote(*args, **kwargs)
 
+    async def kill(self) -> None:
+        """End the actor's process, if this handle is connected to it."""
+        import ray
+
+        if self._handle:
+            await asyncio.to_thread(ray.kill, self._handle)
+
     def _connect(self) -> Any:
         """Look the actor up, creating it if necessary. Blocks."""
         import ray
@@ -149,6 +157,13 @@ def place_on_node(node: str, *, may_move: bool) -> dict[str, Any]:
     from ray.util.scheduling_strategies import NodeAffinitySchedulingStrategy
 
     return {"scheduling_strategy": NodeAffinitySchedulingStrategy(node, soft=may_move), "memory": 1}
+
+
+def place_on_this_node() -> dict[str, Any]:
+    """Return the options that start an actor on the caller's node."""
+    import ray
+
+    return place_on_node(ray.get_runtime_context().get_node_id(), may_move=False)
 
 
 def _place_round_robin(turn: int) -> dict[str, Any]:

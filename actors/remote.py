@@ -4,13 +4,18 @@ The caller passes the method itself, as in `twin.call(Twin.cast_ballot, proposal
 arguments and the result. Only the method's name is sent.
 """
 
+import asyncio
 from collections.abc import Callable, Coroutine, Mapping
 from dataclasses import dataclass, field
+from operator import attrgetter
 from typing import Any, Concatenate, Protocol
 from uuid import UUID, uuid4
+from weakref import WeakValueDictionary
 
 from parley.llm.cause import Cause, bind_cause, current_cause
 from parley.llm.deadline import get_llm_time, limit_llm_time
+
+_KEEP_ABANDONED_S = 60.0  # The notice can arrive before its call.
 
 type Method[T, **P, R] = Callable[Concatenate[T, P], Coroutine[Any, Any, R]]
 """An unbound async method of class `T`, with parameters `P` and result `R`."""
@@ -30,7 +35,7 @@ class Invocation:
     method: str
     args: tuple[object, ...]
     kwargs: Mapping[str, object]
-    part: str | None = None  # the attribute of the target that has the method, unless the target itself has it
+    part: str | None = None  # the dotted path from the target to what has the method, unless that is the target
     cause: Cause = field(default_factory=current_cause)
     llm_time_s: float | None = field(default_factory=get_llm_time)
     id: UUID = field(default_factory=uuid4, compare=False)
@@ -42,9 +47,26 @@ class Invocation:
 
     async def run(self, target: object) -> Any:
         """Make the call on `target`."""
-        receiver = getattr(target, self.part) if self.part else target
+        receiver = attrgetter(self.part)(target) if self.part else target
         with bind_cause(self.cause), limit_llm_time(self.llm_time_s):
             return await getattr(receiver, self.method)(*self.args, **self.kwargs)
+
+
+class AbandonedCalls:
+    """The invocations, by ID, for which nobody waits any longer."""
+
+    def __init__(self) -> None:
+        self._events = WeakValueDictionary[UUID, asyncio.Event]()
+
+    def watch(self, call: UUID) -> asyncio.Event:
+        """Return an event that is set when the caller has left."""
+        return self._events.setdefault(call, asyncio.Event())
+
+    def add(self, call: UUID) -> None:
+        """Record that the caller has left."""
+        caller_left = self.watch(call)
+        caller_left.set()
+        asyncio.get_running_loop().call_later(_KEEP_ABANDONED_S, caller_left.set)  # The timer keeps it alive.
 
 
 @dataclass(frozen=True)

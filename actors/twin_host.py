@@ -10,29 +10,32 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import Any, Protocol
 from uuid import UUID
-from weakref import WeakValueDictionary
 from zoneinfo import ZoneInfo
 
 from actors.batched_calls import BatchItem, BatchServer
 from actors.local_stores import BuildStores, LocalStores, StoreName
 from actors.ray_calls import log_unexpected_errors
-from actors.remote import Invocation
+from actors.remote import AbandonedCalls, Invocation
 from actors.tracing import span, start_tracing
 from parley.errors import Fenced, TwinError
 from parley.liveness import AsyncLazy
-from parley.llm.deadline import end_llm_time_on
-from parley.log import bind_scope
+from parley.log import LogScope, bind_scope
 from parley.settings import Settings
 from parley.text.caches import clear_caches
 from parley.text.foods import find_foods
 from parley.text.times import parse_times
 
-if TYPE_CHECKING:  # The Ray driver starts this actor without loading a twin's code.
-    from actors.twin import Twin
 
-_KEEP_ABANDONED_S = 60.0  # The notice can arrive before its call.
+class HostedTwin(Protocol):
+    """An active twin, in its host's process or in an actor of its own."""
+
+    async def run(self, invocation: Invocation, caller_left: asyncio.Event) -> Any:
+        """Call a method of the twin, which stops waiting for the LLM once the event is set."""
+
+    async def release(self) -> None:
+        """Give up the twin's lease, so that any host may activate it. Raises `SyncError` if that fails."""
 
 
 class TwinFactory(Protocol):
@@ -41,16 +44,13 @@ class TwinFactory(Protocol):
     async def refresh(self) -> bool:
         """Return whether the LLM has changed since the last call, so that loaded twins are outdated."""
 
-    async def activate(self, person: str) -> "Twin":
+    async def activate(self, person: str) -> HostedTwin:
         """Restore a person's twin from the journal and take its lease.
 
         Raises:
             RequestError: The person is unknown (404).
             Fenced: The twin belongs to another host.
         """
-
-    async def release(self, twin: "Twin") -> None:
-        """Give up a twin's lease, so that any host may activate it. Raises `SyncError` if that fails."""
 
 
 OpenFactory = Callable[[Settings, LocalStores], Awaitable[TwinFactory]]
@@ -61,32 +61,24 @@ OpenFactory = Callable[[Settings, LocalStores], Awaitable[TwinFactory]]
 class _Slot:
     """A twin that is loaded or loading, its number of calls in progress, and its eviction timer."""
 
-    twin: AsyncLazy["Twin"]
+    twin: AsyncLazy[HostedTwin]
     active_calls: int = 0
     is_outdated: bool = False
     idle_timer: asyncio.TimerHandle | None = None
 
 
 class TwinHost:
-    """Activates a twin on its first call, and evicts it after `idle_s` idle seconds or when the host is full."""
+    """Activates a twin on its first call, and evicts it when it has been idle for long or the host is full."""
 
-    def __init__(
-        self,
-        settings: Settings,
-        name: str,
-        open_factory: OpenFactory,
-        build_stores: BuildStores,
-        *,
-        idle_s: float = 900.0,
-    ) -> None:
+    def __init__(self, settings: Settings, name: str, open_factory: OpenFactory, build_stores: BuildStores) -> None:
         start_tracing(settings)
-        self._idle_s, self._capacity = idle_s, settings.ray.twins_per_host
+        self._idle_s, self._capacity = settings.ray.twin_idle_s, settings.ray.count_twins_per_host()
         self._stores = LocalStores(settings, name, build_stores)
         self._factory = AsyncLazy(partial(open_factory, settings, self._stores))
         self._slots: OrderedDict[str, _Slot] = OrderedDict()  # least recently used first
         self._releasing: set[asyncio.Task[None]] = set()
         self._batches = BatchServer(self.ask)
-        self._caller_left = WeakValueDictionary[UUID, asyncio.Event]()  # by call
+        self._abandoned = AbandonedCalls()
 
     async def prepare(self) -> None:
         """Open connections and load lookup tables before the first twin needs them."""
@@ -98,13 +90,18 @@ class TwinHost:
         """Call a method of one of this host's stores for another process."""
         return await self._stores.invoke(store, invocation)
 
+    async def call_factory(self, invocation: Invocation, scope: LogScope) -> Any:
+        """Use the factory's connections for a twin that is its own actor."""
+        with bind_scope(*scope), log_unexpected_errors(invocation.method):
+            return await invocation.run(await self._factory())
+
     async def ask(self, person: str, invocation: Invocation, traceparent: str = "") -> Any:
         """Call a method of a person's twin, as a child of the W3C trace context `traceparent`.
 
         Raises:
-            Fenced: The twin has moved to another host, so the caller must look it up again.
+            Fenced: The twin has moved to another host, or its actor is lost, so the caller must look it up again.
         """
-        caller_left = self._caller_left.setdefault(invocation.id, asyncio.Event())
+        caller_left = self._abandoned.watch(invocation.id)
         with bind_scope(twin=person), log_unexpected_errors("twin"):
             if await (await self._factory()).refresh():
                 self._retire_twins()
@@ -112,8 +109,7 @@ class TwinHost:
         try:
             with bind_scope(twin=person), log_unexpected_errors("twin"), span(f"twin.{invocation.method}", traceparent):
                 twin = await slot.twin()
-                with end_llm_time_on(caller_left):
-                    return await invocation.run(twin)
+                return await twin.run(invocation, caller_left)
         except Fenced:
             self._evict(person, slot)
             raise
@@ -122,9 +118,7 @@ class TwinHost:
 
     async def abandon(self, call: UUID) -> None:
         """Have a call finish without the LLM, because nobody waits for it. Cancelling it could interrupt a write."""
-        caller_left = self._caller_left.setdefault(call, asyncio.Event())
-        caller_left.set()
-        asyncio.get_running_loop().call_later(_KEEP_ABANDONED_S, caller_left.set)  # The timer keeps it alive.
+        self._abandoned.add(call)
 
     async def run_batch(self, items: Sequence[BatchItem]) -> list[object]:
         """Run several calls of `ask` for a `BatchClient`."""
@@ -157,14 +151,14 @@ class TwinHost:
             slot.idle_timer.cancel()
         return slot
 
-    async def _activate(self, person: str) -> "Twin":
+    async def _activate(self, person: str) -> HostedTwin:
         return await (await self._factory()).activate(person)
 
     def _leave(self, person: str, slot: _Slot) -> None:
         slot.active_calls -= 1
-        if slot.active_calls or self._slots.get(person) is not slot:
+        if slot.active_calls:
             return
-        if slot.twin.value is None or slot.is_outdated:
+        if slot.twin.value is None or slot.is_outdated or self._slots.get(person) is not slot:
             self._evict(person, slot)
             return
         slot.idle_timer = asyncio.get_running_loop().call_later(self._idle_s, self._evict, person, slot)
@@ -172,18 +166,18 @@ class TwinHost:
             self._evict(*next((uid, each) for uid, each in self._slots.items() if not each.active_calls))
 
     def _evict(self, person: str, slot: _Slot) -> None:
-        if self._slots.get(person) is not slot:
-            return
-        del self._slots[person]
+        """Send the twin no new calls, and release it unless some are in progress."""
+        if self._slots.get(person) is slot:
+            del self._slots[person]
         if slot.idle_timer:
             slot.idle_timer.cancel()
-        if slot.twin.value is not None:
+        if slot.twin.value is not None and not slot.active_calls:
             self._releasing.add(task := asyncio.create_task(self._release(slot.twin.value)))
             task.add_done_callback(self._releasing.discard)
 
-    async def _release(self, twin: "Twin") -> None:
+    async def _release(self, twin: HostedTwin) -> None:
         with suppress(TwinError):  # the twin then stays assigned to this host
-            await (await self._factory()).release(twin)
+            await twin.release()
 
 
 def _warm_up() -> None:

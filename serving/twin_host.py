@@ -5,31 +5,51 @@ layers below only name `open_twin_factory` as the entry point of a host.
 """
 
 import asyncio
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import partial
 from importlib import import_module
+from typing import Any
 
-from actors.chat.job import build_answerer
 from actors.chat.workspace import Workspace
 from actors.dependencies import Principal, TwinDependencies
 from actors.local_stores import LocalStores
-from actors.matching.job import build_matcher
+from actors.remote import Invocation
 from actors.twin import Twin
-from ingestion.extraction.job import build_extractor
+from actors.twin_actor import TwinInActor
+from actors.twin_host import HostedTwin
 from memory.journal.leases import PostgresSnapshots
 from memory.text_queue.store import TextQueue
 from parley.errors import Fenced
 from parley.liveness import AsyncLazy
+from parley.llm.deadline import end_llm_time_on
+from parley.ports import Leases
 from parley.settings import Settings
 from serving.composition import Adapters, open_adapters
+from serving.twin_actor import build_local_dependencies, connect_to_host
 from serving.workers.values import schedule_values
 
 
+@dataclass(frozen=True)
+class _TwinInHost:
+    """A `HostedTwin` in its host's process."""
+
+    twin: Twin
+    leases: Leases
+
+    async def run(self, invocation: Invocation, caller_left: asyncio.Event) -> Any:
+        with end_llm_time_on(caller_left):
+            return await invocation.run(self.twin)
+
+    async def release(self) -> None:
+        await self.leases.release(self.twin.memory.fence)
+
+
 class HostedTwinFactory:
-    """Loads and releases the twins of the host actor named `host`. Implements `TwinFactory`."""
+    """Loads the twins of the host actor named `host`. Implements `TwinFactory`."""
 
     def __init__(self, host: str, adapters: Adapters) -> None:
         self.host, self.adapters = host, adapters
+        self.workspace: Workspace | None = None
         self.shared, self._llm_settings = _build_twin_dependencies(adapters), adapters.llm.settings
 
     async def refresh(self) -> bool:
@@ -41,7 +61,7 @@ class HostedTwinFactory:
         self.shared, self._llm_settings = _build_twin_dependencies(self.adapters), llm.settings
         return True
 
-    async def activate(self, person: str) -> Twin:
+    async def activate(self, person: str) -> HostedTwin:
         """Load a person's twin and acquire its lease.
 
         Raises:
@@ -53,11 +73,14 @@ class HostedTwinFactory:
         if await self.adapters.leases.assign_host(person, list(hosts)) != self.host:
             raise Fenced(f"{person}'s twin lives in another host")
         principal = Principal(known.uid, known.name, known.aliases, known.timezone)
-        return await Twin(principal, self.shared).activate(self.host)
+        if self.adapters.settings.has_twin_actors:
+            connect = partial(connect_to_host, self._llm_settings, self.host)
+            return await TwinInActor.start(principal, self.host, connect, self.adapters.leases)
+        return _TwinInHost(await Twin(principal, self.shared).activate(self.host), self.adapters.leases)
 
-    async def release(self, twin: Twin) -> None:
-        """Release the twin's lease, so that another host can load it."""
-        await self.adapters.leases.release(twin.memory.fence)
+    async def open_workspace(self) -> None:
+        """Set `workspace`, for a twin's actor to call."""
+        self.workspace = await self.shared.open_workspace()
 
 
 async def open_twin_factory(settings: Settings, stores: LocalStores) -> HostedTwinFactory:
@@ -72,7 +95,6 @@ async def open_twin_factory(settings: Settings, stores: LocalStores) -> HostedTw
 
 
 def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
-    settings = adapters.settings
     stores = adapters.stores
     return TwinDependencies(
         journal=adapters.journal,
@@ -82,18 +104,13 @@ def _build_twin_dependencies(adapters: Adapters) -> TwinDependencies:
         graph=stores.graph,
         embedder=stores.embedder,
         people=adapters.registry,
-        clock=adapters.clock,
         publish=adapters.streams.publish,
-        extractor=build_extractor(adapters.model),
-        matcher=build_matcher(adapters.model),
-        default_mode="speak_for_me" if settings.auth.issuer is None else "show_me_first",
         find_decisions=adapters.decisions.find_for_chat,
         is_importing=adapters.documents.has_unfinished_import,
         queue_messages=lambda person, ids: TextQueue(adapters.postgres, person).add_messages(ids),
         schedule_values=partial(schedule_values, adapters),
-        model=adapters.model,
-        answerer=build_answerer(adapters.model, stores.embedder, settings.model.evidence_tokens),
         open_workspace=AsyncLazy(partial(_open_workspace, adapters)),
+        **build_local_dependencies(adapters.settings, adapters.model, stores.embedder),
     )
 
 

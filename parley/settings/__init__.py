@@ -164,6 +164,11 @@ class Settings(BaseSettings):
         return self.ray.address != "none"
 
     @property
+    def has_twin_actors(self) -> bool:
+        """Whether each twin is a Ray actor of its own."""
+        return self.on_ray and self.ray.twins_per_actor == 1
+
+    @property
     def on_cluster(self) -> bool:
         """Whether the server joins an existing Ray cluster."""
         return self.ray.address not in ("local", "none")

@@ -25,6 +25,7 @@ EMAIL_PATTERN = r"^[A-Za-z0-9_'+&=-]+(\.[A-Za-z0-9_'+&=-]+)*@[A-Za-z0-9-]+(\.[A-
 _CIDR_LIST_PATTERN = r"^([0-9a-fA-F.:]+/\d{1,3}(,|$))*$"
 _URL_PATTERN = r"^https?://[^\s/]+"
 _MEMORY_PER_CPU = 2 * 2**30
+_TWIN_ACTORS_PER_CPU = 10  # They fit into its memory.
 _MAX_CPUS = 4  # Ray keeps an idle worker for each CPU that no actor has taken.
 
 
@@ -187,10 +188,17 @@ class RaySettings(SettingsGroup):
         description="CPUs of a local Ray; empty: up to 4, as cores and memory allow",
     )
     twin_hosts: int = Field(0, ge=0, description="Twin host processes on each node; 0: one per 8 of its CPUs in Ray")
-    twins_per_host: int = Field(1000, ge=1, description="Loaded twins per host; the longest idle one is evicted")
+    twins_per_actor: int = Field(
+        1000, ge=1, description="Twins that one Ray actor keeps loaded. With 1, each twin is its own named actor"
+    )
+    twin_idle_s: float = Field(900, gt=0, description="Seconds after which an idle twin is unloaded, or its actor ends")
     room_hosts: int = Field(
         0, ge=0, description="Room host processes; 0: one on a cluster, else the projector's host runs the rooms"
     )
+
+    def count_twins_per_host(self) -> int:
+        """Return the number of active twins above which a host evicts the one that has been idle longest."""
+        return self.twins_per_actor if self.twins_per_actor > 1 else _TWIN_ACTORS_PER_CPU * self.cpus
 
 
 class IngestionSettings(SettingsGroup):

@@ -14,6 +14,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
 
+import httpx
 from rich.console import Console
 
 from parley.client import Timeouts
@@ -52,8 +53,10 @@ def run_demo(story: Story, out: Path, console: Console, *, own_stores: bool, off
         timeouts = Timeouts(request_s=_LLM_WAIT_S, wait_s=_LLM_WAIT_S)
     elif story.needs_llm:
         raise ValueError(f"Only an LLM can read the files of {story.name}. Set a key, or run: parley demo barbecue")
-    with _run_server(story, console, environment) as url:
-        code = run_story(story, url, out, console, timeouts)
+    with _run_server(story, console, environment) as server:
+        code = run_story(story, server["url"], out, console, timeouts)
+        if "ray_dashboard" in server:
+            _print_twin_actors(server["ray_dashboard"], Path(server["ray_token_file"]), console)
         console.print(f"Done in {time.monotonic() - started:.0f} s.")
         if interactive:
             _wait_for_enter(console)
@@ -62,6 +65,21 @@ def run_demo(story: Story, out: Path, console: Console, *, own_stores: bool, off
     )
     console.print(f"To open this demo again: {command}", markup=False, soft_wrap=True)
     return code
+
+
+def list_twin_actors(dashboard: str, token_file: Path) -> dict[str, int]:
+    """Ask Ray's dashboard at this URL for the twins' live actors, and return their process IDs by name."""
+    headers = {"Authorization": f"Bearer {token_file.read_text()}"} if token_file.exists() else {}
+    live = {"filter_keys": "state", "filter_predicates": "=", "filter_values": "ALIVE"}
+    response = httpx.get(f"{dashboard}/api/v0/actors", params=live, headers=headers, timeout=60, trust_env=False)
+    actors = response.raise_for_status().json()["data"]["result"]["result"]
+    return {each["name"]: each["pid"] for each in actors if each["class_name"] == "TwinActor"}
+
+
+def _print_twin_actors(dashboard: str, token_file: Path, console: Console) -> None:
+    actors = [f"{name} (process {pid})" for name, pid in sorted(list_twin_actors(dashboard, token_file).items())]
+    console.print(f"Each twin is its own Ray actor: {', '.join(actors)}.")
+    console.print(f"See them at {dashboard}/#/actors, with the token in {token_file}", markup=False, soft_wrap=True)
 
 
 def _wait_for_enter(console: Console) -> None:
@@ -76,10 +94,12 @@ def _get_state_folder(story: Story) -> Path:
 
 
 @contextmanager
-def _run_server(story: Story, console: Console, inherited: dict[str, str]) -> Generator[str]:
-    """Start an empty server with the story's clock, yield its URL and stop it afterwards."""
+def _run_server(story: Story, console: Console, inherited: dict[str, str]) -> Generator[dict[str, Any]]:
+    """Start an empty server with the story's clock, yield what `parley serve` reports, and stop it afterwards."""
     state = _get_state_folder(story)
-    environment = inherited | {
+    environment = {
+        "PARLEY_RAY__TWINS_PER_ACTOR": "1",
+        **inherited,
         "PARLEY_STATE": str(state),
         "PARLEY_NOW": story.now.isoformat(),
         "PARLEY_SERVE__PORT": "0",
@@ -88,7 +108,7 @@ def _run_server(story: Story, console: Console, inherited: dict[str, str]) -> Ge
     shutil.rmtree(state, ignore_errors=True)
     try:
         console.print("Starting the server ...")
-        yield _run_parley("serve", environment)["url"]
+        yield _run_parley("serve", environment)
     finally:
         with console.status("Stopping the server ..."):
             _run_parley("stop", environment)

@@ -30,18 +30,22 @@ def serve(
     """Start the server in the background and print its address."""
     from serving.auth.sessions import issue_sign_in_link
     from serving.runtime import lifecycle
-    from serving.runtime.record import find_base_url
+    from serving.runtime.record import RAY_TOKEN_FILE, find_base_url, find_dashboard
 
     settings = read_settings(share=True) if share else read_settings()
     server = lifecycle.start_server(settings)
     auth = lifecycle.fetch_auth(server)
     url = find_base_url(settings) if auth.get("required") else server.url
     setup = issue_sign_in_link(settings, url, None) if auth.get("needs_setup") else None
+    dashboard, token = find_dashboard(settings), settings.folder / RAY_TOKEN_FILE
     report(
         as_json,
-        {"url": url, "state": settings.folder} | ({"setup_url": setup} if setup else {}),
+        {"url": url, "state": settings.folder}
+        | ({"setup_url": setup} if setup else {})
+        | ({"ray_dashboard": dashboard, "ray_token_file": token} if dashboard else {}),
         f"Parley is running at {url} (API reference: {url}/docs).",
         f"Data is stored in {settings.folder}. Stop the server with `parley stop`.",
+        *([f"Ray's dashboard is at {dashboard}. It asks for the token in {token}."] if dashboard else []),
         *([_UNENCRYPTED] if settings.share and not settings.uses_tls else []),
         *([f"Open this link to sign in as the operator. Do not pass it on:\n{setup}"] if setup else []),
     )

@@ -21,7 +21,7 @@ from parley.processes import (
     read_command_line,
 )
 from parley.settings import Settings
-from serving.runtime.record import RAY_PID_FILE, RAY_TOKEN_FILE
+from serving.runtime.record import RAY_DASHBOARD_FILE, RAY_PID_FILE, RAY_TOKEN_FILE
 
 _SERVICES = ("gcs_server", "raylet")
 _OBJECT_STORE_MB = 200
@@ -49,7 +49,7 @@ NODE_OPTIONS = (
     "--min-worker-port=0",
     "--max-worker-port=0",
 )
-HEAD_OPTIONS = ("--head", "--port=0", "--include-dashboard=false", "--no-monitor")
+HEAD_OPTIONS = ("--head", "--port=0", "--no-monitor")
 RAY_START = (sys.executable, "-P", "-m", "ray.scripts.scripts", "start")
 """The `ray start` command of this interpreter, whose scripts folder need not be on the PATH."""
 
@@ -83,6 +83,11 @@ class RayHead:
         resources = (f"--num-cpus={settings.ray.cpus}", f"--object-store-memory={_OBJECT_STORE_MB << 20}")
         command = [*RAY_START, *HEAD_OPTIONS, *NODE_OPTIONS, *resources, f"--temp-dir={folder}"]
         command.append(f"--ray-client-server-port={find_free_port()}")  # it can be neither disabled nor 0
+        command.append(f"--include-dashboard={settings.has_twin_actors}")
+        if settings.has_twin_actors:
+            port = find_free_port()
+            command.append(f"--dashboard-port={port}")
+            (settings.folder / RAY_DASHBOARD_FILE).write_text(f"http://127.0.0.1:{port}")
         self._process = subprocess.Popen(command, stdout=subprocess.DEVNULL)
         self._services: list[ProcessId] = []
         if process := ProcessId.find(self._process.pid):
@@ -114,6 +119,7 @@ def remove_local_ray(settings: Settings) -> None:
                 with suppress(ProcessLookupError):
                     kill_session(os.getsid(process.pid))
         shutil.rmtree(folder.parent, ignore_errors=True)
+        (settings.folder / RAY_DASHBOARD_FILE).unlink(missing_ok=True)
         (settings.folder / RAY_PID_FILE).unlink(missing_ok=True)
 
 

@@ -16,6 +16,7 @@ LOG_FILE = "server.log"
 LOCK_FILE = "server.lock"
 ERROR_FILE = "server.error"
 RAY_TOKEN_FILE = "ray.token"
+RAY_DASHBOARD_FILE = "ray.dashboard"
 RAY_PID_FILE = "ray.pid"
 
 
@@ -35,6 +36,12 @@ def find_server(settings: Settings) -> ServerInfo | None:
         return None
     identity = ProcessId(info["pid"], info["started"])
     return ServerInfo(identity, info["url"]) if identity.running else None
+
+
+def find_dashboard(settings: Settings) -> str | None:
+    """Return the URL of a local Ray's dashboard, which runs only if each twin is its own actor."""
+    file = settings.folder / RAY_DASHBOARD_FILE
+    return file.read_text() if file.exists() else None
 
 
 def find_base_url(settings: Settings) -> str:

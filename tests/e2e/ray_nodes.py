@@ -39,7 +39,10 @@ def running_nodes(variables: Mapping[str, str], launcher: Sequence[str] = ()) ->
             return wait_for(lambda: address.exists() and address.read_text(), "the node is up"), node.pid
 
         address, head = start_node(
-            *HEAD_OPTIONS, f"--temp-dir={folder}", f"--ray-client-server-port={find_free_port()}"
+            *HEAD_OPTIONS,
+            "--include-dashboard=false",
+            f"--temp-dir={folder}",
+            f"--ray-client-server-port={find_free_port()}",
         )
         _, worker = start_node(f"--address={address}")
         yield Nodes(address, head, worker)

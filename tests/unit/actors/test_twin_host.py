@@ -13,7 +13,7 @@ from actors.remote import Invocation
 from actors.runtime import LocalActor
 from actors.twin_host import TwinHost
 from parley.errors import Fenced, LlmUnavailable, RequestError
-from parley.llm.deadline import limit_llm_time
+from parley.llm.deadline import end_llm_time_on, limit_llm_time
 from parley.llm.job import Job
 from parley.settings import Settings
 
@@ -22,6 +22,14 @@ from parley.settings import Settings
 class FakeTwin:
     person: str
     host: str
+    released: asyncio.Queue[str]
+
+    async def run(self, invocation: Invocation, caller_left: asyncio.Event) -> Any:
+        with end_llm_time_on(caller_left):
+            return await invocation.run(self)
+
+    async def release(self) -> None:
+        self.released.put_nowait(self.person)
 
     async def where(self, after: asyncio.Event | None = None) -> str:
         if after:
@@ -53,11 +61,11 @@ class Factory:
         has_changed, self.has_changed = self.has_changed, False
         return has_changed
 
-    def host(self, idle_s: float = 900.0, **ray: int) -> TwinHost:
+    def host(self, **ray: float) -> TwinHost:
         async def opened(*_: object) -> Any:
             return self
 
-        return TwinHost(Settings.model_validate({"ray": ray}), self.name, opened, AsyncMock(), idle_s=idle_s)
+        return TwinHost(Settings.model_validate({"ray": ray}), self.name, opened, AsyncMock())
 
     async def activate(self, person: str) -> FakeTwin:
         await asyncio.sleep(0)
@@ -66,10 +74,7 @@ class Factory:
         if self.places.get(person, self.name) != self.name:
             raise Fenced("it lives elsewhere")
         self.woken.append(person)
-        return FakeTwin(person, self.name)
-
-    async def release(self, twin: FakeTwin) -> None:
-        self.released.put_nowait(twin.person)
+        return FakeTwin(person, self.name, self.released)
 
 
 async def test_concurrent_calls_wake_a_twin_once() -> None:
@@ -79,7 +84,7 @@ async def test_concurrent_calls_wake_a_twin_once() -> None:
 
 
 async def test_full_host_evicts_the_least_recently_used_idle_twin() -> None:
-    host, done = (factory := Factory()).host(twins_per_host=3), asyncio.Event()
+    host, done = (factory := Factory()).host(twins_per_actor=3), asyncio.Event()
     working = asyncio.create_task(host.ask("ana", Invocation.of(FakeTwin.where, after=done)))
     for person in ("ben", "cleo", "ben", "dev"):
         await host.ask(person, Invocation.of(FakeTwin.where))
@@ -89,7 +94,7 @@ async def test_full_host_evicts_the_least_recently_used_idle_twin() -> None:
 
 
 async def test_idle_twin_is_evicted_and_wakes_again() -> None:
-    host = (factory := Factory()).host(idle_s=0.001)
+    host = (factory := Factory()).host(twin_idle_s=0.001)
     await host.ask("ana", Invocation.of(FakeTwin.where))
     assert await factory.released.get() == "ana"
     await host.ask("ana", Invocation.of(FakeTwin.where))

@@ -1,0 +1,95 @@
+"""A twin as a Ray actor of its own, named like its journal stream: "twin/ana".
+
+The actor has the twin's state and calls the LLM. Its host starts and ends it, and lends it the stores and the embedder.
+"""
+
+import asyncio
+from collections.abc import Callable
+from contextlib import suppress
+from typing import Any, Self
+from uuid import UUID
+
+from actors.dependencies import Principal, TwinDependencies
+from actors.ray_calls import ActorUnavailable, RayActor, log_unexpected_errors, place_on_this_node
+from actors.remote import AbandonedCalls, Invocation
+from actors.tracing import get_traceparent, span
+from actors.twin import Twin
+from parley.errors import Fenced
+from parley.identity import twin_address
+from parley.llm.deadline import end_llm_time_on
+from parley.log import bind_scope
+from parley.ports import Leases
+from parley.records import Fence
+
+type Connect = Callable[[], TwinDependencies]
+"""Builds a twin's dependencies in its actor's process. It is pickled, and may block."""
+
+
+class TwinActor:
+    """The process of one person's twin."""
+
+    def __init__(self) -> None:
+        self._twin: Twin | None = None
+        self._abandoned = AbandonedCalls()
+
+    async def activate(self, principal: Principal, host: str, connect: Connect) -> Fence:
+        """Restore the twin from the journal, and return its lease, which names `host`."""
+        with bind_scope(twin=principal.uid), log_unexpected_errors("twin"):
+            self._twin = await Twin(principal, await asyncio.to_thread(connect)).activate(host)
+        return self._twin.memory.fence
+
+    async def ask(self, invocation: Invocation, traceparent: str) -> Any:
+        """Call a method of the twin. Raises `Fenced` if this process has replaced the one that was activated."""
+        if self._twin is None:
+            raise Fenced("the twin's actor has restarted")
+        with (
+            bind_scope(twin=self._twin.principal.uid),
+            log_unexpected_errors("twin"),
+            span("twin.actor", traceparent),
+            end_llm_time_on(self._abandoned.watch(invocation.id)),
+        ):
+            return await invocation.run(self._twin)
+
+    async def abandon(self, call: UUID) -> None:
+        """Have a call finish without the LLM."""
+        self._abandoned.add(call)
+
+
+class TwinInActor:
+    """A `HostedTwin` in a `TwinActor`. If that dies or hangs, methods raise `Fenced`, and a retry starts a new one."""
+
+    def __init__(self, actor: RayActor[TwinActor], fence: Fence, leases: Leases) -> None:
+        self._actor, self._fence, self._leases = actor, fence, leases
+
+    @classmethod
+    async def start(cls, principal: Principal, host: str, connect: Connect, leases: Leases) -> Self:
+        """Start the actor beside its host, and activate the twin. Ray ends the actor if the host dies."""
+        options = place_on_this_node() | {"lifetime": "non_detached"}
+        actor = RayActor(twin_address(principal.uid), TwinActor, (), options)
+        try:
+            return cls(actor, await actor.call(TwinActor.activate, principal, host, connect), leases)
+        except Exception as error:
+            await actor.kill()
+            if isinstance(error, ActorUnavailable):
+                raise Fenced(f"the twin's actor did not start: {error}") from error
+            raise
+
+    async def run(self, invocation: Invocation, caller_left: asyncio.Event) -> Any:
+        """Make the call in the actor."""
+        watcher = asyncio.create_task(self._abandon_after(caller_left, invocation.id))
+        try:
+            return await self._actor.call(TwinActor.ask, invocation, get_traceparent())
+        except ActorUnavailable as error:
+            raise Fenced(f"the twin's actor is lost: {error}") from error
+        finally:
+            watcher.cancel()
+
+    async def release(self) -> None:
+        """End the actor, and give up its lease."""
+        await self._actor.kill()
+        await self._leases.release(self._fence)
+
+    async def _abandon_after(self, caller_left: asyncio.Event, call: UUID) -> None:
+        await caller_left.wait()
+        with suppress(ActorUnavailable):
+            await self._actor.call(TwinActor.abandon, call)

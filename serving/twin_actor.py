@@ -1,0 +1,84 @@
+"""Builds the dependencies of a twin that is its own Ray actor: whatever needs a connection is a proxy to its host."""
+
+import asyncio
+from collections.abc import Callable
+from dataclasses import dataclass, fields
+from typing import Any
+
+from actors.chat.job import build_answerer
+from actors.dependencies import TwinDependencies
+from actors.matching.job import build_matcher
+from actors.remote import Invocation
+from actors.runtime import Actor
+from actors.tracing import TracedModel, start_tracing
+from actors.twin_host import TwinHost
+from ingestion.extraction.job import build_extractor
+from parley.llm.cached import CachedModel
+from parley.llm.metered import MeteredModel, UsageMeter
+from parley.llm.model import ProviderModel
+from parley.log import configure, current_scope
+from parley.ports import ChatModel, Embedder
+from parley.settings import Settings
+from parley.text.caches import start_cache_sweeper
+from serving.runtime.twin_hosts import build_twin_hosts
+
+_TRAFFIC_POLL_S = 0.25
+
+
+@dataclass(frozen=True)
+class _Proxy:
+    """Stands for an attribute of the host's `HostedTwinFactory`, such as ("shared", "journal", "read")."""
+
+    _host: Actor[TwinHost]
+    _path: tuple[str, ...] = ()
+
+    def __getattr__(self, name: str) -> "_Proxy":
+        return _Proxy(self._host, (*self._path, name))
+
+    async def __call__(self, *args: object, **kwargs: object) -> Any:
+        *part, method = self._path
+        invocation = Invocation(method, args, kwargs, ".".join(part))
+        return await self._host.call(TwinHost.call_factory, invocation, current_scope())
+
+
+class _TrafficProxy(_Proxy):
+    async def watch(self, name: str, notify: Callable[[], None]) -> None:
+        """Poll while a request waits in the LLM's queue, because the host cannot call a function of this process."""
+        while True:
+            notify()
+            await asyncio.sleep(_TRAFFIC_POLL_S)
+
+
+def connect_to_host(settings: Settings, host: str) -> TwinDependencies:
+    """Build the dependencies of a twin whose host has this name. `settings` include the LLM in use."""
+    configure(settings)
+    start_tracing(settings)
+    start_cache_sweeper()
+    actor = build_twin_hosts(settings).find()[host]
+    factory: Any = _Proxy(actor)
+    model = None
+    if settings.llm:
+        traffic: Any = _TrafficProxy(actor, ("adapters", "llm", "traffic"))
+        client = TracedModel(ProviderModel.from_settings(settings, traffic), settings.llm.name)
+        metered = MeteredModel(client, UsageMeter(factory.adapters.ledger))
+        model = CachedModel(metered, factory.adapters.ledger, f"{settings.llm.name} {settings.model.thinking}")
+
+    async def open_workspace() -> Any:
+        await factory.open_workspace()
+        return factory.workspace
+
+    remote = {each.name: getattr(factory.shared, each.name) for each in fields(TwinDependencies)}
+    local = build_local_dependencies(settings, model, factory.shared.embedder)
+    return TwinDependencies(**(remote | local | {"open_workspace": open_workspace}))
+
+
+def build_local_dependencies(settings: Settings, model: ChatModel | None, embedder: Embedder) -> dict[str, Any]:
+    """Build the fields of `TwinDependencies` that always run in the twin's process."""
+    return {
+        "clock": settings.clock,
+        "model": model,
+        "extractor": build_extractor(model),
+        "matcher": build_matcher(model),
+        "answerer": build_answerer(model, embedder, settings.model.evidence_tokens),
+        "default_mode": "speak_for_me" if settings.auth.issuer is None else "show_me_first",
+    }

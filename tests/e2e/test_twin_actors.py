@@ -1,0 +1,97 @@
+"""With one twin per Ray actor, each active twin is a named process that borrows its host's stores."""
+
+import os
+import signal
+from collections.abc import Iterator
+from contextlib import closing
+from threading import Event
+
+import psutil
+import pytest
+
+from scenarios.demo.command import list_twin_actors
+from serving.runtime.record import RAY_DASHBOARD_FILE, RAY_TOKEN_FILE
+from tests.e2e.conftest import NO_COMPACTION, NO_ENTITIES
+from tests.e2e.server import ApiClient, RunningServer, get_winner, running_server, wait_for
+from tests.e2e.test_model import LIKES_SUSHI, Model
+from tests.fakes.model_endpoint import ModelEndpoint, Reply, Request
+
+pytestmark = pytest.mark.slow
+
+ANA, BEN = "ana-dinner", "ben-dinner"
+
+
+class PausedModel(Model):
+    """Holds back the twins' replies in a debate, which keeps their actors busy, until `resume` is set."""
+
+    def __init__(self) -> None:
+        self.replies, self.resume = list[Request](), Event()
+
+    def __call__(self, request: Request) -> Reply:
+        if request.schema_name == "Speech" and '"debate"' in request.prompt:
+            self.replies.append(request)
+            self.resume.wait()
+        return super().__call__(request)
+
+
+@pytest.fixture(scope="module")
+def model() -> PausedModel:
+    return PausedModel()
+
+
+@pytest.fixture(scope="module")
+def actor_server(model: PausedModel, tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServer]:
+    settings = {"PARLEY_RAY__TWINS_PER_ACTOR": "1", "PARLEY_RAY__TWIN_IDLE_S": "10", **NO_ENTITIES, **NO_COMPACTION}
+    with ModelEndpoint(model) as endpoint:
+        settings |= {"OPENAI_BASE_URL": endpoint.base_url, "OPENAI_API_KEY": "sk-scripted"}
+        with running_server(tmp_path_factory.mktemp("actors"), **settings) as server:
+            yield server
+        model.resume.set()
+
+
+@pytest.fixture(scope="module")
+def api(actor_server: RunningServer) -> Iterator[ApiClient]:
+    api = ApiClient.at(actor_server.url)
+    with closing(api.http):
+        assert list_actors(actor_server) == {}
+        api.create_group("dinner", {"ana": {"a.md": LIKES_SUSHI}, "ben": {"b.md": "I like pizza.\n"}})
+        for person in (ANA, BEN):
+            api.opt_in(person, "dinner")
+        yield api
+
+
+def list_actors(server: RunningServer) -> dict[str, int]:
+    return list_twin_actors((server.state / RAY_DASHBOARD_FILE).read_text(), server.state / RAY_TOKEN_FILE)
+
+
+def has_embedder(pid: int) -> bool:
+    return any("onnxruntime" in each.path for each in psutil.Process(pid).memory_maps())
+
+
+def test_a_twin_that_is_killed_in_a_debate_returns_and_votes(
+    api: ApiClient, actor_server: RunningServer, model: PausedModel
+) -> None:
+    room = api.open_room("dinner", "Sushi or Peanut curry?", [ANA, BEN])["room_id"]
+    wait_for(lambda: len(model.replies) >= 2, "both twins are writing a reply")
+    before, [host] = list_actors(actor_server), actor_server.descendants("ray::TwinHost")
+    assert before.keys() == {f"twin/{ANA}", f"twin/{BEN}"}
+    assert [has_embedder(pid) for pid in (host, *before.values())] == [True, False, False]
+
+    os.kill(before[f"twin/{ANA}"], signal.SIGKILL)
+    wait_for(lambda: len(model.replies) >= 3, "the reply is written again")
+    after = list_actors(actor_server)
+    assert [name for name in before if after[name] != before[name]] == [f"twin/{ANA}"]
+
+    model.resume.set()
+    state = api.wait_for_verdict(room)
+    assert get_winner(state) == "Sushi"
+    assert sorted(each["author"] for each in state["conversation"] if each["kind"] == "position") == [ANA, BEN]
+    api.wait_for_projections()
+    for person in (ANA, BEN):
+        assert len(api.api.get_proposal_status(state["proposal_id"], person=person).votes) == 1
+
+
+def test_an_idle_twins_actor_ends_and_a_question_starts_another(api: ApiClient, actor_server: RunningServer) -> None:
+    wait_for(lambda: not actor_server.descendants("ray::TwinActor"), "the idle actors have ended")
+    answer = api.ask(ANA, "Do you love sushi?")
+    assert answer["answer"].startswith("Sushi, always") and answer["evidence"]
