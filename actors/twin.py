@@ -16,7 +16,7 @@ from actors.profile.fold import drop_credential_entries
 from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile_editor import ProfileEditor
 from actors.rating.ballot import Cast, cast_ballot, propose_days, select_listed
-from actors.rating.conflicts import ConflictChecker
+from actors.rating.conflicts import ConflictChecker, digest_stated_limits
 from actors.rating.evaluation import Evaluator
 from actors.rating.recommendation import Adviser
 from actors.rating.replay import replay_votes
@@ -232,6 +232,10 @@ class Twin:
         """List what speaks against a decision or a vote, for the person's eyes only. Raises VoteError."""
         async with self._enter_room(query.proposal) as policy:
             return await self._conflicts.find_causes(policy.profile, query)
+
+    async def digest_limits(self) -> str:
+        """Return a hash that changes with the person's limits and strong dislikes, or "" if they have none."""
+        return digest_stated_limits(await self.memory.profile())
 
     async def check_unused(self, proposal: Proposal, winner: Option) -> list[ProfileEntry]:
         """Return the hard constraints that were withheld from a room and that its winner may violate."""

@@ -7,7 +7,6 @@ from parley.events.twin import ChoiceMade, Corrected, Disclosed, Recommended, Tw
 from parley.identity import twin_address
 from parley.journal import Episode, select
 
-_MAX_DISCLOSURES = 5_000
 _MAX_ROOMS = 200
 
 
@@ -20,9 +19,9 @@ class FeedbackStore(PostgresStore):
         """List the events of one class, of one `person` or of everybody, ordered by person, then oldest first."""
         return await self._fetch(kind, "feedback_events", kind=kind.get_kind(), stream=person and twin_address(person))
 
-    async def list_disclosures(self, person: str) -> list[Episode[Disclosed]]:
-        """Return what a person's twin sent to rooms, the newest first."""
-        return await self._fetch(Disclosed, "disclosures", stream=twin_address(person), most=_MAX_DISCLOSURES)
+    async def list_disclosures(self, person: str, limit: int, offset: int) -> list[Episode[Disclosed]]:
+        """Return what a person's twin sent to rooms, the newest first. `limit` and `offset` count rooms."""
+        return await self._fetch(Disclosed, "disclosures", stream=twin_address(person), limit=limit, offset=offset)
 
     async def find_recommendation(self, id: str) -> Episode[Recommended] | None:
         """Return the event that recorded a recommendation, or None if the ID is unknown."""

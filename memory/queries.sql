@@ -107,7 +107,7 @@ WITH given AS (
     SELECT given.*, before + place AS version, payload::jsonb AS body FROM given JOIN moved ON address = given.stream
 ), written AS (
     INSERT INTO event (stream, version, id, kind, key, occurred_at, recorded_at, transaction_id, payload)
-    SELECT stream, version, id, kind, key, occurred_at, %(at)s, %(transaction_id)s, body FROM placed
+    SELECT stream, version, id, kind, key, occurred_at, %(at)s, %(transaction_id)s, body FROM placed ORDER BY place
 ), messages AS (
     INSERT INTO chat_message (
         id, person, session_id, message_id, sender, role, turn, ts, project, version, transaction_id
@@ -166,48 +166,16 @@ SELECT head FROM stream WHERE address = %(address)s;
 -- name: stream_counts
 SELECT kind, count(*) FROM event WHERE stream = %(stream)s GROUP BY kind;
 
--- The first events of rooms, the oldest room first; with `undecided`, only of drafts and open rooms.
--- name: room_configs
-SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM event e
-WHERE e.kind = 'opened'
-  AND (NOT %(undecided)s OR is_undecided(e.stream))
-  AND (%(proposal)s::text IS NULL OR e.payload -> 'config' -> 'proposal' ->> 'id' = %(proposal)s)
-ORDER BY e.recorded_at, e.stream;
-
 -- A round takes over the ballots of the one before, so only a new ballot, a request for one or a closing ends the wait.
 -- name: ballots_awaiting_import
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e JOIN person p ON p.uid = e.payload #>> '{ballot,person}'
-WHERE e.kind = 'ballot' AND e.payload @@ '$.*.importing == true' AND is_undecided(e.stream) AND NOT EXISTS (
+WHERE e.stream = ANY(ARRAY(SELECT stream FROM room WHERE met_import AND status = 'open'))
+  AND e.kind = 'ballot' AND e.payload @@ '$.*.importing == true' AND NOT EXISTS (
     SELECT FROM event later
     WHERE later.stream = e.stream AND later.version > e.version AND later.kind IN ('ballot', 'submission')
       AND later.payload -> later.kind ->> 'person' = p.uid
       AND (later.kind = 'ballot' OR later.payload #>> '{submission,kind}' IN ('memory', 'leave', 'remove')));
-
--- Each room's first event, and its latest result and summary unless something has happened that the summary lacks.
--- name: room_summaries
-SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM event e WHERE e.kind = 'opened' AND e.stream = ANY(%(streams)s)
-UNION ALL
-SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM unnest(%(streams)s::text[]) AS room,
-     LATERAL (SELECT * FROM event WHERE kind = 'verdict' AND stream = room ORDER BY version DESC LIMIT 1) result,
-     LATERAL (SELECT * FROM event WHERE kind IN ('verdict', 'summary') AND stream = room AND version >= result.version
-              ORDER BY version DESC LIMIT 1) newest,
-     LATERAL (SELECT result.* UNION ALL SELECT newest.* WHERE newest.kind = 'summary') e
-WHERE NOT EXISTS (
-    SELECT FROM event later
-    WHERE later.stream = room AND later.version > (newest.payload #>> '{summary,version}')::bigint
-      AND (later.kind = 'supersession' OR later.kind = 'submission' AND later.payload #>> '{submission,kind}' <> 'comment'));
-
--- name: rooms_of_person
-SELECT n, (array_agg(e.stream ORDER BY e.recorded_at DESC, e.stream))[:least(most, count(*))]
-FROM unnest(%(person)s::text[], %(limit)s::bigint[]) WITH ORDINALITY AS call (person, most, n)
-JOIN (SELECT * FROM room_participant WHERE person = ANY(%(person)s) AND is_current) seat USING (person)
-JOIN event e ON e.stream = seat.stream AND e.kind = 'opened'
-WHERE may_read_room(call.person, e.payload -> 'config' -> 'proposal' ->> 'project', e.stream)
-GROUP BY n, most;
 
 -- name: feedback_events
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
@@ -224,10 +192,17 @@ SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, pay
 WHERE stream = %(stream)s ORDER BY version;
 
 -- name: disclosures
-SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
-FROM event
-WHERE stream = %(stream)s AND kind = 'disclosed'
-ORDER BY version DESC LIMIT %(most)s;
+SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
+FROM (
+    SELECT payload #>> '{record,room}' AS room FROM event d
+    WHERE stream = %(stream)s AND kind = 'disclosed' AND version >= ALL (
+        SELECT version FROM event
+        WHERE stream = %(stream)s AND kind = 'disclosed' AND payload #>> '{record,room}' = d.payload #>> '{record,room}')
+    ORDER BY version DESC LIMIT %(limit)s OFFSET %(offset)s
+) page, LATERAL (
+    SELECT * FROM event WHERE stream = %(stream)s AND kind = 'disclosed' AND payload #>> '{record,room}' = page.room OFFSET 0
+) e
+ORDER BY e.version DESC;
 
 -- name: recommendation
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
@@ -259,11 +234,6 @@ GROUP BY session_id ORDER BY max(e.version) DESC LIMIT %(limit)s OFFSET %(offset
 -- name: list_uploads
 SELECT u.id FROM upload u JOIN upload_file f ON f.upload = u.id WHERE u.person = %(person)s
 GROUP BY u.id ORDER BY max(f.number) DESC LIMIT %(limit)s OFFSET %(offset)s;
-
--- name: list_rooms
-SELECT e.stream FROM stream s JOIN event e ON e.stream = s.address AND e.kind = 'opened'
-WHERE starts_with(s.address, 'room/') AND e.payload -> 'config' -> 'proposal' ->> 'project' = %(project)s
-ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s OFFSET %(offset)s;
 
 -- name: list_invited
 SELECT person FROM invitation WHERE project = %(project)s ORDER BY person;
@@ -352,12 +322,6 @@ SELECT stream, version FROM (
 ) streams
 WHERE version IS NOT NULL
 ORDER BY recorded_at, first_transaction, plan_version, stream;
-
--- name: list_open_rooms
-SELECT e.stream
-FROM event e
-WHERE e.kind = 'opened' AND e.payload -> 'config' -> 'proposal' ->> 'project' = %(project)s AND is_undecided(e.stream)
-ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s;
 
 -- ────────────────────────────────────────────────────────────────── outbox ──
 
@@ -468,7 +432,12 @@ RETURNING extract(epoch FROM alarm_at - clock_timestamp())::float;
 UPDATE lease SET alarm = NULL, alarm_at = NULL WHERE address = %(address)s AND epoch = %(epoch)s;
 
 -- name: release_lease
-UPDATE lease SET released = true WHERE address = %(address)s AND epoch = %(epoch)s;
+WITH ended AS (
+    UPDATE lease SET released = true WHERE address = %(address)s AND epoch = %(epoch)s RETURNING position
+), handled AS (
+    UPDATE room SET handled_version = greatest(position, 1) FROM ended WHERE stream = %(address)s
+)
+TABLE ended;
 
 -- name: load_snapshot
 SELECT n, version, state
@@ -492,18 +461,16 @@ WHERE starts_with(address, %(prefix)s);
 SELECT position FROM lease WHERE address = %(address)s;
 
 -- name: abandoned
-SELECT s.address
-FROM stream s
-LEFT JOIN lease l ON l.address = s.address
-WHERE starts_with(s.address, %(prefix)s) AND s.head > 0
-  AND (l.address IS NULL
-       OR l.released AND s.head > l.position
-          AND EXISTS (SELECT FROM event e
-                      WHERE e.stream = s.address AND e.version > l.position AND e.kind IN ('submission', 'supersession'))
-       OR l.released AND l.alarm_at <= clock_timestamp()
-       OR NOT l.released AND l.beat_at <= clock_timestamp() - make_interval(secs => %(within_s)s * 2 ^ (
-          SELECT least(count(*), 5) FROM event e WHERE e.stream = s.address AND e.kind = 'failure')))
-ORDER BY s.address;
+SELECT stream FROM room
+WHERE input_version > handled_version AND (SELECT released FROM lease WHERE address = stream) IS NOT false
+UNION
+SELECT address FROM lease WHERE released AND alarm_at <= now()
+UNION
+SELECT address FROM lease
+WHERE NOT released AND address LIKE 'room/%%' AND (SELECT true FROM room WHERE stream = address)
+  AND beat_at <= clock_timestamp() - make_interval(secs => %(within_s)s * 2 ^ (
+      SELECT least(count(*), 5) FROM event WHERE stream = address AND kind = 'failure'))
+ORDER BY 1;
 
 -- ──────────────────────────────────────────────────────── people, projects ──
 
@@ -518,8 +485,9 @@ ON CONFLICT (uid) DO UPDATE SET
 SELECT n, uid, name, aliases, timezone FROM unnest(%(uid)s::text[]) WITH ORDINALITY AS call (uid, n) JOIN person USING (uid);
 
 -- name: people
-SELECT uid, name, aliases, timezone FROM person
-WHERE %(uids)s::text[] IS NULL OR uid = ANY(%(uids)s)
+SELECT uid, name, aliases, timezone FROM person WHERE %(uids)s::text[] IS NULL
+UNION ALL
+SELECT uid, name, aliases, timezone FROM person WHERE uid = ANY(%(uids)s)
 ORDER BY uid;
 
 -- name: memberships
@@ -587,9 +555,6 @@ RETURNING digest, done, task;
 
 -- name: complete_message
 UPDATE message_receipt SET done = true, task = %(task)s, context = %(context)s WHERE key = %(key)s AND NOT done;
-
--- name: context_of_task
-SELECT context FROM message_receipt WHERE task = %(task)s AND context <> '' ORDER BY key LIMIT 1;
 
 -- name: admitting_projects
 SELECT project FROM project_planner WHERE planner = %(planner)s;

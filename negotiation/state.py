@@ -224,7 +224,7 @@ class RoomHistory:
 
     @property
     def has_stale_summary(self) -> bool:
-        """Whether the room has a result, and input that its summary lacks. The query `room_summaries` asks the same."""
+        """Whether the room has a result, and input that its summary lacks. The query `listed_rooms` asks the same."""
         return self.current.verdict is not None and self.changed_version > self.summary_version
 
     @property

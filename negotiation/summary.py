@@ -5,7 +5,7 @@ from datetime import datetime
 from negotiation.context.supersession import list_warnings, write_ballot_notice
 from negotiation.deadline import find_deadline
 from negotiation.lifecycle import takes_position
-from negotiation.outcomes.conflicts import describe_closing
+from negotiation.outcomes.conflicts import describe_closing, find_expiry, span_decisions
 from negotiation.outcomes.turnout import get_turnout
 from negotiation.record import state_result
 from negotiation.state import RoomHistory
@@ -30,6 +30,7 @@ def summarise_room(history: RoomHistory) -> Summary:
     shown = history.published.verdict if history.published else None
     decided = history.decision.verdict if history.decision else None
     warnings = [] if history.is_cancelled else list_warnings(config.proposal)
+    closings = tuple(describe_closing(history, each) for each in history.closings)
     return Summary(
         version=history.version,
         status=history.status,
@@ -47,7 +48,9 @@ def summarise_room(history: RoomHistory) -> Summary:
         is_best_guess=bool(shown and shown.is_best_guess),
         winner=_name_winner(history, shown) if shown else None,
         decision=state_result(history, decided, is_open=False) if decided else "",
-        closings=tuple(describe_closing(history, each) for each in history.closings),
+        closings=closings,
+        over_at=find_expiry(closings[-1]) if closings else None,
+        period=span_decisions(closings),
         voters=_list_voters(history),
         questions=() if history.is_cancelled else tuple(each.id for each in history.list_open_questions()),
         unsent=_locate_unsent(history),

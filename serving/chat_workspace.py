@@ -11,14 +11,14 @@ from negotiation.state import RoomHistory
 from parley.answers import Answer, PageLink, PickList
 from parley.ballots import Rating
 from parley.errors import RequestError
-from parley.identity import derive_id, parse_owner, twin_address
+from parley.identity import derive_id, twin_address
 from parley.outcomes import Question
 from parley.records import Evidence
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
 from serving.composition import Adapters
 from serving.replica import Replica
-from serving.room_index import ListedRoom, load_listed_room, load_recent_rooms
+from serving.room_index import ListedRoom, load_listed_room, query_rooms
 from serving.schemas.notifications import NotificationOut
 from serving.schemas.people import ProjectSummary
 from serving.schemas.recommendations import ChoiceIn, Recommendation, RecommendationIn
@@ -47,7 +47,7 @@ class ChatWorkspace:
             {"project": each.id, "title": each.title, "with": _name_others(person, each)}
             for each in await list_projects(self._replica, self._act_as(person), person)
         ]
-        return [*projects, *map(_describe_target, await load_recent_rooms(self._journal, person, _MAX_ROOMS))]
+        return [*projects, *map(_describe_target, await self._list_recent(person))]
 
     async def report_room(self, person: str, room: str | None) -> ParticipantReport:
         """Report on a room, by default the newest with a result."""
@@ -125,11 +125,14 @@ class ChatWorkspace:
                 return project
         raise RequestError("You are in no such project. Create or join one first.", 404, "See your projects.")
 
+    async def _list_recent(self, person: str) -> list[ListedRoom]:
+        return await query_rooms(self._journal, "rooms_of_person", person=person, limit=_MAX_ROOMS, offset=0)
+
     async def _load_room(self, person: str, room: str | None) -> RoomView:
         if room is None:
-            if not (rooms := await load_recent_rooms(self._journal, person, _MAX_ROOMS)):
+            if not (rooms := await self._list_recent(person)):
                 raise RequestError("You have not been part of a decision yet.", 404, "Open a room.")
-            room = next((each for each in rooms if each.latest), rooms[0]).asked.room
+            room = next((each for each in rooms if each.result_version), rooms[0]).asked.room
         try:
             return await view_own_room(self._replica, self._act_as(person), room, person)
         except RequestError:
@@ -158,7 +161,8 @@ class ChatWorkspace:
 
     async def _warn_if_superseded(self, room: ListedRoom) -> str:
         """Return what to say before a room's result. It names no successor, which a guest may not know."""
-        sequel = await self._decisions.describe_sequel(room.asked) if room.summary.status == "closed" else ""
+        is_closed = room.summary.status == "closed"
+        sequel = await self._decisions.describe_sequel(room.closings[-1].proposal) if is_closed else ""
         return f"{sequel} At the time: " if sequel else ""
 
 
@@ -211,7 +215,7 @@ def _describe_target(room: ListedRoom) -> dict[str, object]:
     return {
         "room": room.asked.room,
         "in project": room.asked.project,
-        "asked": f"{room.opening.occurred_at:%Y-%m-%d}",
+        "asked": f"{room.asked.asked_at:%Y-%m-%d}",
         "question": shorten(room.asked.question, 300),
         "options": list(room.summary.options),
         "status": room.summary.status,
@@ -220,11 +224,11 @@ def _describe_target(room: ListedRoom) -> dict[str, object]:
 
 def _cite_room(text: str, room: ListedRoom, *more: Evidence) -> ToolResult:
     """Cite the latest result, or else the opening, so that erasing or redacting the room erases the answer."""
-    event, question = room.latest or room.opening, room.asked.question
+    question = room.asked.question
     evidence = Evidence(
-        id=str(event.id), source="verdict", quote=f"Room: {question}", whose="record", valid_from=event.occurred_at
+        id=room.evidence_id, source="verdict", quote=f"Room: {question}", whose="record", valid_from=room.evidence_at
     )
-    link = PageLink(label=shorten(question, 60, placeholder="…"), fragment=f"#/rooms/{parse_owner(event.stream)}")
+    link = PageLink(label=shorten(question, 60, placeholder="…"), fragment=f"#/rooms/{room.asked.room}")
     return ToolResult(text, (evidence, *more), link)
 
 

@@ -1,14 +1,18 @@
-"""Read many rooms at once, each from its first event and its latest result and summary."""
+"""Read many rooms at once, each from its row in the table `room`."""
 
 import logging
 from collections.abc import AsyncIterator, Iterable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
+from functools import cached_property
+
+from pydantic import BaseModel, TypeAdapter, ValidationError
 
 from memory.journal.events import PostgresJournal
 from memory.journal.rows import InvalidEventError
+from negotiation.journal import find_opening
 from negotiation.outcomes.conflicts import (
-    UNDATED_LIFETIME,
     AskTwin,
     RoomConflict,
     build_decision_query,
@@ -18,91 +22,95 @@ from negotiation.outcomes.conflicts import (
 from negotiation.state import RoomHistory
 from negotiation.summary import summarise_room
 from parley.errors import RequestError
-from parley.events.room import ResultReached, RoomOpened, RoomSummarised
+from parley.events.room import RoomOpened
 from parley.identity import room_address
-from parley.journal import Episode, select
+from parley.journal import Episode
 from parley.outcomes import Question
 from parley.ports import Journal
-from parley.proposals import Proposal
-from parley.rooms.summary import Summary
+from parley.rooms.config import RoomConfig
+from parley.rooms.summary import Closing, Standing
 
 log = logging.getLogger(__name__)
 
-MAX_RECENT_ROOMS = 50
-"""The rooms per person that are followed."""
-
 _EVENTS_PER_READ = 1000
+_CLOSINGS, _QUESTIONS = TypeAdapter(tuple[Closing, ...]), TypeAdapter(tuple[Question, ...])
+
+
+class Heading(BaseModel, frozen=True):
+    """A room's title, and some fields of the `Proposal` with which it opened."""
+
+    id: str
+    room: str
+    project: str
+    question: str
+    asked_at: datetime
+    opened_by: str | None
+    title: str
 
 
 @dataclass(frozen=True)
 class ListedRoom:
-    """A room's first event, its `latest` result and its summary. No reader may see them as they are."""
+    """What lists know of a room. No reader may see it as it is. The JSON is parsed only where it is needed."""
 
-    opening: Episode[RoomOpened]
-    latest: Episode[ResultReached] | None
-    summary: Summary
+    stream: str
+    asked: Heading
+    summary: Standing
+    closings_json: str | bytes
+    questions_json: str | bytes
+    result_version: int | None
+    evidence_id: str  # of its latest result, or else of its opening
+    evidence_at: datetime
 
     @classmethod
     def from_events(cls, episodes: Sequence[Episode]) -> "ListedRoom":
         """Summarise a room's whole stream."""
-        history = RoomHistory(episodes)
-        return cls(episodes[0].narrow(RoomOpened), history.last_count.result_episode, summarise_room(history))
+        history, config = RoomHistory(episodes), episodes[0].narrow(RoomOpened).event.config
+        summary, result = summarise_room(history), history.last_count.result_episode
+        asked, closings = Heading(**dict(config.proposal), title=config.title), _CLOSINGS.dump_json(summary.closings)
+        questions = _QUESTIONS.dump_json(result.event.verdict.questions if result else ())
+        cited, version = result or episodes[0], result.version if result else None
+        return cls(cited.stream, asked, summary, closings, questions, version, str(cited.id), cited.occurred_at)
 
-    @property
-    def asked(self) -> Proposal:
-        """The question as it was first asked."""
-        return self.opening.event.config.proposal
+    @cached_property
+    def closings(self) -> tuple[Closing, ...]:
+        """The results with which it has closed, oldest first."""
+        return _CLOSINGS.validate_json(self.closings_json)
 
     def is_current(self, now: datetime) -> bool:
         """Return whether the room is open, or its decision lies ahead."""
-        if self.summary.status == "closed":
-            return lies_ahead(self.summary.closings[-1], now)
-        return self.summary.status == "open"
-
-    def is_over(self, now: datetime) -> bool:
-        """Return whether it is cancelled, its decision has passed, or it closed without one over 30 days ago."""
-        if self.summary.status != "closed":
-            return self.summary.status == "cancelled"
-        closing = self.summary.closings[-1]
-        return not lies_ahead(closing, now) if closing.winner else now > closing.at + UNDATED_LIFETIME
+        return lies_ahead(self.closings[-1], now) if self.summary.status == "closed" else self.summary.status == "open"
 
     def list_questions(self, person: str) -> list[Question]:
         """Return the result's unanswered questions for a person."""
-        asked = self.latest.event.verdict.questions if self.latest else ()
+        asked = _QUESTIONS.validate_json(self.questions_json)
         return [each for each in asked if each.person == person and each.id in self.summary.questions]
 
     async def find_conflict(
         self, person: str, ask_twin: AskTwin, journal: Journal, now: datetime
     ) -> RoomConflict | None:
-        """Like `find_conflict`. Events are read only for a vote by hand, or once the twin objects to a decision."""
+        """Like `find_conflict`. It is replayed only for a vote by hand, or once the twin objects to a decision."""
         summary = self.summary
         if person not in summary.participants:
             return None
-        if summary.status == "closed":
-            query = build_decision_query(summary.closings[-1], self.asked, person, now)
+        if summary.status == "closed" and (config := await read_config(journal, self.stream)):
+            query = build_decision_query(self.closings[-1], config.proposal, person, now)
             if not (query.choices and await ask_twin(query)):
                 return None
         elif summary.status != "open" or person not in summary.voters:
             return None
-        history = RoomHistory(await read_listed_room(journal, self.opening.stream))
-        return await find_conflict(history, person, ask_twin, now)
+        return await find_conflict(RoomHistory(await read_listed_room(journal, self.stream)), person, ask_twin, now)
 
 
 async def load_listed_rooms(journal: PostgresJournal, streams: Sequence[str]) -> list[ListedRoom]:
-    """Return the rooms at these addresses, in order, without any that is deleted or cannot be read.
-
-    A room with input that no summary includes yet is summarised from its events.
-    """
-    found = await journal.read_summaries(streams)
-    openings = {each.stream: each for each in select(found, RoomOpened)}
-    results = {each.stream: each for each in select(found, ResultReached)}
-    summaries = {each.stream: each.event.summary for each in (*results.values(), *select(found, RoomSummarised))}
+    """Return those of these rooms that exist, in order. One whose summary lacks some input is read from its events."""
     rooms = []
-    for stream in streams:
-        latest, summary = results.get(stream), summaries.get(stream)
-        if stream in openings and latest and summary:
-            rooms.append(ListedRoom(openings[stream], latest, summary))
-        elif episodes := await read_listed_room(journal, stream):
+    for stream, asked, summary, *columns in await journal.read_summaries(streams):
+        if summary:
+            with suppress(ValidationError):  # Reading its events logs which of them is invalid.
+                heading, standing = Heading.model_validate_json(asked), Standing.model_validate_json(summary)
+                rooms.append(ListedRoom(stream, heading, standing, *columns))
+                continue
+        if episodes := await read_listed_room(journal, stream):
             rooms.append(ListedRoom.from_events(episodes))
     return rooms
 
@@ -114,9 +122,17 @@ async def load_listed_room(journal: PostgresJournal, id: str) -> ListedRoom:
     raise RequestError(f"There is no room {id!r}.", 404, "Open one: POST /rooms.")
 
 
-async def load_recent_rooms(journal: PostgresJournal, person: str, limit: int = MAX_RECENT_ROOMS) -> list[ListedRoom]:
-    """Return the rooms in which a person has a seat, newest first."""
-    return await load_listed_rooms(journal, await journal.list_person_rooms(person, limit))
+async def query_rooms(journal: PostgresJournal, query: str, **parameters: object) -> list[ListedRoom]:
+    """Return the rooms that a statement of `memory/journal/queries.sql` selects."""
+    return await load_listed_rooms(journal, await journal.find_rooms(query, **parameters))
+
+
+async def read_config(journal: Journal, stream: str) -> RoomConfig | None:
+    """Return the configuration with which a room opened, or None if it is deleted or invalid."""
+    with suppress(InvalidEventError):
+        if opening := await find_opening(journal, stream):
+            return opening.event.config
+    return None
 
 
 async def read_stream(journal: Journal, stream: str) -> list[Episode]:

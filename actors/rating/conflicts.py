@@ -7,6 +7,7 @@ from typing import Literal
 from weakref import WeakValueDictionary
 
 from actors.profile.citations import cite_appointment, cite_entries
+from actors.profile.validity import stands_in
 from actors.rating.checks import find_clashes
 from actors.rating.evaluation import Evaluation, Evaluator
 from actors.rating.workload import list_exceeded
@@ -18,6 +19,7 @@ from parley.profile.description import format_period
 from parley.profile.entries import Profile
 from parley.profile.facts import Knowledge
 from parley.profile.tastes import Opinion, Preference
+from parley.profile.unread import Unread
 from parley.profile.values import ProfileValue
 from parley.questions import Issue
 from parley.records import Evidence
@@ -30,7 +32,7 @@ _CACHED_ROOMS = 64
 type _Findings = dict[str, Literal["violated", "unknown", "soft"]]
 
 
-def may_cause_conflict(value: ProfileValue) -> bool:
+def may_cause_conflict(value: ProfileValue | Unread) -> bool:
     """Return whether a value is a hard constraint, a strong dislike, or knowledge about an option."""
     return value.is_hard or isinstance(value, Knowledge) or _is_strong_dislike(value)
 
@@ -41,6 +43,19 @@ def digest_limits(profile: Profile) -> str:
     answers = [id for id, each in profile.decisions.items() if each.answer and each.valid_until is None]
     appointments = [each.evidence_id for each in profile.busy]
     return derive_id("limits", profile.timezone, *entries, *answers, *appointments).hex
+
+
+def digest_stated_limits(profile: Profile) -> str:
+    """Hash what can conflict with a decision at any time, unlike an appointment. Return "" if there is nothing."""
+    limits = [each for each in profile.current if may_cause_conflict(each.value)]
+    limits += [x for x in profile.current if x.is_narrow and any(stands_in(x, limit) for limit in limits)]
+    entries = [
+        (each.id, each.status, each.unused, each.valid_until and each.valid_until.timestamp()) for each in limits
+    ]
+    refusals = [
+        id for id, each in profile.decisions.items() if each.answer and (each.polarity <= 0 or each.valid_until)
+    ]
+    return derive_id("limits", profile.timezone, *entries, *refusals).hex if entries or refusals else ""
 
 
 class ConflictChecker:
@@ -84,7 +99,7 @@ class ConflictChecker:
         return evaluation
 
 
-def _is_strong_dislike(value: ProfileValue) -> bool:
+def _is_strong_dislike(value: ProfileValue | Unread) -> bool:
     match value:
         case Preference(score=strength) | Opinion(agreement=strength):
             return strength <= _STRONG_DISLIKE

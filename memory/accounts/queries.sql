@@ -113,13 +113,11 @@ FROM stored_file;
 SELECT uid FROM person
 WHERE invited_to_project = %(project)s AND (invitation = %(link)s OR invited_by = %(inviter)s)
   AND may_create_projects IS NOT true
-  AND uid NOT IN (
-    SELECT person FROM project_member UNION SELECT person FROM invitation UNION SELECT person FROM server_operator
-    UNION
-    SELECT person FROM (
-        SELECT person, stream FROM link_seat UNION SELECT person, stream FROM seat_request WHERE NOT is_declined) AS seat
-    WHERE NOT EXISTS (SELECT FROM event e WHERE e.stream = seat.stream AND e.kind = 'submission'
-                                            AND e.payload #>> '{submission,kind}' = 'cancel'))
+  AND NOT EXISTS (SELECT FROM project_member WHERE person = uid)
+  AND NOT EXISTS (SELECT FROM invitation WHERE person = uid)
+  AND NOT EXISTS (SELECT FROM server_operator WHERE person = uid)
+  AND NOT EXISTS (SELECT FROM link_seat JOIN room USING (stream) WHERE person = uid AND status <> 'cancelled')
+  AND NOT EXISTS (SELECT FROM seat_request JOIN room USING (stream) WHERE person = uid AND NOT is_declined AND status <> 'cancelled')
 ORDER BY uid;
 
 -- name: put_invitation_link
@@ -160,13 +158,6 @@ DELETE FROM invitation_link WHERE project = %(project)s AND id = %(id)s;
 SELECT person FROM project_member WHERE project = %(project)s
 UNION
 SELECT person FROM link_seat WHERE project = %(project)s AND stream = %(stream)s;
-
--- name: rooms_involving
-SELECT stream FROM event
-WHERE kind = 'opened' AND payload -> 'config' -> 'proposal' ->> 'project' = %(project)s
-  AND (payload -> 'config' -> 'proposal' ->> 'opened_by' = %(person)s
-       OR stream IN (SELECT stream FROM room_participant WHERE person = %(person)s))
-ORDER BY recorded_at, stream;
 
 -- name: put_seat_request
 INSERT INTO seat_request AS r (stream, person, project, link, vote, seen_version, transaction_id)

@@ -29,11 +29,6 @@ class SeatStore(PostgresStore):
         rows = await self._postgres.fetch_all("room_readers", project=project, stream=room_address(room))
         return {person for (person,) in rows}
 
-    async def list_rooms(self, project: str, person: str) -> list[str]:
-        """List the stream addresses of the project's rooms that a person opened or ever had a seat in."""
-        rows = await self._postgres.fetch_all("rooms_involving", project=project, person=person)
-        return [stream for (stream,) in rows]
-
     async def put_request(self, project: str, room: str, request: SeatRequest, organiser: str | None) -> None:
         """Store a request and notify the `organiser`, if there is one. Repeating it only replaces its vote."""
         values = {"project": project, "stream": room_address(room), "transaction_id": new_transaction()}

@@ -42,6 +42,8 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "names_found": PersonalRows(exported=False),
     "invitation": PersonalRows(),
     "invitation_link": PersonalRows(secrets=("secret",)),
+    "room_participant": PersonalRows(exported=False),  # their rooms are exported
+    "conflict_check": PersonalRows(exported=False),
     "link_seat": PersonalRows(),
     "seat_request": PersonalRows(),
     "browser_session": PersonalRows(secrets=("id", "addresses")),
@@ -69,6 +71,7 @@ INDIRECTLY_ERASED_TABLES = {
     "memory": "Mem0's rows: erased through the Recall port, which may be Mem0 Cloud",
     "notification_outbox": "positions in a room's stream: deleted with the room",
     "project_term": "the words of a project's texts: a trigger removes them with their event",
+    "room": "copies from a room's events: redacted and deleted with them",
     "project": "shared by its members: the title is erased with the last of them",
 }
 

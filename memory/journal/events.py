@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
 from itertools import count
-from typing import cast, get_args
+from typing import Any, cast, get_args
 
 from psycopg.errors import UniqueViolation
 from psycopg.types.json import Jsonb
@@ -296,30 +296,17 @@ class PostgresJournal:
         """
         return await self._postgres.fetch_all("sessions_to_summarise")
 
-    async def list_room_configs(
-        self, *, undecided: bool = False, proposal: str | None = None
-    ) -> list[Episode[RoomOpened]]:
-        """List the configuration events that opened rooms, oldest first.
+    async def find_rooms(self, query: str, **parameters: object) -> list[str]:
+        """Run a statement of `journal/queries.sql` that selects the addresses of rooms."""
+        return [stream for (stream,) in await self._postgres.fetch_all(query, **parameters)]
 
-        Args:
-            undecided: Only rooms without a verdict.
-            proposal: Only the room of this proposal ID.
-        """
-        rows = await self._postgres.fetch_all("room_configs", undecided=undecided, proposal=proposal)
-        return select(parse_valid_episodes(rows), RoomOpened)
-
-    async def read_summaries(self, streams: Sequence[str]) -> list[Episode]:
-        """Return the first event of each of these rooms, and its latest result and summary if they are up to date."""
-        return list(parse_valid_episodes(await self._postgres.fetch_all("room_summaries", streams=list(streams))))
+    async def read_summaries(self, streams: Sequence[str]) -> list[tuple[Any, ...]]:
+        """Return the rows of `listed_rooms` for those of these rooms that exist, in order."""
+        return await self._postgres.fetch_all("listed_rooms", streams=list(streams)) if streams else []
 
     async def list_ballots_awaiting_import(self) -> list[Episode[BallotCast]]:
         """List the ballots of open rooms that were cast during an import, and have not been asked for again."""
         return select(parse_valid_episodes(await self._postgres.fetch_all("ballots_awaiting_import")), BallotCast)
-
-    async def list_person_rooms(self, person: str, limit: int) -> list[str]:
-        """List the addresses of a person's rooms in their current projects, newest first."""
-        rows = await self._postgres.fetch_batched("rooms_of_person", person=person, limit=limit)
-        return rows[0][0] if rows else []
 
     def listen(self) -> AsyncGenerator[str]:
         """Yield a stream's address after each append, and "" whenever appends may have been missed."""

@@ -90,13 +90,13 @@ class PostgresLeases:
         """Return the last version that the address's owners processed, or 0."""
         return await self._postgres.fetch_value("lease_position", address=address) or 0
 
-    async def list_abandoned(self, prefix: str, within_s: float) -> list[str]:
-        """List the non-empty streams under `prefix` that need a new owner.
+    async def list_abandoned(self, within_s: float) -> list[str]:
+        """List the addresses of the rooms that need a new owner.
 
         These have no lease, or no heartbeat for `within_s` seconds; each recorded failure doubles that time, up to five
-        times. Released streams are included if they have a new submission or supersession answer, or a due alarm.
+        times. Released rooms are included if they have a new submission or supersession answer, or a due alarm.
         """
-        return [address for (address,) in await self._postgres.fetch_all("abandoned", prefix=prefix, within_s=within_s)]
+        return [address for (address,) in await self._postgres.fetch_all("abandoned", within_s=within_s)]
 
     async def rewind(self, prefix: str) -> int:
         """Reset the positions under `prefix` for a rebuild, fencing their owners. Return their number."""

@@ -1,4 +1,4 @@
-"""Paginated lists of a person's chat sessions and uploads, and of a project's rooms."""
+"""Paginated lists of a person's chat sessions and uploads."""
 
 from datetime import datetime
 
@@ -34,10 +34,6 @@ class Listings:
     async def list_uploads(self, person: str) -> list[str]:
         """List the IDs of a person's uploads, newest first."""
         return [id for (id,) in await self._postgres.fetch_all("list_uploads", person=person, **self._window)]
-
-    async def list_rooms(self, project: str) -> list[str]:
-        """List the stream addresses of a project's rooms, newest first."""
-        return [stream for (stream,) in await self._postgres.fetch_all("list_rooms", project=project, **self._window)]
 
 
 async def list_invitees(postgres: Postgres, project: str) -> list[str]:

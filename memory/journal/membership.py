@@ -30,18 +30,15 @@ type ResourceType = Literal[
 
 _MEMBER_OF = "SELECT project FROM project_member WHERE person = %(person)s"
 _PROJECTS = f"{_MEMBER_OF} UNION SELECT unnest(%(plans)s::text[])"
-_ROOM_CONFIGS = (
-    f"SELECT FROM event WHERE kind = 'opened' AND (payload -> 'config' -> 'proposal' ->> 'project' IN ({_PROJECTS}) "
-    "OR stream IN (SELECT stream FROM link_seat WHERE person = %(person)s))"
-)
+_ROOMS = "SELECT FROM room WHERE (project = ANY(%(plans)s::text[]) OR may_read_room(%(person)s, project, stream))"
 _ACCESS_CONDITIONS: dict[ResourceType, LiteralString] = {
     "project": f"resource_id IN ({_PROJECTS})",
     "ownership": "%(person)s IN (SELECT person FROM project_member WHERE project = resource_id ORDER BY place LIMIT 1)",
     "membership": f"resource_id IN ({_MEMBER_OF})",
     "invitation": "resource_id IN (SELECT project FROM invitation WHERE person = %(person)s)",
     "person": f"resource_id IN (SELECT person FROM project_member WHERE project IN ({_PROJECTS}))",
-    "room": f"EXISTS ({_ROOM_CONFIGS} AND stream = 'room/' || resource_id)",
-    "proposal": f"EXISTS ({_ROOM_CONFIGS} AND payload -> 'config' -> 'proposal' ->> 'id' = resource_id)",
+    "room": f"EXISTS ({_ROOMS} AND stream = 'room/' || resource_id)",
+    "proposal": f"EXISTS ({_ROOMS} AND proposal = resource_id)",
     "recommendation": (
         "EXISTS (SELECT FROM event WHERE stream = 'twin/' || %(person)s "
         "AND kind = 'recommended' AND key = 'recommendation:' || resource_id)"

@@ -1,4 +1,4 @@
-"""Reads a project's context entries, open rooms and parts of its conversation from the journal."""
+"""Reads a project's context entries and parts of its conversation from the journal."""
 
 from collections.abc import Iterable, Sequence
 from uuid import UUID
@@ -51,10 +51,6 @@ class ContextStore(PostgresStore):
         """Return what the project is about, or "" if nobody has said."""
         entries = await self.list_entries(project)
         return next((each.text for each in reversed(entries) if each.is_description), "")
-
-    async def list_open_rooms(self, project: str, limit: int) -> list[str]:
-        """List the addresses of the rooms that are running or have no firm result, newest first."""
-        return [room for (room,) in await self._postgres.fetch_all("list_open_rooms", project=project, limit=limit)]
 
 
 class MessageStore:

@@ -37,7 +37,3 @@ class ReceiptStore(PostgresStore):
             context: The ID of the A2A conversation in which it opened the room. May be empty.
         """
         await self._postgres.execute("complete_message", key=key, task=task, context=context)
-
-    async def find_context(self, task: str) -> str | None:
-        """Return the conversation in which a room was opened, if the caller named one."""
-        return next((context for (context,) in await self._postgres.fetch_all("context_of_task", task=task)), None)

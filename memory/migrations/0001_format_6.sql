@@ -19,6 +19,7 @@ CREATE TABLE person (
     storage_mb     int,
     transaction_id text NOT NULL
 );
+CREATE INDEX person_invited ON person (invited_to_project) WHERE invited_to_project IS NOT NULL;
 
 CREATE TABLE project (
     id             text PRIMARY KEY,
@@ -171,6 +172,8 @@ CREATE TABLE lease (
     alarm_at       timestamptz,
     transaction_id text NOT NULL
 );
+CREATE INDEX lease_running_room ON lease (address) WHERE NOT released AND address LIKE 'room/%';
+CREATE INDEX lease_alarm ON lease (alarm_at) WHERE alarm_at IS NOT NULL;
 
 -- One row per person and distinct file. The bytes are in the object store, under their hash.
 CREATE TABLE document (
@@ -302,6 +305,7 @@ CREATE TABLE invitation (
     PRIMARY KEY (person, project),
     FOREIGN KEY (project, invited_by) REFERENCES project_member ON DELETE CASCADE
 );
+CREATE INDEX invitation_project ON invitation (project, invited_by);
 
 -- The planners that a project has admitted. `planner` is a program's token subject, or 'person:' and a uid.
 -- `admitted_by` is the member who vouches for it; NULL is the local owner of a server without sign-in.
@@ -313,6 +317,7 @@ CREATE TABLE project_planner (
     PRIMARY KEY (planner, project),
     FOREIGN KEY (project, admitted_by) REFERENCES project_member ON DELETE CASCADE
 );
+CREATE INDEX project_planner_project ON project_planner (project);
 
 -- Calendar feeds and webhooks.
 
@@ -332,13 +337,14 @@ CREATE TABLE webhook (
     person         text REFERENCES person (uid) ON DELETE CASCADE,
     -- A planner's webhooks, and their waiting deliveries, go with its admission.
     planner        text,
+    delivered      int NOT NULL DEFAULT 0,
     transaction_id text NOT NULL,
     FOREIGN KEY (project, person) REFERENCES project_member ON DELETE CASCADE,
     FOREIGN KEY (planner, project) REFERENCES project_planner ON DELETE CASCADE,
     UNIQUE (project, owner, url)
 );
 
--- A delivery with `next_at` is pending. Without, it succeeded, or failed for good with `error`.
+-- A delivery with `next_at` is pending. Without, it failed for good with `error`. One that succeeds is only counted.
 CREATE TABLE webhook_delivery (
     webhook        text NOT NULL REFERENCES webhook (id) ON DELETE CASCADE,
     event          uuid NOT NULL,
@@ -356,8 +362,7 @@ CREATE FUNCTION queue_deliveries() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     INSERT INTO webhook_delivery (webhook, event, transaction_id)
     SELECT w.id, NEW.id, NEW.transaction_id FROM webhook w
-    WHERE w.project = (SELECT payload -> 'config' -> 'proposal' ->> 'project' FROM event
-                       WHERE stream = NEW.stream AND kind = 'opened')
+    WHERE w.project = (SELECT project FROM room WHERE stream = NEW.stream)
     FOR KEY SHARE OF w
     ON CONFLICT DO NOTHING;
     RETURN NULL;
@@ -399,6 +404,10 @@ CREATE INDEX event_feedback ON event (kind, stream, version)
     WHERE kind IN ('recommended', 'explained', 'choice_made', 'corrected', 'answer_rated', 'values_written');
 CREATE INDEX event_recommendation ON event (key) WHERE kind = 'recommended';
 CREATE INDEX event_room_milestone ON event (kind, stream, version) WHERE kind IN ('opened', 'verdict');
+
+-- The disclosure log is paged by room.
+CREATE INDEX event_disclosure ON event (stream, version) WHERE kind = 'disclosed';
+CREATE INDEX event_disclosure_room ON event (stream, (payload #>> '{record,room}'), version) WHERE kind = 'disclosed';
 
 -- Erasure receipts, pending work and tombstones.
 
@@ -509,21 +518,199 @@ CREATE TABLE message_receipt (
 );
 CREATE INDEX message_receipt_task ON message_receipt (task) WHERE context <> '';
 
--- Everybody who has ever taken part in a room: those it opened with, and those who joined later.
-CREATE INDEX event_participation ON event ((payload -> 'submission' ->> 'person'))
-    WHERE kind = 'submission' AND payload -> 'submission' ->> 'kind' IN ('join', 'leave', 'remove');
+-- An index of rooms, by which lists find and show them without their events. Triggers write it in the transaction that
+-- appends or redacts an event.
+CREATE TABLE room (
+    stream          text PRIMARY KEY REFERENCES stream (address) ON DELETE CASCADE,
+    project         text NOT NULL,
+    proposal        text NOT NULL,
+    opened_at       timestamptz NOT NULL,
+    is_plan         boolean NOT NULL,
+    status          text NOT NULL,
+    -- `draft`, `open`, and from its first closing on `completed`, `cancelled` or `failed`, even if it is reopened.
+    stage           text NOT NULL,
+    stage_at        timestamptz NOT NULL,
+    -- These two are its summary's: see parley/rooms/summary.py.
+    over_at         timestamptz NOT NULL DEFAULT 'infinity',
+    period          tstzrange,
+    -- A twin has voted while its person's files were being read.
+    met_import      boolean NOT NULL DEFAULT false,
+    -- Stream versions: its latest input, and how far it had read when it last stopped;
+    input_version   bigint NOT NULL,
+    handled_version bigint NOT NULL DEFAULT 0,
+    -- its latest input that can change the summary, and how much the summary includes;
+    changed_version bigint NOT NULL DEFAULT 0,
+    summary_version bigint,
+    -- and the events from which `summary` and `closings`, and `questions`, are copied.
+    summary_source  bigint,
+    result_version  bigint,
+    -- The event that stands for it as evidence: its latest result, or else its opening.
+    evidence_id     uuid NOT NULL,
+    evidence_at     timestamptz NOT NULL,
+    -- JSON for serving/room_index.py.
+    asked           text NOT NULL,
+    summary         text,
+    closings        text,
+    questions       text,
+    transaction_id  text NOT NULL
+);
+CREATE INDEX room_project ON room (project, opened_at DESC, stream);
+CREATE INDEX room_proposal ON room (proposal);
+CREATE INDEX room_plan ON room (project, opened_at DESC, stream) WHERE is_plan;
+CREATE INDEX room_open ON room (project) WHERE status = 'open';
+CREATE INDEX room_stage ON room (project, stage_at, stream) INCLUDE (stage);
+CREATE INDEX room_importing ON room (stream) WHERE met_import AND status = 'open';
+CREATE INDEX room_with_input ON room (stream) WHERE input_version > handled_version;
 
-CREATE VIEW room_participant AS
-SELECT stream, person, (array_agg(takes_part ORDER BY version DESC))[1] AS is_current
-FROM (
-    SELECT stream, version, person, true AS takes_part
-    FROM event, jsonb_array_elements_text(payload -> 'config' -> 'proposal' -> 'participants') AS person
-    WHERE kind = 'opened'
-    UNION ALL
-    SELECT stream, version, payload -> 'submission' ->> 'person', payload -> 'submission' ->> 'kind' = 'join'
-    FROM event WHERE kind = 'submission' AND payload -> 'submission' ->> 'kind' IN ('join', 'leave', 'remove')
-) AS change
-GROUP BY stream, person;
+-- A room's opener, and everybody who has ever had a seat in it.
+CREATE TABLE room_participant (
+    stream         text NOT NULL REFERENCES room ON DELETE CASCADE,
+    person         text NOT NULL,
+    is_current     boolean NOT NULL,
+    is_opener      boolean NOT NULL DEFAULT false,
+    was_removed    boolean NOT NULL DEFAULT false,
+    -- The room may have a question for them.
+    is_asked       boolean NOT NULL DEFAULT false,
+    -- The rest is the room's, so that one index finds a person's rooms.
+    project        text NOT NULL,
+    opened_at      timestamptz NOT NULL,
+    is_open        boolean NOT NULL DEFAULT false,
+    over_at        timestamptz,
+    period         tstzrange,
+    transaction_id text NOT NULL,
+    PRIMARY KEY (stream, person)
+);
+CREATE INDEX room_participant_person ON room_participant (person, opened_at DESC, stream);
+CREATE INDEX room_participant_open ON room_participant (person) WHERE is_open;
+CREATE INDEX room_participant_current ON room_participant (person, over_at);
+CREATE INDEX room_participant_asked ON room_participant (person, over_at) WHERE is_asked;
+CREATE INDEX room_participant_timed ON room_participant (person, over_at) WHERE period IS NOT NULL;
+
+-- Rooms as A2A tasks.
+CREATE VIEW room_task AS
+SELECT stream, project, split_part(stream, '/', 2) AS room, stage, stage_at,
+       coalesce((SELECT min(context) FROM message_receipt WHERE task = split_part(stream, '/', 2) AND context <> ''),
+                project) AS context
+FROM room;
+
+CREATE FUNCTION heading_of(config jsonb) RETURNS text LANGUAGE sql STABLE
+RETURN (
+    SELECT jsonb_object_agg(key, value) || jsonb_build_object('title', config -> 'title')
+    FROM jsonb_each(config -> 'proposal') WHERE key IN ('id', 'room', 'project', 'question', 'asked_at', 'opened_by')
+)::text;
+
+CREATE FUNCTION index_opening(e event) RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+    given jsonb := e.payload #> '{config,proposal}';
+    first_status text := CASE WHEN e.payload #> '{config,confirm}' = 'true' THEN 'draft' ELSE 'open' END;
+BEGIN
+    INSERT INTO room (stream, project, proposal, opened_at, is_plan, status, stage, stage_at, input_version,
+                      evidence_id, evidence_at, asked, transaction_id)
+    VALUES (e.stream, given ->> 'project', given ->> 'id', e.recorded_at, given @? '$.issues[*].plan.items',
+            first_status, first_status, e.occurred_at, e.version,
+            e.id, e.occurred_at, heading_of(e.payload -> 'config'), e.transaction_id);
+    INSERT INTO room_participant (stream, person, is_current, is_opener, project, opened_at, transaction_id)
+    SELECT e.stream, uid, given -> 'participants' ? uid, uid IS NOT DISTINCT FROM given ->> 'opened_by',
+           given ->> 'project', e.recorded_at, e.transaction_id
+    FROM (SELECT jsonb_array_elements_text(given -> 'participants') UNION SELECT given ->> 'opened_by') AS named (uid)
+    WHERE uid IS NOT NULL;
+END $$;
+
+-- The status changes as in negotiation/state.py.
+CREATE FUNCTION index_input(e event) RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+    change text := e.payload #>> '{submission,kind}';
+BEGIN
+    UPDATE room
+    SET input_version = e.version, changed_version = CASE WHEN change = 'comment' THEN changed_version ELSE e.version END
+    WHERE stream = e.stream;
+    IF change = 'understanding' THEN
+        UPDATE room SET status = 'open', stage = 'open', stage_at = e.occurred_at WHERE stream = e.stream AND status = 'draft';
+    ELSIF change = 'reopen' THEN
+        UPDATE room SET status = 'open', over_at = 'infinity' WHERE stream = e.stream AND status = 'closed';
+    ELSIF change = 'cancel' THEN
+        UPDATE room SET status = 'cancelled', stage = replace(stage, 'draft', 'open'), over_at = '-infinity' WHERE stream = e.stream;
+    ELSIF change IN ('join', 'leave', 'remove') THEN
+        INSERT INTO room_participant (stream, person, is_current, was_removed, project, opened_at, transaction_id)
+        SELECT stream, e.payload #>> '{submission,person}', change = 'join', change = 'remove', project, opened_at, e.transaction_id
+        FROM room WHERE stream = e.stream
+        ON CONFLICT (stream, person) DO UPDATE SET is_current = excluded.is_current, was_removed = excluded.was_removed;
+    END IF;
+END $$;
+
+CREATE FUNCTION index_result(e event) RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+    outcome text := e.payload #>> '{verdict,outcome}';
+BEGIN
+    UPDATE room
+    SET result_version = e.version, questions = e.payload #>> '{verdict,questions}', evidence_id = e.id, evidence_at = e.occurred_at
+    WHERE stream = e.stream;
+    IF e.payload ->> 'closed_by' IS NOT NULL THEN
+        UPDATE room
+        SET status = replace(status, 'open', 'closed'), stage_at = e.occurred_at,
+            stage = CASE WHEN outcome IN ('cancelled', 'failed') THEN outcome ELSE 'completed' END
+        WHERE stream = e.stream;
+    END IF;
+END $$;
+
+CREATE FUNCTION index_summary(e event) RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+    given jsonb := nullif(e.payload -> 'summary', 'null');
+BEGIN
+    UPDATE room
+    SET summary = given - '{closings,over_at,period}'::text[], closings = given ->> 'closings',
+        summary_version = (given ->> 'version')::bigint, summary_source = e.version,
+        over_at = CASE WHEN status = 'closed' THEN coalesce(given ->> 'over_at', 'infinity')::timestamptz ELSE over_at END,
+        period = CASE WHEN given ->> 'period' IS NOT NULL
+            THEN tstzrange((given #>> '{period,0}')::timestamptz, (given #>> '{period,1}')::timestamptz) END
+    WHERE stream = e.stream;
+END $$;
+
+-- Anybody may be asked while a room is undecided, or has a question for whoever manages it.
+CREATE FUNCTION index_seats(address text) RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+    r room := (SELECT room FROM room WHERE stream = address);
+    summary jsonb := r.summary;
+    asks_all boolean := r.status <> 'closed' OR summary -> 'precedents' <> '[]' OR summary -> 'best_attended' <> '[]';
+    people text[] := ARRAY(
+        SELECT person FROM room_participant WHERE stream = address AND asks_all AND (is_current OR is_opener)
+        UNION SELECT jsonb_object_keys(summary -> 'unsent')
+        UNION SELECT q ->> 'person' FROM jsonb_array_elements(r.questions::jsonb) q WHERE summary -> 'questions' ? (q ->> 'id'));
+BEGIN
+    UPDATE room_participant SET is_asked = person = ANY(people), is_open = r.status = 'open', over_at = r.over_at, period = r.period
+    WHERE stream = address
+      AND (is_asked, is_open, over_at, period) IS DISTINCT FROM (person = ANY(people), r.status = 'open', r.over_at, r.period);
+END $$;
+
+CREATE FUNCTION index_room() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    CASE NEW.kind
+        WHEN 'opened' THEN PERFORM index_opening(NEW);
+        WHEN 'submission', 'supersession' THEN PERFORM index_input(NEW);
+        WHEN 'verdict' THEN PERFORM index_result(NEW); PERFORM index_summary(NEW);
+        WHEN 'summary' THEN PERFORM index_summary(NEW);
+        WHEN 'ballot' THEN UPDATE room SET met_import = true WHERE stream = NEW.stream;
+    END CASE;
+    IF NEW.kind IN ('opened', 'summary') OR NEW.payload ->> 'closed_by' IS NOT NULL
+       OR NEW.payload #>> '{submission,kind}' IN ('understanding', 'reopen', 'cancel', 'join', 'leave', 'remove') THEN
+        PERFORM index_seats(NEW.stream);
+    END IF;
+    RETURN NULL;
+END $$;
+CREATE TRIGGER index_room AFTER INSERT ON event FOR EACH ROW
+    WHEN (NEW.kind IN ('opened', 'submission', 'supersession', 'verdict', 'summary')
+          OR NEW.kind = 'ballot' AND NEW.payload #> '{ballot,importing}' = 'true')
+    EXECUTE FUNCTION index_room();
+
+CREATE FUNCTION redact_room() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    UPDATE room SET asked = coalesce(heading_of(NEW.payload -> 'config'), '{}') WHERE stream = NEW.stream AND OLD.kind = 'opened';
+    UPDATE room SET questions = NEW.payload #>> '{verdict,questions}' WHERE stream = NEW.stream AND result_version = NEW.version;
+    PERFORM index_summary(NEW) FROM room WHERE stream = NEW.stream AND summary_source = NEW.version;
+    RETURN NULL;
+END $$;
+CREATE TRIGGER redact_room AFTER UPDATE OF payload ON event FOR EACH ROW
+    WHEN (OLD.kind IN ('opened', 'verdict', 'summary')) EXECUTE FUNCTION redact_room();
 
 -- Built-in sign-in. A cookie holds a signed session ID, so these rows alone sign nobody in.
 -- An ended session stays, because its ID is that of the link which started it, and a link works only once.
@@ -576,6 +763,8 @@ CREATE TABLE invitation_link (
     transaction_id text NOT NULL,
     FOREIGN KEY (project, person) REFERENCES project_member ON DELETE CASCADE
 );
+CREATE INDEX invitation_link_project ON invitation_link (project, expires_at);
+CREATE INDEX invitation_link_room ON invitation_link (stream);
 
 -- The seats that people took through a link. They outlast it, and make a guest of anybody who is not a member.
 CREATE TABLE link_seat (
@@ -595,6 +784,14 @@ CREATE FUNCTION may_read_room(reader text, of_project text, room text) RETURNS b
 RETURN EXISTS (SELECT FROM project_member WHERE (project, person) = (of_project, reader))
     OR EXISTS (SELECT FROM link_seat WHERE (stream, person) = (room, reader));
 
+-- A person's rows in the rooms that they may read. Unlike with `may_read_room`, their projects are read only once.
+CREATE FUNCTION seats_of(reader text) RETURNS SETOF room_participant LANGUAGE sql STABLE
+BEGIN ATOMIC
+    SELECT * FROM room_participant
+    WHERE person = reader
+      AND (project IN (SELECT project FROM project_member WHERE person = reader) OR may_read_room(reader, project, stream));
+END;
+
 -- A seat that awaits the organiser's approval. The `vote` stays out of the room until then.
 -- `seen_version` is the version of the room's stream that the person saw.
 CREATE TABLE seat_request (
@@ -609,6 +806,7 @@ CREATE TABLE seat_request (
     transaction_id text NOT NULL,
     PRIMARY KEY (stream, person)
 );
+CREATE INDEX seat_request_project ON seat_request (project, is_declined);
 
 -- Runs in the submission's transaction, so a guest has access exactly as long as they have a seat.
 -- Whoever is removed could come back under another name, so the room's links then need approval.
@@ -697,20 +895,33 @@ CREATE TABLE notification (
 );
 CREATE INDEX notification_stream ON notification (stream);
 CREATE INDEX notification_due ON notification (next_at) WHERE next_at IS NOT NULL AND NOT obsolete;
+CREATE INDEX notification_inbox ON notification (person, id) WHERE NOT obsolete;
+CREATE INDEX notification_unread ON notification (person) WHERE NOT read;
+CREATE INDEX notification_conflict ON notification (person, stream) WHERE kind = 'conflict';
 
-CREATE VIEW visible_notification AS
-SELECT n.* FROM notification n
-WHERE NOT n.obsolete AND CASE
-    WHEN n.kind = 'invited' AND n.stream IS NULL
-        THEN EXISTS (SELECT FROM invitation i WHERE (i.project, i.person) = (n.project, n.person))
-    WHEN n.kind = 'removed'
-        THEN n.stream IS NOT NULL OR (n.project, n.person) NOT IN (SELECT project, person FROM project_member)
-    WHEN n.kind = 'seat' AND NOT EXISTS (SELECT FROM seat_request r WHERE r.stream = n.stream AND NOT r.is_declined)
-        THEN false
-    WHEN n.kind = 'question' AND EXISTS ( -- A conflict already leads its person to the room's question about it.
-        SELECT FROM notification c WHERE (c.person, c.stream, c.kind) = (n.person, n.stream, 'conflict'))
-        THEN false
-    ELSE may_read_room(n.person, n.project, n.stream) END;
+-- A person's notifications that still apply.
+CREATE FUNCTION notifications_of(reader text) RETURNS SETOF notification LANGUAGE sql STABLE
+BEGIN ATOMIC
+    SELECT * FROM notification n
+    WHERE person = reader AND NOT obsolete AND CASE
+        WHEN kind = 'invited' AND stream IS NULL THEN project IN (SELECT project FROM invitation WHERE person = reader)
+        WHEN kind = 'removed'
+            THEN stream IS NOT NULL OR project NOT IN (SELECT project FROM project_member WHERE person = reader)
+        WHEN kind = 'seat' AND NOT EXISTS (SELECT FROM seat_request r WHERE r.stream = n.stream AND NOT r.is_declined)
+            THEN false
+        -- A conflict already leads its person to the room's question about it.
+        WHEN kind = 'question' AND stream IN (SELECT stream FROM notification WHERE person = reader AND kind = 'conflict')
+            THEN false
+        ELSE project IN (SELECT project FROM project_member WHERE person = reader) OR may_read_room(reader, project, stream)
+    END;
+END;
+
+-- A hash of the limits against which all of a person's decisions were last checked.
+CREATE TABLE conflict_check (
+    person         text PRIMARY KEY REFERENCES person (uid) ON DELETE CASCADE,
+    digest         text NOT NULL,
+    transaction_id text NOT NULL
+);
 
 -- The calendar events that a person may have received. `sequence` is NULL until a delivery is certain.
 CREATE TABLE mailed_event (
@@ -726,6 +937,23 @@ CREATE TABLE mailed_event (
     transaction_id text NOT NULL,
     PRIMARY KEY (stream, person, uid)
 );
+CREATE INDEX mailed_event_reader ON mailed_event (person, project);
+CREATE INDEX mailed_event_due ON mailed_event (next_at) WHERE next_at IS NOT NULL;
+
+-- A CANCEL is due once the room is gone, or its person may no longer read it.
+CREATE FUNCTION orphan_mailed_events() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    IF TG_TABLE_NAME = 'room' THEN
+        UPDATE mailed_event SET next_at = '-infinity' WHERE stream = OLD.stream;
+    ELSE
+        UPDATE mailed_event SET next_at = '-infinity'
+        WHERE (person, project) = (OLD.person, OLD.project) AND NOT may_read_room(person, project, stream);
+    END IF;
+    RETURN NULL;
+END $$;
+CREATE TRIGGER orphan_mailed_events AFTER DELETE ON room FOR EACH ROW EXECUTE FUNCTION orphan_mailed_events();
+CREATE TRIGGER orphan_mailed_events AFTER DELETE ON project_member FOR EACH ROW EXECUTE FUNCTION orphan_mailed_events();
+CREATE TRIGGER orphan_mailed_events AFTER DELETE ON link_seat FOR EACH ROW EXECUTE FUNCTION orphan_mailed_events();
 
 -- Both triggers run in the transaction of their cause, so no crash loses a notification and no rebuild repeats one.
 CREATE FUNCTION queue_room_notifications() RETURNS trigger LANGUAGE plpgsql AS $$
@@ -809,15 +1037,6 @@ BEGIN
 END $$;
 CREATE TRIGGER refuse_crossed_closing AFTER INSERT ON event FOR EACH ROW WHEN (NEW.kind IN ('submission', 'verdict'))
     EXECUTE FUNCTION refuse_crossed_closing();
-
--- Whether a room is a draft or open: it has not closed or been cancelled, or it has been reopened since.
-CREATE FUNCTION is_undecided(room text) RETURNS boolean LANGUAGE sql STABLE
-RETURN coalesce((
-    SELECT payload @> '{"submission": {"kind": "reopen"}}' FROM event
-    WHERE stream = room AND (kind = 'verdict' AND payload ->> 'closed_by' IS NOT NULL
-                             OR kind = 'submission' AND payload #>> '{submission,kind}' IN ('reopen', 'cancel'))
-    ORDER BY version DESC LIMIT 1
-), true);
 
 -- The texts that no LLM has read (memory/text_queue/). `id` and `version` are their event's. A message has no `sha256`.
 CREATE TABLE text_queue (

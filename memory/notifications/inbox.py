@@ -89,3 +89,11 @@ class ConflictStore:
     async def remove(self, person: str, stream: str) -> None:
         """Remove the notification of a conflict that has ended."""
         await self._postgres.execute("drop_conflict", person=person, stream=stream)
+
+    async def get_checked(self, person: str) -> str:
+        """Return the hash of the limits against which all of a person's decisions were last checked, or ""."""
+        return await self._postgres.fetch_value("checked_limits", person=person) or ""
+
+    async def put_checked(self, person: str, digest: str) -> None:
+        """Record that all of a person's decisions have been checked against the limits with this hash."""
+        await self._postgres.execute("put_checked_limits", person=person, digest=digest)

@@ -56,17 +56,19 @@ UPDATE email_settings SET last_error = %(error)s WHERE person = %(person)s;
 -- ────────────────────────────────────────────────────────────────── the inbox ──
 
 -- name: notifications
-SELECT id, person, project, stream, kind, created_at, read, attempts FROM visible_notification
-WHERE person = %(person)s
+SELECT id, person, project, stream, kind, created_at, read, attempts FROM notifications_of(%(person)s)
 ORDER BY id DESC LIMIT %(limit)s OFFSET %(offset)s;
 
 -- name: count_unread
-SELECT count(*) FROM visible_notification WHERE person = %(person)s AND NOT read;
+SELECT count(*) FROM notifications_of(%(person)s) WHERE NOT read;
 
 -- name: mark_read
 UPDATE notification SET read = true
-WHERE person = %(person)s AND NOT read
-  AND (%(up_to)s::bigint IS NULL OR id <= %(up_to)s) AND (%(stream)s::text IS NULL OR stream = %(stream)s);
+WHERE id = ANY(ARRAY(
+    SELECT id FROM notification WHERE person = %(person)s AND NOT read AND %(stream)s::text IS NULL
+    UNION ALL
+    SELECT id FROM notification WHERE person = %(person)s AND stream = %(stream)s
+)) AND (%(up_to)s::bigint IS NULL OR id <= %(up_to)s);
 
 -- ───────────────────────────────────────────────────────────────── the outbox ──
 
@@ -129,11 +131,20 @@ SELECT person, causes FROM notification WHERE stream = %(stream)s AND kind = 'co
 -- name: drop_conflict
 DELETE FROM notification WHERE (person, stream, kind) = (%(person)s, %(stream)s, 'conflict');
 
+-- name: checked_limits
+SELECT digest FROM conflict_check WHERE person = %(person)s;
+
+-- name: put_checked_limits
+INSERT INTO conflict_check SELECT uid, %(digest)s, %(transaction_id)s FROM person WHERE uid = %(person)s FOR KEY SHARE
+ON CONFLICT (person) DO UPDATE SET digest = excluded.digest, transaction_id = excluded.transaction_id;
+
 -- name: claim_email
 UPDATE notification SET attempts = attempts + 1, next_at = now() + make_interval(secs => %(lease_s)s)
 WHERE next_at <= now()
-  AND id = (SELECT id FROM visible_notification
-            WHERE next_at <= now() AND person NOT IN (SELECT uid FROM person WHERE suspended) ORDER BY next_at, id LIMIT 1)
+  AND id = (SELECT id FROM notification due
+            WHERE next_at <= now() AND NOT obsolete AND NOT (SELECT suspended FROM person WHERE uid = due.person)
+              AND (SELECT true FROM notifications_of(due.person) WHERE id = due.id)
+            ORDER BY next_at, id LIMIT 1)
 RETURNING id, person, project, stream, kind, created_at, read, attempts;
 
 -- name: settle_email
@@ -142,17 +153,21 @@ UPDATE notification SET next_at = now() + make_interval(secs => %(again_s)s::flo
 -- name: mailed_events
 SELECT uid, sequence FROM mailed_event WHERE stream = %(stream)s AND person = %(person)s;
 
+-- Its room or its person's access may have ended while it was being sent. The locks wait for such a deletion.
 -- name: put_mailed_event
-INSERT INTO mailed_event (person, stream, uid, sequence, project, cancellation, transaction_id)
-VALUES (%(person)s, %(stream)s, %(uid)s, %(sequence)s, %(project)s, %(cancellation)s::jsonb, %(transaction_id)s)
+INSERT INTO mailed_event (person, stream, uid, sequence, project, cancellation, transaction_id, next_at)
+SELECT %(person)s, %(stream)s, %(uid)s, %(sequence)s, %(project)s, %(cancellation)s::jsonb, %(transaction_id)s, CASE
+    WHEN NOT EXISTS (SELECT FROM room WHERE stream = %(stream)s FOR KEY SHARE) THEN now()
+    WHEN NOT EXISTS (SELECT FROM project_member WHERE (project, person) = (%(project)s, %(person)s) FOR KEY SHARE)
+     AND NOT EXISTS (SELECT FROM link_seat WHERE (stream, person) = (%(stream)s, %(person)s) FOR KEY SHARE) THEN now()
+END
 ON CONFLICT (stream, person, uid) DO UPDATE SET sequence = excluded.sequence, cancellation = excluded.cancellation;
 
 -- name: claim_orphaned_event
 UPDATE mailed_event SET attempts = attempts + 1, next_at = now() + make_interval(secs => %(lease_s)s)
 WHERE (stream, person, uid) = (
     SELECT stream, person, uid FROM mailed_event e
-    WHERE (next_at IS NULL OR next_at <= now()) AND NOT EXISTS (
-        SELECT FROM stream s WHERE s.address = e.stream AND may_read_room(e.person, e.project, e.stream))
+    WHERE next_at <= now() AND (SELECT may_read_room(e.person, project, stream) FROM room WHERE stream = e.stream) IS NOT true
     LIMIT 1 FOR UPDATE SKIP LOCKED)
 RETURNING person, stream, uid, cancellation, attempts;
 

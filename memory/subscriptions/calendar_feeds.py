@@ -5,8 +5,6 @@ import secrets
 
 from memory.postgres import PostgresStore
 
-_MAX_ROOMS = 500
-
 
 class CalendarFeedStore(PostgresStore):
     """Stores feed secrets. All methods raise `SyncError` if Postgres fails."""
@@ -24,10 +22,6 @@ class CalendarFeedStore(PostgresStore):
     async def find_owner(self, secret: str) -> str | None:
         """Return the person whose feed has this secret, or None."""
         return await self._postgres.fetch_value("feed_owner", sha256=_hash_secret(secret))
-
-    async def list_rooms(self, person: str) -> list[str]:
-        """List the addresses of a person's latest 500 rooms in their current projects, newest first."""
-        return [stream for (stream,) in await self._postgres.fetch_all("feed_rooms", person=person, most=_MAX_ROOMS)]
 
 
 def _hash_secret(secret: str) -> str:

@@ -8,16 +8,6 @@ DELETE FROM calendar_feed WHERE person = %(person)s;
 -- name: feed_owner
 SELECT person FROM calendar_feed WHERE sha256 = %(sha256)s;
 
--- name: feed_rooms
-SELECT e.stream
-FROM stream s
-JOIN event e ON e.stream = s.address AND e.kind = 'opened'
-WHERE starts_with(s.address, 'room/')
-  AND may_read_room(%(person)s, e.payload -> 'config' -> 'proposal' ->> 'project', e.stream)
-  AND e.stream IN (SELECT stream FROM room_participant WHERE person = %(person)s AND is_current)
-ORDER BY e.recorded_at DESC, e.stream
-LIMIT %(most)s;
-
 -- name: put_webhook
 INSERT INTO webhook (id, project, url, secret, owner, person, planner, transaction_id)
 VALUES (%(id)s, %(project)s, %(url)s, %(secret)s, %(owner)s, %(person)s, %(planner)s, %(transaction_id)s)
@@ -26,7 +16,7 @@ RETURNING id, secret;
 
 -- name: webhooks
 SELECT w.id, w.url,
-       count(d.event) FILTER (WHERE d.next_at IS NULL AND d.error IS NULL),
+       w.delivered,
        count(d.next_at),
        count(d.error) FILTER (WHERE d.next_at IS NULL),
        (array_agg(d.error ORDER BY d.tried_at DESC) FILTER (WHERE d.error IS NOT NULL))[1]
@@ -60,3 +50,7 @@ RETURNING d.webhook, d.event::text, d.attempts, w.url, w.secret;
 -- name: settle_delivery
 UPDATE webhook_delivery SET error = %(error)s, next_at = now() + make_interval(secs => %(again_s)s::float)
 WHERE webhook = %(webhook)s AND event = %(event)s::uuid;
+
+-- name: finish_delivery
+WITH sent AS (DELETE FROM webhook_delivery WHERE webhook = %(webhook)s AND event = %(event)s::uuid RETURNING webhook)
+UPDATE webhook SET delivered = delivered + 1 WHERE id IN (TABLE sent);

@@ -99,4 +99,5 @@ class WebhookStore(PostgresStore):
             retry_in_s: When to send it again; None for never.
         """
         key = delivery.model_dump(include={"webhook", "event"})
-        await self._postgres.execute("settle_delivery", **key, error=error, again_s=retry_in_s)
+        statement = "finish_delivery" if error is None else "settle_delivery"
+        await self._postgres.execute(statement, **key, error=error, again_s=retry_in_s)

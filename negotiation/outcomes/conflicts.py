@@ -5,7 +5,7 @@ A conflict follows from the room's events and the present profile. Nothing is st
 
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from negotiation.people.own_vote import OwnVote
@@ -13,13 +13,15 @@ from negotiation.state import RoomHistory, RoundRecord
 from parley.conflicts import ConflictCause, ConflictQuery
 from parley.identity import derive_id, sanitize_title
 from parley.options import NO_OPINION, Choice, make_option
+from parley.profile.free_time import Span
 from parley.proposals import Proposal, format_option
 from parley.rooms.submissions import Left, Removed, Vote
 from parley.rooms.summary import Closing, Departure
 
 type AskTwin = Callable[[ConflictQuery], Awaitable[Sequence[ConflictCause]]]
 
-UNDATED_LIFETIME = timedelta(days=30)
+_UNDATED_LIFETIME = timedelta(days=30)
+ANY_TIME: Span = datetime(1000, 1, 1, tzinfo=UTC), datetime(9000, 1, 1, tzinfo=UTC)
 _MAX_NAMED_CAUSES = 3
 
 
@@ -107,7 +109,35 @@ def lies_ahead(closing: Closing, now: datetime) -> bool:
     """Return whether something was decided that is not over. Without a date, it lasts for 30 days."""
     if closing.winner is None:
         return False
-    return now < (_find_end(closing.winner.choices, closing.proposal, now) or closing.at + UNDATED_LIFETIME)
+    return now < (_find_end(closing.winner.choices, closing.proposal, now) or closing.at + _UNDATED_LIFETIME)
+
+
+def find_expiry(closing: Closing) -> datetime | None:
+    """Return when a closing is over: after its last time, or else after 30 days. None for a series that goes on."""
+    end = _find_end(closing.winner.choices, closing.proposal, closing.at) if closing.winner else None
+    if end is None:
+        return closing.at + _UNDATED_LIFETIME
+    return None if lies_ahead(closing, end) else end
+
+
+def span_decisions(closings: Sequence[Closing]) -> Span | None:
+    """Return a period around all times that were decided, if any. Work and what repeats may take any time."""
+    moments = list[datetime]()
+    for proposal in (each.proposal for each in closings):
+        subjects = [each for issue in proposal.issues for each in issue.list_subjects()]
+        if proposal.plan or proposal.period or any(each.attributes.recurrence for each in subjects):
+            return ANY_TIME
+        for each in subjects:
+            if each.start:
+                moments += add_margin(each.start, each.end or each.start)
+    return (min(moments), max(moments)) if moments else None
+
+
+def add_margin(start: datetime, end: datetime) -> Span:
+    """Widen a time by half of what a matcher sees around it. Whole days get more, as they shift between time zones."""
+    margin = timedelta(hours=6 if timedelta() < end - start < timedelta(hours=23) else 26)
+    first, last = sorted(min(max(each, ANY_TIME[0]), ANY_TIME[1]) for each in (start, end))
+    return first - margin, last + margin
 
 
 def describe_closing(history: RoomHistory, record: RoundRecord) -> Closing:

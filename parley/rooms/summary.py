@@ -52,7 +52,7 @@ class Closing(Value):
         return choices
 
 
-class Summary(Value):
+class Standing(Value):
     """Where a room stands. It has no words that can be withdrawn, and no count of an open secret poll.
 
     Attributes:
@@ -65,7 +65,6 @@ class Summary(Value):
         unsent: By person, the stream version of a position that they may still send. Never published.
         best_attended: The times that the organiser is asked to accept.
         precedents: The decisions of which the organiser is asked whether this one replaces them.
-        closings: Oldest first.
     """
 
     version: int
@@ -85,10 +84,23 @@ class Summary(Value):
     is_best_guess: bool
     winner: str | None
     decision: str
-    closings: tuple[Closing, ...]
 
     voters: tuple[str, ...]
     questions: tuple[str, ...]
     unsent: dict[str, int]
     best_attended: tuple[Attendance, ...]
     precedents: tuple[DecisionWarning, ...]
+
+
+class Summary(Standing):
+    """Where a room stands, and what it has decided.
+
+    Attributes:
+        closings: Oldest first.
+        over_at: When the latest of them no longer matters. None if there is none, or if no end is in sight.
+        period: The start and end of the time that any of them takes. No appointment outside it can conflict.
+    """
+
+    closings: tuple[Closing, ...]
+    over_at: AwareDatetime | None
+    period: tuple[AwareDatetime, AwareDatetime] | None

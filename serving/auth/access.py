@@ -150,10 +150,10 @@ class Access:
     async def list_projects(self) -> list[Project]:
         """List the projects of which the caller is a member or planner, ordered by ID."""
         caller, registry = self.caller, self._registry
-        if not caller.owner and not caller.plans:
-            return await registry.list_person_projects(caller.person) if caller.person else []
-        projects = await registry.list_projects()
-        return [each for each in projects if caller.owner or each.id in caller.plans or caller.person in each.members]
+        if caller.owner:
+            return await registry.list_projects()
+        own = await registry.list_person_projects(caller.person) if caller.person else []
+        return sorted({*own, *[await registry.get_project(id) for id in caller.plans]}, key=lambda each: each.id)
 
     async def list_people(self) -> list[Person]:
         """List the people whose twins the caller may ask, ordered by UID."""

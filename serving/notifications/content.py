@@ -100,7 +100,7 @@ def _describe_room(notification: Notification, room: ListedRoom, timezone: str) 
             return "Deadline near", _describe_wait(summary.closes_at, timezone)
         case "reopened":
             return "Reopened", "You can change your vote. Anything that was booked stays until the room closes again."
-        case "decided" | "changed" if summary.closings:
+        case "decided" | "changed" if room.closings:
             return _describe_result(notification, room, timezone)
         case "invited" if person in summary.voters:
             return "You are in", "You are part of this decision, and the room has your vote."
@@ -133,7 +133,7 @@ def _describe_result(notification: Notification, room: ListedRoom, timezone: str
     summary, person, text = room.summary, notification.person, room.summary.decision
     if summary.status == "cancelled":
         return "Cancelled", "This has been called off."
-    *earlier, closing = summary.closings
+    *earlier, closing = room.closings
     if not closing.winner:
         if summary.status == "closed" and person == room.asked.opened_by and summary.best_attended:
             return "Question for you", _ACCEPT

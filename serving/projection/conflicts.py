@@ -12,20 +12,26 @@ from functools import partial
 from itertools import batched
 
 from actors.directory import TwinHandle
+from actors.rating.conflicts import may_cause_conflict
 from actors.twin import Twin
 from memory.journal.events import PostgresJournal
 from memory.notifications.inbox import ConflictStore
+from negotiation.outcomes.conflicts import ANY_TIME, add_margin
 from parley.batching import BATCH_SIZE
 from parley.errors import RequestError, VoteError
+from parley.events.base import Event
+from parley.events.imports import AppointmentImported, CalendarCovered
 from parley.events.room import ResultReached, Submitted
+from parley.events.twin import Forgotten, PreferenceStated, Retracted, TimeBooked
 from parley.identity import is_pseudonym
 from parley.journal import Episode, select_events
 from parley.llm.cause import bind_cause
 from parley.llm.deadline import limit_llm_time
 from parley.ports import Clock
+from parley.profile.free_time import Span
 from parley.rooms.submissions import Joined
 from serving.auth.payers import build_room_cause
-from serving.room_index import ListedRoom, load_listed_rooms
+from serving.room_index import ListedRoom, load_listed_rooms, read_config
 
 log = logging.getLogger(__name__)
 
@@ -47,17 +53,42 @@ class ConflictNotifier:
         people = set(await self.store.list_notified(events[0].stream))
         people.update(x.submission.person for x in select_events(events, Submitted) if isinstance(x.submission, Joined))
         has_closed = any(each.closed_by for each in select_events(events, ResultReached))
-        if not (people or has_closed):
+        config = await read_config(self.journal, events[0].stream) if people or has_closed else None
+        if config is None:
             return
         for room in await load_listed_rooms(self.journal, [events[0].stream]):
             if has_closed:
                 people.update(room.summary.participants)
-            with bind_cause(build_room_cause(room.opening.event.config)):
+            with bind_cause(build_room_cause(config)):
                 await self.check(room, people)
+
+    async def follow_twin(self, person: str, events: Sequence[Event], informed: str | None) -> None:
+        """Check the rooms in which these new events of a twin can start or end a conflict.
+
+        Args:
+            informed: The address of the room that caused them. It is left out, unless the person's limits have changed.
+        """
+        digest = await self.twin(person).call(Twin.digest_limits)
+        stated = [each.statement.value for each in events if isinstance(each, PreferenceStated)]
+        # The hash alone would miss a limit that was erased and is stated again.
+        has_new_limits = any(map(may_cause_conflict, stated)) or digest != await self.store.get_checked(person)
+        if not has_new_limits and len(stated) == len(events):
+            return
+        find = partial(self.journal.find_rooms, person=person, now=self.clock.now())
+        streams = [*await find("open_rooms", projects=[]), *await find("rooms_with_conflict")]
+        if times := [each for event in events for each in _list_times(event)]:
+            streams += await find("overlapping_rooms", starts=[x for x, _ in times], ends=[x for _, x in times])
+        streams = [each for each in streams if each != informed]
+        if has_new_limits and digest:
+            streams += await find("current_rooms", limit=None)
+        for room in await load_listed_rooms(self.journal, list(dict.fromkeys(streams))):
+            await self.check(room, [person])
+        if has_new_limits:
+            await self.store.put_checked(person, digest)
 
     async def check(self, room: ListedRoom, people: Collection[str]) -> None:
         """Notify these people of new conflicts in a room, and withdraw the notifications of those that have ended."""
-        stream = room.opening.stream
+        stream = room.stream
         notified = await self.store.list_notified(stream)
         ended = set(notified).intersection(people)
         if room.is_current(self.clock.now()):
@@ -83,3 +114,16 @@ class ConflictNotifier:
         if conflict and conflict.is_news(told):
             await self.store.put(person, conflict.query.proposal, conflict.keys)
         return conflict is not None
+
+
+def _list_times(event: Event) -> list[Span]:
+    """Return when an event may make its person less free."""
+    match event:
+        case AppointmentImported(busy=busy):
+            return [add_margin(busy.start, busy.end)]
+        case TimeBooked(booking=booking):
+            return [ANY_TIME] if booking.work else [add_margin(each.start, each.end) for each in booking.slots]
+        case CalendarCovered() | Forgotten(restores=[_, *_]) | Retracted(restores=[_, *_]):
+            return [ANY_TIME]
+        case _:
+            return []

@@ -184,8 +184,7 @@ class Projector:
                 position = episodes[-1].version
 
     async def _list_rooms(self, project: str) -> list[str]:
-        openings = await self._deps.journal.list_room_configs()
-        return [each.stream for each in openings if each.event.config.proposal.project == project]
+        return (await self._deps.journal.find_rooms("rooms_of_project", project=project, limit=None, offset=0))[::-1]
 
     async def _write_decisions(self, project: str) -> None:
         async with self._log_locks[project]:

@@ -10,7 +10,7 @@ from functools import cached_property
 from actors.directory import TwinHandle
 from actors.twin import Twin
 from memory.journal.events import PostgresJournal
-from negotiation.journal import build_submission_draft, build_submission_drafts
+from negotiation.journal import build_submission_drafts
 from negotiation.state import RoomHistory
 from negotiation.turns import list_heard
 from parley.ballots import Ballot, Rating
@@ -33,13 +33,13 @@ from parley.events.twin import (
     ValueStated,
 )
 from parley.identity import new_transaction, parse_owner, room_address
-from parley.journal import Draft, Episode
+from parley.journal import Episode
 from parley.llm.cause import Cause, Priority, bind_cause
 from parley.llm.deadline import limit_llm_time
-from parley.ports import Clock, Journal
-from parley.rooms.submissions import ContextChanged, Joined, Left, ProfileChanged, Removed
+from parley.ports import Clock
+from parley.rooms.submissions import Joined, Left, ProfileChanged, Removed
 from serving.projection.conflicts import CHECK_S, ConflictNotifier
-from serving.room_index import load_recent_rooms, read_listed_room, read_rooms
+from serving.room_index import read_listed_room
 
 log = logging.getLogger(__name__)
 
@@ -56,24 +56,9 @@ _AFFECTS_ROOMS = (
 )
 
 
-async def build_context_recounts(rooms: Sequence[str], change_id: str, journal: Journal, clock: Clock) -> list[Draft]:
-    """Build the submissions that tell those of these rooms that are open that their project's context changed.
-
-    Args:
-        rooms: The rooms' stream addresses, such as "room/4f2a".
-        change_id: Identifies the change. It is the submissions' idempotency key.
-    """
-    histories = [RoomHistory(episodes) async for episodes in read_rooms(journal, rooms)]
-    return [
-        build_submission_draft(ContextChanged(), change_id, history, clock)
-        for history in histories
-        if history.status == "open"
-    ]
-
-
 @dataclass(frozen=True)
 class RecountScheduler:
-    """Requests a new round in the open rooms that a change to a profile affects, and has all checked for `conflicts`.
+    """Requests a new round in the open rooms that a change to a profile affects, and has it checked for `conflicts`.
 
     Its methods are idempotent, and raise transient errors for the caller to retry.
     """
@@ -103,34 +88,23 @@ class RecountScheduler:
             return
         origins = {_find_origin(event) for event in relevant}
         informed = origins.pop() if len(origins) == 1 else None
-        with bind_cause(Cause(parse_owner(stream), Priority.ROOM)):
-            await self.review(parse_owner(stream), learned[-1].id.hex, informed, learned[-1].recorded_at)
+        person = parse_owner(stream)
+        with bind_cause(Cause(person, Priority.ROOM)):
+            for room in await self.journal.find_rooms("open_rooms", projects=[], person=person):
+                if room != informed:
+                    await self._review(room, person, learned[-1])
+            await self.conflicts.follow_twin(person, relevant, informed)
 
-    async def review(
-        self, person: str, change_id: str, informed: str | None = None, at: datetime | None = None
-    ) -> None:
-        """Review a person's rooms after a change, whose ID is the idempotency key.
-
-        Args:
-            informed: The address of the room that caused the change, and so knows of it.
-            at: When the change was recorded.
-        """
-        for listed in await load_recent_rooms(self.journal, person):
-            room = listed.opening.stream
-            if room == informed:
-                continue
-            await self.conflicts.check(listed, [person])
-            if listed.summary.status != "open":
-                continue
-            history = await self._load_room(room)
-            try:
-                with limit_llm_time(CHECK_S):
-                    if history.status == "open" and await self._is_affected(history, person, at):
-                        await self._request_recount(history, person, change_id)
-            except VoteError as error:
-                if error.retryable:
-                    raise
-                log.warning("cannot determine whether a room needs a recount", extra={"room": room}, exc_info=error)
+    async def _review(self, room: str, person: str, change: Episode) -> None:
+        history = await self._load_room(room)
+        try:
+            with limit_llm_time(CHECK_S):
+                if history.status == "open" and await self._is_affected(history, person, change.recorded_at):
+                    await self._request_recount(history, person, change.id.hex)
+        except VoteError as error:
+            if error.retryable:
+                raise
+            log.warning("cannot determine whether a room needs a recount", extra={"room": room}, exc_info=error)
 
     async def follow_imports(self, is_importing: Callable[[str], Awaitable[bool]]) -> None:
         """Recount the open rooms that were counted while text was waiting which has now been read. Safe to repeat.
@@ -148,13 +122,13 @@ class RecountScheduler:
         with suppress(ClosingConflict):  # that closing is checked for conflicts
             await self.journal.append(drafts, new_transaction())
 
-    async def _is_affected(self, history: RoomHistory, person: str, at: datetime | None) -> bool:
+    async def _is_affected(self, history: RoomHistory, person: str, at: datetime) -> bool:
         """Whether the twin missed the last count, or would now tell the room something else than it last did."""
         record, twin = history.current, self.twin(person)
         if person not in record.ballots:
             # Its first ballot may be on its way, without the change. A room that then closes is checked for conflicts.
             config = history.get_config()
-            is_racing = at is not None and at > config.proposal.asked_at and not history.completed_rounds
+            is_racing = at > config.proposal.asked_at and not history.completed_rounds
             return person in record.absences or (is_racing and config.wait_for_people)
         heard = history.debate.select_for_ballot(person, list_heard(history))
         ballot = await twin.call(Twin.preview_ballot, history.build_proposal(record).replace(messages=heard))

@@ -10,7 +10,7 @@ from parley.errors import RequestError
 from serving.auth.access import Access
 from serving.auth.rules import PUBLIC, in_room, is_self
 from serving.replica import Replica
-from serving.room_index import load_listed_room, load_listed_rooms
+from serving.room_index import load_listed_room, query_rooms
 from serving.schemas.base import Schema, Uid
 from serving.services.operation import operation
 from serving.views.calendar_events import FeedEvent, RoomCalendar, render_icalendar
@@ -49,10 +49,9 @@ async def revoke_calendar_feed(replica: Replica, access: Access, uid: Uid) -> No
 @operation(PUBLIC)
 async def get_calendar_feed(replica: Replica, access: Access, secret: Annotated[str, Field(max_length=100)]) -> bytes:
     """Get a person's current decisions as iCalendar. The secret in the URL replaces the token."""
-    feeds = CalendarFeedStore(replica.adapters.postgres)
-    if (person := await feeds.find_owner(secret)) is None:
+    if (person := await CalendarFeedStore(replica.adapters.postgres).find_owner(secret)) is None:
         raise RequestError("There is no such feed.", 404, "Make a new one: POST /people/{uid}/calendar-feed.")
     events: list[FeedEvent] = []
-    for room in await load_listed_rooms(replica.adapters.journal, await feeds.list_rooms(person)):
+    for room in await query_rooms(replica.adapters.journal, "feed_rooms", person=person):
         events += RoomCalendar(room).list_events(person)
     return await asyncio.to_thread(render_icalendar, events, "Parley")

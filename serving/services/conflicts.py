@@ -16,7 +16,7 @@ from parley.outcomes import Question
 from serving.auth.access import Access
 from serving.auth.rules import in_room, is_self
 from serving.replica import Replica
-from serving.room_index import ListedRoom, load_listed_room, load_recent_rooms
+from serving.room_index import ListedRoom, load_listed_room, query_rooms
 from serving.schemas.base import Uid
 from serving.services.operation import operation
 from serving.services.reopening import may_reopen
@@ -25,6 +25,7 @@ from serving.services.rooms import load_history
 log = logging.getLogger(__name__)
 
 REOPEN, ASK_TO_REOPEN = "reopen the decision", "ask the organiser to reopen"
+_AWAITED_ROOMS = 50
 _CONCURRENT_ROOMS = 10  # Each may take an LLM call, for which a chat reply waits.
 
 
@@ -32,11 +33,12 @@ _CONCURRENT_ROOMS = 10  # Each may take an LLM call, for which a chat reply wait
 async def report_conflicts(replica: Replica, access: Access, uid: Uid, entries: Collection[str]) -> list[Question]:
     """Ask about the conflicts that these new entries cause. The caller shows them, so the inbox has them as read.
 
-    A failure does not undo the entries. The inbox then tells the person.
+    A failure does not undo the entries. The inbox then tells the person, as it does beyond the latest 50 rooms.
     """
     caused, questions = list[RoomConflict](), list[Question]()
     try:
-        rooms, now = await load_recent_rooms(replica.adapters.journal, uid), replica.adapters.clock.now()
+        now = replica.adapters.clock.now()
+        rooms = await query_rooms(replica.adapters.journal, "current_rooms", person=uid, now=now, limit=_AWAITED_ROOMS)
         for batch in batched((each for each in rooms if each.is_current(now)), _CONCURRENT_ROOMS):
             for conflict in await asyncio.gather(*(check_room(each, uid, replica) for each in batch)):
                 if conflict and any(id in entries for cause in conflict.causes for id in cause.ids):
@@ -55,14 +57,14 @@ async def ask_to_reopen(replica: Replica, access: Access, id: Uid, uid: Uid) -> 
     room = await load_listed_room(replica.adapters.journal, id)
     if uid not in room.summary.participants:
         raise RequestError(f"{uid} is not a participant of this room.", 404, f"Its participants: GET /rooms/{id}.")
-    if room.summary.status != "closed" or room.latest is None:
+    if room.summary.status != "closed" or room.result_version is None:
         raise RequestError("The room is not closed.", 409, "While it is open, you can change your vote.")
     project = await replica.adapters.registry.get_project(room.asked.project)
     organiser = project.find_organiser(room.asked.opened_by)
     if organiser is None:
         raise RequestError("The room has no organiser any more.", 409, "Open a new one.")
-    request = NotificationDraft(person=organiser, kind="reopen_request", version=room.latest.version)
-    await NotificationOutbox(replica.adapters.postgres).put(room.latest.stream, room.asked.project, request)
+    request = NotificationDraft(person=organiser, kind="reopen_request", version=room.result_version)
+    await NotificationOutbox(replica.adapters.postgres).put(room.stream, room.asked.project, request)
 
 
 async def check_room(room: ListedRoom, person: str, replica: Replica) -> RoomConflict | None:
@@ -70,7 +72,7 @@ async def check_room(room: ListedRoom, person: str, replica: Replica) -> RoomCon
     adapters, ask_twin = replica.adapters, partial(replica.twin(person).call, Twin.find_conflicts)
     conflict = await room.find_conflict(person, ask_twin, adapters.journal, adapters.clock.now())
     if conflict and room.summary.status == "closed":
-        return replace(conflict, sequel=await adapters.decisions.describe_sequel(room.asked))
+        return replace(conflict, sequel=await adapters.decisions.describe_sequel(conflict.query.proposal))
     return conflict
 
 

@@ -8,18 +8,20 @@ from pydantic import Field
 
 from memory.journal.events import EventQuery
 from memory.journal.project_context import ProjectNote, build_history
+from negotiation.journal import build_submission_draft
+from negotiation.state import RoomHistory
 from parley.context import ProjectBudget, ProjectDecision, ProjectShortlist, describe_context_value
 from parley.errors import ClosingConflict, RequestError
 from parley.events.project import NoteAdded
 from parley.identity import new_transaction, project_address
 from parley.journal import Draft
 from parley.posts import PLANNER
+from parley.rooms.submissions import ContextChanged
 from serving.auth.access import Access
 from serving.auth.rules import in_project, owns_project
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
-from serving.projection.recounts import build_context_recounts
 from serving.replica import Replica
-from serving.room_index import MAX_RECENT_ROOMS
+from serving.room_index import read_rooms
 from serving.schemas.base import Limit, Offset, Uid
 from serving.schemas.people import ContextIn, ContextOut
 from serving.services.operation import operation
@@ -165,5 +167,7 @@ def _get_slot(entry: ProjectNote | NoteAdded) -> tuple[object, ...]:
 
 async def _build_recounts(project: str, replica: Replica) -> Sequence[Draft]:
     """Appending them raises ClosingConflict if one of the rooms has closed meanwhile."""
-    rooms = await replica.context.store.list_open_rooms(project, MAX_RECENT_ROOMS)
-    return await build_context_recounts(rooms, new_transaction(), replica.adapters.journal, replica.adapters.clock)
+    journal, clock, key = replica.adapters.journal, replica.adapters.clock, new_transaction()
+    rooms = await journal.find_rooms("open_rooms", projects=[project], person=None)
+    histories = [RoomHistory(episodes) async for episodes in read_rooms(journal, rooms)]
+    return [build_submission_draft(ContextChanged(), key, each, clock) for each in histories if each.status == "open"]

@@ -9,7 +9,6 @@ from actors.profile_editor import ProfileEditor
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from negotiation.audit import find_own_event
-from negotiation.journal import find_opening
 from negotiation.state import RoomHistory, RoundRecord
 from parley.ballots import Rating
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange
@@ -24,7 +23,7 @@ from parley.records import Evidence
 from serving.auth.access import Access
 from serving.auth.rules import is_self
 from serving.replica import Replica
-from serving.room_index import ListedRoom, load_recent_rooms, read_listed_room
+from serving.room_index import ListedRoom, load_listed_rooms, query_rooms, read_listed_room
 from serving.schemas.base import Limit, Offset, Uid
 from serving.schemas.disclosure import DisclosureIn, LoggedDisclosure, Notice, OwnRating, OwnReason, OwnVeto
 from serving.services.operation import operation
@@ -114,32 +113,28 @@ def _cite_veto(cited: Draft | None) -> Evidence | None:
 
 @operation(is_self("uid"))
 async def list_disclosures(
-    replica: Replica,
-    access: Access,
-    uid: Uid,
-    limit: Limit = 50,
-    offset: Offset = 0,
+    replica: Replica, access: Access, uid: Uid, limit: Limit = 50, offset: Offset = 0
 ) -> list[LoggedDisclosure]:
     """List what a twin has disclosed and to whom, newest room first. Deleted rooms are included."""
     await replica.adapters.registry.get_person(uid)
     by_room: dict[str, list[Episode[Disclosed]]] = {}
-    for logged in await replica.feedback.list_disclosures(uid):
+    for logged in await replica.feedback.list_disclosures(uid, limit, offset):
         by_room.setdefault(logged.event.record.room, []).append(logged)
     descriptions = _describe_entries(await replica.twin(uid).call(TwinMemory.profile))
-    return [
-        await _summarise_room(events, descriptions, replica) for events in [*by_room.values()][offset : offset + limit]
-    ]
+    rooms = await load_listed_rooms(replica.adapters.journal, [room_address(id) for id in by_room])
+    questions = {each.asked.room: each.asked.question for each in rooms}
+    return [_summarise_room(events, descriptions, questions.get(id)) for id, events in by_room.items()]
 
 
 @operation(is_self("uid"))
 async def list_notices(replica: Replica, access: Access, uid: Uid) -> list[Notice]:
     """List the decisions that went against your veto or an unused constraint."""
     await replica.adapters.registry.get_person(uid)
-    descriptions = _describe_entries(await replica.twin(uid).call(TwinMemory.profile))
+    profile = await replica.twin(uid).call(TwinMemory.profile)
     journal, notices = replica.adapters.journal, list[Notice]()
-    for room in await load_recent_rooms(journal, uid, _MAX_CHECKED_ROOMS):
-        if room.summary.closings and room.is_current(replica.adapters.clock.now()):
-            notices += await _list_room_notices(uid, room, descriptions, replica)
+    for room in await query_rooms(journal, "rooms_of_person", person=uid, limit=_MAX_CHECKED_ROOMS, offset=0):
+        if room.closings and room.is_current(replica.adapters.clock.now()):
+            notices += await _list_room_notices(uid, room, profile, replica)
     return notices
 
 
@@ -170,11 +165,10 @@ def _present_rating(
     )
 
 
-async def _summarise_room(
-    events: Sequence[Episode[Disclosed]], descriptions: dict[str, str], replica: Replica
+def _summarise_room(
+    events: Sequence[Episode[Disclosed]], descriptions: dict[str, str], question: str | None
 ) -> LoggedDisclosure:
     records = [each.event.record for each in events]
-    opening = await find_opening(replica.adapters.journal, room_address(records[0].room))
 
     def describe(ids: Iterable[str]) -> list[str]:
         return sorted({descriptions.get(id, _UNDESCRIBED) for id in ids})
@@ -183,7 +177,7 @@ async def _summarise_room(
         room_id=records[0].room,
         project=records[0].project,
         at=events[0].occurred_at,
-        question=opening.event.config.proposal.question if opening else records[0].question or None,
+        question=question or records[0].question or None,
         brief=records[0].room.startswith(BRIEF_PREFIX),
         audience=sorted({person for record in records for person in record.audience}),
         named=describe(id for record in records for id in record.named),
@@ -191,15 +185,14 @@ async def _summarise_room(
     )
 
 
-async def _list_room_notices(
-    uid: str, room: ListedRoom, descriptions: dict[str, str], replica: Replica
-) -> list[Notice]:
-    closing = room.summary.closings[-1]
+async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, replica: Replica) -> list[Notice]:
+    closing = room.closings[-1]
     proposal, winner, notices = closing.proposal, closing.winner, list[Notice]()
-    if winner is None:
+    if winner is None or not (uid in closing.not_attending or any(each.unused for each in profile.entries)):
         return []
+    descriptions = _describe_entries(profile)
     if uid in closing.not_attending:
-        record = RoomHistory(await read_listed_room(replica.adapters.journal, room.opening.stream)).decision
+        record = RoomHistory(await read_listed_room(replica.adapters.journal, room.stream)).decision
         if record and uid in record.list_vetoers(winner):
             notices.append(_report_overruled(uid, record, proposal, winner, descriptions))
     for entry in await replica.twin(uid).call(Twin.check_unused, proposal, winner):

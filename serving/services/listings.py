@@ -14,7 +14,7 @@ from parley.journal import Episode
 from serving.auth.access import Access
 from serving.auth.rules import LOCAL_OWNER, in_project, is_self
 from serving.replica import Replica
-from serving.room_index import ListedRoom, load_listed_rooms
+from serving.room_index import ListedRoom, query_rooms
 from serving.schemas.base import Limit, Offset, Uid
 from serving.schemas.chat import TurnOut
 from serving.schemas.ingestion import Excerpt, UploadStatus
@@ -115,8 +115,8 @@ async def list_rooms(
 ) -> list[RoomSummary]:
     """List a project's rooms, newest first."""
     await replica.adapters.registry.get_project(id)
-    streams = await Listings(replica.adapters.postgres, limit, offset).list_rooms(id)
-    return [_present_room(each) for each in await load_listed_rooms(replica.adapters.journal, streams)]
+    rooms = await query_rooms(replica.adapters.journal, "rooms_of_project", project=id, limit=limit, offset=offset)
+    return [_present_room(each) for each in rooms]
 
 
 @operation(is_self("uid"))
@@ -125,8 +125,8 @@ async def list_own_rooms(
 ) -> list[RoomSummary]:
     """List the rooms in which you have a seat, as a member or as a guest, newest first."""
     await replica.adapters.registry.get_person(uid)
-    streams = await replica.adapters.journal.list_person_rooms(uid, offset + limit)
-    return [_present_room(each) for each in await load_listed_rooms(replica.adapters.journal, streams[offset:])]
+    rooms = await query_rooms(replica.adapters.journal, "rooms_of_person", person=uid, limit=limit, offset=offset)
+    return [_present_room(each) for each in rooms]
 
 
 def _present_room(room: ListedRoom) -> RoomSummary:
@@ -134,7 +134,7 @@ def _present_room(room: ListedRoom) -> RoomSummary:
         room_id=room.asked.room,
         project=room.asked.project,
         question=room.asked.question,
-        asked_at=room.opening.occurred_at,
+        asked_at=room.asked.asked_at,
         status=room.summary.status,
         phase=room.summary.phase,
         outcome=room.summary.outcome,

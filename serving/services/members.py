@@ -117,10 +117,11 @@ async def _depart(project: str, departure: Left | Removed, replica: Replica) -> 
 
 async def _leave_rooms(project: str, departure: Left | Removed, replica: Replica) -> None:
     cancels_own_rooms = isinstance(departure, Removed) and departure.discards_vetoes
-    streams = await replica.seats.list_rooms(project, departure.person)
-    async for episodes in read_rooms(replica.adapters.journal, streams):
+    journal, person = replica.adapters.journal, departure.person
+    streams = await journal.find_rooms("rooms_to_leave", project=project, person=person, with_own=cancels_own_rooms)
+    async for episodes in read_rooms(journal, streams):
         history = RoomHistory(episodes)
-        if cancels_own_rooms and history.get_config().opened_by == departure.person:
+        if cancels_own_rooms and history.get_config().opened_by == person:
             await submit(RoomCancelled(), history, replica)
         else:
             await vacate_seat(departure, history, replica)

@@ -56,7 +56,7 @@ async def list_notifications(
     person, inbox = await adapters.registry.get_person(uid), InboxStore(adapters.postgres)
     latest, notifications = await inbox.list_latest(uid, limit, offset), []
     listed = await load_listed_rooms(adapters.journal, list({each.stream for each in latest if each.stream}))
-    rooms = {each.opening.stream: each for each in listed}
+    rooms = {each.stream: each for each in listed}
     for each in latest:
         room = rooms.get(each.stream or "")
         content = await describe_notification(each, room, adapters.registry, person.timezone)
@@ -77,7 +77,7 @@ async def _name_conflict(
     except VoteError:
         return content
     if conflict is None:
-        await ConflictStore(replica.adapters.postgres).remove(person, room.opening.stream)
+        await ConflictStore(replica.adapters.postgres).remove(person, room.stream)
         return None
     return content.replace(text=conflict.describe())
 

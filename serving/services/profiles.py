@@ -12,6 +12,7 @@ from actors.profile.golden import GoldenFactResult, build_golden_set
 from actors.profile.plain_views import release_plain_view
 from actors.profile.voice import estimate_manner, measure_manner
 from actors.profile_editor import ProfileEditor
+from actors.rating.conflicts import may_cause_conflict
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
 from ingestion.extraction.privacy import is_private_entry
@@ -108,7 +109,8 @@ async def add_entries(replica: Replica, access: Access, uid: Uid, body: EntriesI
     )
     saved, profile = await twin.call(ProfileEditor.save_form, form), await twin.call(TwinMemory.profile)
     entries = [present_entry(entry, profile) for entry in saved]
-    return EntriesOut(entries=entries, conflicts=await report_conflicts(replica, access, uid, {x.id for x in entries}))
+    limits = {each.id for each in saved if may_cause_conflict(each.value)}
+    return EntriesOut(entries=entries, conflicts=await report_conflicts(replica, access, uid, limits) if limits else [])
 
 
 def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
@@ -144,11 +146,12 @@ async def correct_entry(replica: Replica, access: Access, uid: Uid, entry: Uid, 
     """Correct an entry and its repetitions, or set its audience. Answers change at once, and rooms follow."""
     await replica.adapters.registry.get_person(uid)
     profile = await replica.twin(uid).call(ProfileEditor.correct, entry, body.change, new_transaction())
+    is_limit = any(each.id == entry and may_cause_conflict(each.value) for each in profile.current)
     return CorrectionOut(
         id=entry,
         change=body.change,
         entry=next((each for each in list_entries(profile) if each.id == entry), None),
-        conflicts=await report_conflicts(replica, access, uid, {entry}),
+        conflicts=await report_conflicts(replica, access, uid, {entry}) if is_limit else [],
     )
 
 

@@ -13,27 +13,19 @@ from parley.schedule import Timestamp
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, in_proposal
 from serving.replica import Replica
-from serving.room_index import ListedRoom, load_listed_rooms
+from serving.room_index import ListedRoom, query_rooms
 from serving.schemas.base import Uid
 from serving.schemas.rooms import OpenProposal, ProposalStatus, VoteOut
 from serving.services.operation import operation
 from serving.services.rooms import ReadAs, load_room
 
-_MAX_OWN_ROOMS = 1_000
-
 
 @operation(SIGNED_IN)
 async def list_open_proposals(replica: Replica, access: Access, project: Uid | None = None) -> list[OpenProposal]:
     """List the proposals of open rooms, oldest first: in all your projects or in one."""
-    streams = []
-    project_ids = {each.id for each in await access.list_projects()}
-    own_rooms = await replica.adapters.journal.list_person_rooms(access.caller.person or "", _MAX_OWN_ROOMS)
-    for opening in await replica.adapters.journal.list_room_configs(undecided=True):
-        asked_in = opening.event.config.proposal.project
-        if project in (None, asked_in) and (asked_in in project_ids or opening.stream in own_rooms):
-            streams.append(opening.stream)
-    rooms = await load_listed_rooms(replica.adapters.journal, streams)
-    return [_present_proposal(each) for each in rooms if each.summary.status == "open"]
+    projects = [each.id for each in await access.list_projects() if project in (None, each.id)]
+    rooms = await query_rooms(replica.adapters.journal, "open_rooms", projects=projects, person=access.caller.person)
+    return [_present_proposal(each) for each in rooms if project in (None, each.asked.project)]
 
 
 @operation(in_proposal("pid"))
@@ -45,10 +37,10 @@ async def get_proposal_status(
     person: ReadAs = None,
 ) -> ProposalStatus:
     """Get a proposal's outcome, and your own vote from the graph, now or at an earlier time."""
-    openings = await replica.adapters.journal.list_room_configs(proposal=pid)
-    if not openings:
+    rooms = await query_rooms(replica.adapters.journal, "room_of_proposal", proposal=pid)
+    if not rooms:
         raise RequestError(f"There is no proposal {pid!r}.", 404, "Open a room: POST /rooms.")
-    asked = openings[0].event.config.proposal
+    asked = rooms[0].asked
     view = await load_room(asked.room, replica, access, person)
     at = as_of or max(replica.adapters.clock.now(), view.episodes[-1].occurred_at)
     state = view.rewind_to(max((x.version for x in view.episodes if x.occurred_at <= at), default=1)).build_state()

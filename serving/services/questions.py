@@ -13,7 +13,6 @@ from typing import get_args
 from actors.profile_editor import ProfileEditor
 from actors.twin_memory import TwinMemory
 from memory.journal.listings import Listings
-from memory.notifications.inbox import InboxStore
 from parley.errors import RequestError, VoteError
 from parley.events.room import PositionWritten
 from parley.journal import select_events
@@ -24,7 +23,7 @@ from serving.auth.rules import if_present, in_room, is_self
 from serving.imports.replacements import list_replacements
 from serving.imports.review import describe_authorship, group_speakers
 from serving.replica import Replica
-from serving.room_index import MAX_RECENT_ROOMS, ListedRoom, load_listed_room, load_listed_rooms
+from serving.room_index import ListedRoom, load_listed_room, query_rooms
 from serving.schemas.base import Uid
 from serving.schemas.import_review import ReplacementAnswer, SpeakerAnswer
 from serving.schemas.messages import PositionIn
@@ -46,26 +45,24 @@ log = logging.getLogger(__name__)
 _TWIN = "twin"
 _YES_OR_NO = ("yes", "no")
 _DISMISS, _NOBODY = "dismiss", "none of them"
-_RECENT_UPLOADS = 10
+_MAX_ROOMS, _RECENT_UPLOADS = 50, 10
 _UNSENT = "Do you want to send this position to the group? Until then, only the mediator reads it."
 _UNREAD = "Your twin could not read this. If it states a limit, enter that in your profile before you dismiss it."
 
 
 @operation(is_self("uid") & if_present(in_room, "room"))
 async def list_questions(replica: Replica, access: Access, uid: Uid, room: Uid | None = None) -> list[Question]:
-    """List what waits for you in your latest 50 rooms, 10 uploads and your profile, or in one `room`."""
+    """List what waits for you in up to 50 rooms, your latest 10 uploads and your profile, or in one `room`."""
     await replica.adapters.registry.get_person(uid)
     journal = replica.adapters.journal
     if room:
         return await _ask_in_room(await load_listed_room(journal, room), uid, replica, access, may_conflict=True)
-    notifications = await InboxStore(replica.adapters.postgres).list_latest(uid, MAX_RECENT_ROOMS)
-    conflicts = {each.stream for each in notifications if each.kind == "conflict"}
-    streams = await journal.list_person_rooms(uid, MAX_RECENT_ROOMS)
-    streams += [each.stream for each in notifications if each.stream and each.kind != "removed"]  # also without a seat
+    now = replica.adapters.clock.now()
+    rooms = await query_rooms(journal, "asking_rooms", person=uid, now=now, limit=_MAX_ROOMS)
+    conflicts = await journal.find_rooms("rooms_with_conflict", person=uid)
     questions = []
-    for each in await load_listed_rooms(journal, list(dict.fromkeys(streams))):
-        if not each.is_over(replica.adapters.clock.now()):
-            questions += await _ask_in_room(each, uid, replica, access, may_conflict=each.opening.stream in conflicts)
+    for each in rooms:
+        questions += await _ask_in_room(each, uid, replica, access, may_conflict=each.stream in conflicts)
     questions += [each async for each in _ask_about_uploads(uid, replica)]
     return questions + await _ask_about_unread(uid, replica)
 
@@ -140,7 +137,7 @@ async def _ask_to_send(room: ListedRoom, person: str, replica: Replica) -> Async
     """The ID names the message, so that nobody sends words that they have not seen."""
     if person not in room.summary.unsent or person not in room.summary.participants:
         return
-    episodes = await replica.adapters.journal.read(room.opening.stream, after=room.summary.unsent[person] - 1, limit=1)
+    episodes = await replica.adapters.journal.read(room.stream, after=room.summary.unsent[person] - 1, limit=1)
     for written in select_events(episodes, PositionWritten):
         if position := written.opening.position:
             text = f"{_UNSENT}\n“{position.text}”"

@@ -2,7 +2,6 @@
 
 from statistics import mode
 
-from memory.journal.listings import Listings
 from negotiation.config import (
     DEADLINE_S,
     LLM_DEADLINE_S,
@@ -29,7 +28,6 @@ from serving.replica import Replica
 from serving.room_index import read_stream
 
 _MAX_CONTEXT_NOTES = 50
-_SEARCHED_ROOMS = 50  # for the latest plan
 
 
 async def configure_room(room: str, request: RoomRequest, replica: Replica) -> RoomConfig:
@@ -126,7 +124,7 @@ async def _configure_proposal(
         plan = PlanRequest(title=title, text=split_proposal(request.question)[1])
         return await configure_plan(environment.room, request, plan, previous, replica)
     if previous is None:
-        raise RequestError("The project has no recent proposal to ask about.", 400, "Submit one: POST /plans.")
+        raise RequestError("The project has no proposal to ask about.", 400, "Submit one: POST /plans.")
     return _build_review_config(request, environment, parsed.replace(issues=previous.issues))
 
 
@@ -137,10 +135,8 @@ def _build_review_config(request: RoomRequest, environment: RoomEnvironment, par
 
 
 async def _find_latest_plan(project: str, replica: Replica) -> Proposal | None:
-    for stream in await Listings(replica.adapters.postgres, _SEARCHED_ROOMS, 0).list_rooms(project):
-        if proposal := await _find_plan(stream, replica):
-            return proposal
-    return None
+    streams = await replica.adapters.journal.find_rooms("latest_plan_room", project=project)
+    return await _find_plan(streams[0], replica) if streams else None
 
 
 async def _find_plan(stream: str, replica: Replica) -> Proposal | None:

@@ -1,17 +1,16 @@
-"""Operations to read a room's decision record, and its view for chat tools and A2A."""
+"""Operations to read a room's decision record, its view for chat tools, and rooms as A2A tasks."""
 
-from collections.abc import AsyncGenerator, Sequence
+from collections.abc import Mapping
+from datetime import datetime
+from typing import NamedTuple
 
-from memory.journal.listings import Listings
 from negotiation.record import format_markdown
 from negotiation.visibility import Reader
 from parley.events.room import RoomOpened
-from parley.journal import Episode
 from parley.public.record import DecisionRecord
 from serving.auth.access import Access
-from serving.auth.rules import in_project, in_room, is_self
+from serving.auth.rules import SIGNED_IN, in_room, is_self
 from serving.replica import Replica
-from serving.room_index import read_rooms
 from serving.schemas.base import Uid
 from serving.services.operation import operation
 from serving.services.rooms import load_own_room, load_room
@@ -21,23 +20,35 @@ from serving.views.room_view import RoomView
 @operation(is_self("uid") & in_room("id"))
 async def view_own_room(replica: Replica, access: Access, id: str, uid: str) -> RoomView:
     """Return a room with one participant's own ballot."""
-    return await _view((await load_own_room(uid, id, replica)).episodes, access, uid)
-
-
-@operation(in_project("id"))
-async def view_project_rooms(replica: Replica, access: Access, id: str, limit: int) -> AsyncGenerator[RoomView]:
-    """Return a project's rooms, newest first. They are read one at a time."""
-    return _load_views(await Listings(replica.adapters.postgres, limit, 0).list_rooms(id), replica, access)
-
-
-async def _load_views(streams: Sequence[str], replica: Replica, access: Access) -> AsyncGenerator[RoomView]:
-    async for episodes in read_rooms(replica.adapters.journal, streams):
-        yield await _view(episodes, access)
-
-
-async def _view(episodes: Sequence[Episode], access: Access, participant: str | None = None) -> RoomView:
+    episodes = (await load_own_room(uid, id, replica)).episodes
     is_guest = await access.is_guest(episodes[0].narrow(RoomOpened).event.config.proposal.project)
-    return RoomView(episodes, Reader(participant, insider=participant is not None, is_guest=is_guest))
+    return RoomView(episodes, Reader(uid, insider=True, is_guest=is_guest))
+
+
+class RoomTask(NamedTuple):
+    """A room's ID, its A2A conversation or else its project, and the `stage` of the table `room` with its start."""
+
+    id: str
+    context: str
+    stage: str
+    since: datetime
+
+
+@operation(in_room("id"))
+async def find_room_task(replica: Replica, access: Access, id: str) -> RoomTask | None:
+    """Return a room as a task, if it exists."""
+    row = await replica.adapters.postgres.fetch_one("task_of_room", room=id)
+    return RoomTask(*row) if row else None
+
+
+@operation(SIGNED_IN)
+async def list_room_tasks(
+    replica: Replica, access: Access, filters: Mapping[str, object]
+) -> tuple[list[RoomTask], int]:
+    """Return a page of the tasks in the caller's projects, and their total. `filters` are for the statement `tasks`."""
+    postgres, projects = replica.adapters.postgres, [each.id for each in await access.list_projects()]
+    page = [RoomTask(*row) for row in await postgres.fetch_all("tasks", projects=projects, **filters)]
+    return page, await postgres.fetch_value("count_tasks", projects=projects, **filters)
 
 
 @operation(in_room("id"))

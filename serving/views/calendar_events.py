@@ -49,8 +49,8 @@ class RoomCalendar:
 
     def __init__(self, room: ListedRoom) -> None:
         self._changes: list[tuple[datetime, list[tuple[FeedEvent, set[str]]]]] = []
-        for closing in room.summary.closings:
-            decided = list(_build_events(closing, room.opening.event.config.title))
+        for closing in room.closings:
+            decided = list(_build_events(closing, room.asked.title))
             self._changes.append((closing.at, decided))
             for departure in closing.departures if decided else ():
                 decided = [(event, people - {departure.person}) for event, people in decided]

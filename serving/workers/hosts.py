@@ -142,7 +142,7 @@ class ProjectorHost(RoomHost):
             self._has_work.set()
 
     async def _wake_rooms(self, adapters: Adapters) -> None:
-        for address in await adapters.leases.list_abandoned("room/", _ABANDONED_S):
+        for address in await adapters.leases.list_abandoned(_ABANDONED_S):
             log.info("resuming an abandoned room", extra={"room": address})
             await self._hosts.start_room(parse_owner(address))
 

@@ -24,7 +24,6 @@ from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.registry import Person
 from memory.journal.uploads import READ_FILE_TASK, FileContents, FileKey
 from memory.monitoring.metrics import MetricsStore
-from memory.subscriptions.calendar_feeds import CalendarFeedStore
 from memory.text_queue.store import READ_TEXT_TASK
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable, LlmUnusable, TwinError
 from parley.identity import new_transaction
@@ -35,7 +34,7 @@ from serving.composition import Adapters, build_directory
 from serving.ingestion_composition import build_ingestion_stores, load_connectors
 from serving.monitoring.reconciler import reconcile
 from serving.monitoring.selftest import run_selftests
-from serving.room_index import load_listed_rooms
+from serving.room_index import query_rooms
 from serving.text_queue.job import QueueReader
 from serving.views.calendar_events import RoomCalendar, render_icalendar
 from serving.workers.nightly_jobs import RECONCILE, SELFTEST, SUMMARISE, TRIM, SessionSummariser
@@ -191,9 +190,7 @@ async def _poll(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
 async def _render_decisions(adapters: Adapters, person: str) -> dict[str, str]:
     """Return the events of a person's feed that are not cancelled, as iCalendar texts by UID."""
     texts: dict[str, str] = {}
-    for room in await load_listed_rooms(
-        adapters.journal, await CalendarFeedStore(adapters.postgres).list_rooms(person)
-    ):
+    for room in await query_rooms(adapters.journal, "feed_rooms", person=person):
         events = RoomCalendar(room).list_events(person)
         texts |= {each.uid: render_icalendar([each]).decode() for each in events if each.status != "CANCELLED"}
     return texts

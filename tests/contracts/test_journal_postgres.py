@@ -11,12 +11,14 @@ from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox
 from memory.monitoring.metrics import MetricsStore
 from memory.postgres import Connection, Postgres
+from negotiation.journal import build_opening
 from parley.errors import Fenced, RequestError
 from parley.events.room import RoundFailed, Submitted
 from parley.journal import Draft
 from parley.records import Fence
 from parley.rooms.submissions import Reopened
 from tests.contracts.journal_events import OCCURRED_AT, draft_of, event, new_stream, turn
+from tests.fakes.room_people import issue, make_config
 
 
 @pytest.fixture
@@ -132,44 +134,51 @@ async def test_advance_is_compare_and_swap(leases: PostgresLeases) -> None:
     assert await leases.get_position(address) == 5
 
 
+def opening(stream: str) -> Draft:
+    return build_opening(
+        make_config(["ana"], {"issues": [issue("film", "up", "heat")]}, room=stream.removeprefix("room/"))
+    )
+
+
 async def test_lease_without_heartbeat_is_abandoned(journal: PostgresJournal, leases: PostgresLeases) -> None:
     owned, orphan, silent = new_stream("room"), new_stream("room"), new_stream("room")
     for stream in (owned, orphan, silent):
-        await journal.append([event(stream, "first")], "t")
+        await journal.append([opening(stream)], "t")
     await leases.claim(owned, "host")
     await leases.claim(silent, "host")
-    assert set(await leases.list_abandoned("room/", 60)) & {owned, orphan, silent} == {orphan}
-    assert set(await leases.list_abandoned("room/", 0)) >= {owned, orphan, silent}
+    assert set(await leases.list_abandoned(60)) & {owned, orphan, silent} == {orphan}
+    assert set(await leases.list_abandoned(0)) >= {owned, orphan, silent}
 
 
 async def test_failed_room_backs_off_and_reports_idle_time(
     journal: PostgresJournal, leases: PostgresLeases, postgres: Postgres
 ) -> None:
     room = new_stream("room")
+    await journal.append([opening(room)], "t")
     [*_, last] = await journal.append(
         [draft_of(room, f"failure:{n}", RoundFailed(code="INTERNAL", error="KeyError")) for n in (1, 2)], "t"
     )
     await leases.claim(room, "host")
     aged = "UPDATE lease SET beat_at = now() - interval '3 hours' WHERE address = %s"
     await postgres.run(lambda connection: connection.execute(aged, [room]))
-    assert [room in await leases.list_abandoned("room/", pause_s) for pause_s in (3600, 1800)] == [False, True]
+    assert [room in await leases.list_abandoned(pause_s) for pause_s in (3600, 1800)] == [False, True]
     assert (await MetricsStore(postgres).get_usage(last.recorded_at + timedelta(hours=3))).room_silence_s == 3 * 3600
 
 
 async def test_released_lease_is_not_abandoned(journal: PostgresJournal, leases: PostgresLeases) -> None:
     room = new_stream("room")
-    await journal.append([event(room, "first")], "t")
+    await journal.append([opening(room)], "t")
     epoch, _ = await leases.claim(room, "host")
     await leases.release(Fence(address=room, epoch=epoch))
-    assert room not in await leases.list_abandoned("room/", 0)
+    assert room not in await leases.list_abandoned(0)
     assert await leases.claim(room, "other") == (epoch + 1, 0)
-    assert room in await leases.list_abandoned("room/", 0)
+    assert room in await leases.list_abandoned(0)
 
 
 async def test_waiting_room_resumes_on_alarm_or_submission(journal: PostgresJournal, leases: PostgresLeases) -> None:
     _, due, answered, decided = rooms = [new_stream("room") for _ in range(4)]
     for room, seconds in zip(rooms, (3600, 0, 3600, 0), strict=True):
-        await journal.append([event(room, "first")], "t")
+        await journal.append([opening(room)], "t")
         fence = Fence(address=room, epoch=(await leases.claim(room, "host"))[0])
         await leases.alarm(fence, "votes", seconds)
         assert await leases.alarm(fence, "votes", 9999) <= seconds
@@ -177,7 +186,7 @@ async def test_waiting_room_resumes_on_alarm_or_submission(journal: PostgresJour
             await leases.clear_alarm(fence)
         await leases.release(fence)
     await journal.append([draft_of(answered, "submission:1", Submitted(submission=Reopened()))], "t")
-    assert set(await leases.list_abandoned("room/", 0)) & set(rooms) == {due, answered}
+    assert set(await leases.list_abandoned(0)) & set(rooms) == {due, answered}
 
 
 async def test_rewind_fences_owner_and_resets_position(leases: PostgresLeases) -> None:

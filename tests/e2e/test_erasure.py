@@ -279,7 +279,7 @@ def test_invalid_event_stops_only_its_room_and_the_erasure_of_its_people(
 
     healthy = owner.decide(project, "Which sport next?", [ana, cleo], issues=issues)
     assert healthy["winner"] == "Golf"
-    assert [each.room_id for each in owner.api.list_rooms(project)] == [healthy["room_id"]]
+    assert {each.room_id for each in owner.api.list_rooms(project)} == {healthy["room_id"], damaged}
     owner.upload(ana, {"b.md": "I am allergic to peanuts."})  # Her rooms are checked for recounts.
     owner.wait_for_projections()
     assert owner.http.delete(f"/people/{cleo}").json()["removed"]["rooms_redacted"] == 1

@@ -30,7 +30,7 @@ from parley.records import Fence
 from parley.rooms.debate import Line, Text
 from parley.rooms.submissions import Submission
 from serving.projection.conflicts import ConflictNotifier
-from serving.projection.recounts import RecountScheduler
+from serving.projection.recounts import RecountScheduler, may_affect_rooms
 from serving.room_index import read_stream
 from serving.schemas.rooms import RoomState
 from serving.views.room_view import RoomView
@@ -60,16 +60,24 @@ class _Journal:
             self._writes_left -= 1
         return await self._journal.append(drafts, transaction, fence=fence)
 
-    async def read_summaries(self, streams: Sequence[str]) -> list[Episode]:
-        episodes = await read_stream(self._journal, _STREAM)
-        return episodes[:1] + episodes[-1:]  # a result counts only if nothing follows it
+    async def read_summaries(self, streams: Sequence[str]) -> list[tuple[Any, ...]]:
+        return [(each, None, None) for each in streams]
 
-    async def list_person_rooms(self, person: str, limit: int) -> list[str]:
+    async def find_rooms(self, query: str, **_: object) -> list[str]:
         return [_STREAM]
 
 
 class _Inbox(dict[str, Collection[str]]):
     """Who has a notice of a conflict."""
+
+    def __init__(self) -> None:
+        self._checked: dict[str, str] = {}
+
+    async def get_checked(self, person: str) -> str:
+        return self._checked.get(person, "")
+
+    async def put_checked(self, person: str, digest: str) -> None:
+        self._checked[person] = digest
 
     async def list_notified(self, stream: str) -> dict[str, Collection[str]]:
         return dict(self)
@@ -164,13 +172,17 @@ class System:
         [entry] = await self.twins[uid].call(
             ProfileEditor.save_form, Form(statements=(statement,), transaction=next(self._keys))
         )
-        await self._recounts.review(uid, next(self._keys))
+        await self._follow_twin(uid)
         return entry.id
 
     async def end_entry(self, uid: str, entry: str) -> None:
         self.clock.advance(timedelta(seconds=1))
         await self.twins[uid].call(ProfileEditor.correct, entry, "not_any_more", next(self._keys))
-        await self._recounts.review(uid, next(self._keys))
+        await self._follow_twin(uid)
+
+    async def _follow_twin(self, uid: str) -> None:
+        learned = await read_stream(self._world.journal, f"twin/{uid}")
+        await self._recounts.handle_events([each for each in learned if may_affect_rooms(each.event)][-1:])
 
     async def settle(self, down: str | None = None) -> None:
         """Run the room until it has counted everything, without the twin that is `down`."""

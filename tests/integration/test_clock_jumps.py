@@ -42,7 +42,7 @@ async def test_waits_end_after_a_clock_jump(
     async def due() -> tuple[int, list[str], int]:
         await ConnectionStore(postgres, clock).enqueue_due()
         queued = await postgres.run(count_jobs)
-        return len(await Outbox(postgres).fetch_pending()), await leases.list_abandoned("room/", 0), queued.waiting
+        return len(await Outbox(postgres).fetch_pending()), await leases.list_abandoned(0), queued.waiting
 
     assert await due() == (0, [], 0)
     await ClockJumpMonitor(postgres).check()

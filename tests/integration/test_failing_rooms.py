@@ -34,10 +34,10 @@ async def test_failing_setup_is_retried_then_aborted(harness: TwinHarness, monke
     monkeypatch.setattr(HostedRoomFactory, "_open", opened)
     monkeypatch.setattr(SeatStore, "list_readers", AsyncMock(side_effect=RuntimeError))
     for _ in range(3):
-        assert address in await adapters.leases.list_abandoned("room/", 0)
+        assert address in await adapters.leases.list_abandoned(0)
         await RoomHost(HostedRoomFactory(Hosts(adapters.settings))).run_room(room)
-        assert address not in await adapters.leases.list_abandoned("room/", 3600)
-    assert address not in await adapters.leases.list_abandoned("room/", 0)
+        assert address not in await adapters.leases.list_abandoned(3600)
+    assert address not in await adapters.leases.list_abandoned(0)
     episodes = await adapters.journal.read(address)
     state = RoomView(episodes).build_state()
     assert state.verdict is not None and state.verdict.outcome == "failed"

@@ -82,7 +82,7 @@ async def test_decided_room_is_released_and_remembered_once(
     assert await run_until_killed(fresh_database, "r-end", "pool") == -signal.SIGKILL
     verdict, _ = await run_here("r-end", journal, postgres)
     assert await run_here("r-end", journal, postgres) == (verdict, people())
-    assert "room/r-end" not in await PostgresLeases(postgres).list_abandoned("room/", within_s=0)
+    assert "room/r-end" not in await PostgresLeases(postgres).list_abandoned(within_s=0)
     for person in PEOPLE:
         remembered = [event for event in await journal.read(f"twin/{person}") if event.key == "verdict:r-end"]
         assert len(remembered) == 1

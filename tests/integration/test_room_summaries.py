@@ -12,11 +12,17 @@ from negotiation.state import RoomHistory
 from parley.events.room import RoomEvent, RoomSummarised, Submitted, SupersessionConfirmed
 from parley.messages import Withdrawal
 from parley.rooms.submissions import Left
+from parley.rooms.summary import Standing
 from serving.erasure.redaction import Pseudonym
 from serving.room_index import ListedRoom, load_listed_rooms
 from serving.views.room_view import RoomView
 from tests.contracts.journal_events import draft_of
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
+
+
+def describe(room: ListedRoom) -> list[object]:
+    standing = room.summary.model_dump(include=set(Standing.model_fields))
+    return [room.asked, standing, room.closings, room.result_version, room.evidence_id, room.evidence_at]
 
 
 @pytest.mark.parametrize(
@@ -43,16 +49,16 @@ async def test_a_change_after_closing_is_summarised_once(
         before = await room.events()
         replayed = ListedRoom.from_events(before)
         assert replayed.summary.status == "closed"
-        assert await load_listed_rooms(journal, [stream]) == [replayed]
-        assert stream in await leases.list_abandoned("room/", 60)
+        assert [describe(each) for each in await load_listed_rooms(journal, [stream])] == [describe(replayed)]
+        assert stream in await leases.list_abandoned(60)
 
         await room.room(*twins).run()
         await room.room(*twins).run()
         after, stored = await room.events(), RoomSummarised(summary=replayed.summary)
         assert [each.event for each in after[len(before) :]] == [stored]
-        assert stream not in await leases.list_abandoned("room/", 60)
+        assert stream not in await leases.list_abandoned(60)
         with patch.object(journal, "read", side_effect=AssertionError("the room was replayed")):
-            assert await load_listed_rooms(journal, [stream]) == [replayed]
+            assert [describe(each) for each in await load_listed_rooms(journal, [stream])] == [describe(replayed)]
 
         assert RoomView(after).list_observable() == RoomView(before).list_observable()
         assert "zora" in str(stored) and "MARKER" not in str(stored)

@@ -4,8 +4,9 @@ import json
 import logging
 import re
 from collections.abc import AsyncGenerator, Generator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import replace
+from datetime import UTC, datetime
 from importlib.metadata import version
 from typing import Any, NoReturn, override
 
@@ -51,7 +52,7 @@ from serving.schemas.problems import Problem
 from serving.schemas.rooms import RoomState
 from serving.services.projects import list_accessible_projects
 from serving.services.room_submissions import cancel_room
-from serving.services.room_views import view_project_rooms
+from serving.services.room_views import RoomTask, find_room_task, list_room_tasks
 from serving.services.rooms import get_room, wait_for_room
 
 log = logging.getLogger(__name__)
@@ -66,9 +67,14 @@ _USAGE = (
 )
 OPEN_STATES = (TaskState.TASK_STATE_WORKING, TaskState.TASK_STATE_INPUT_REQUIRED)
 
-_LISTED_ROOMS = 200  # per project
 _DEFAULT_PAGE_SIZE = 50
-_ENDINGS = {"cancelled": TaskState.TASK_STATE_CANCELED, "failed": TaskState.TASK_STATE_FAILED}
+_STATES = {
+    "draft": TaskState.TASK_STATE_INPUT_REQUIRED,
+    "open": TaskState.TASK_STATE_WORKING,
+    "completed": TaskState.TASK_STATE_COMPLETED,
+    "cancelled": TaskState.TASK_STATE_CANCELED,
+    "failed": TaskState.TASK_STATE_FAILED,
+}
 
 
 async def handle_request(request: Request, replica: Replica, access: Access) -> Response:
@@ -293,13 +299,18 @@ async def _load_task(room: str, call: OperationCall) -> Task:
     if not re.fullmatch(UID_PATTERN, room):
         raise TaskNotFoundError
     try:
+        listed = await find_room_task(call.replica, call.access, room)
         state = await get_room(call.replica, call.access, room)
     except RequestError as error:
         if error.status in (403, 404):
             raise TaskNotFoundError from error
         raise
-    task = await _build_task(state, call)
-    if state.verdict and task.status.state not in OPEN_STATES:
+    if listed is None:
+        raise TaskNotFoundError
+    task = _build_task(listed)
+    if task.status.state in OPEN_STATES:
+        _explain_wait(task, state)
+    elif state.verdict:
         name, result = ("review", state.review) if state.review else ("verdict", build_room_report(state))
         parts = [new_data_part(result.model_dump(mode="json")), new_text_part(_describe_result(state))]
         task.artifacts.append(Artifact(artifact_id=f"{room}-{state.round}", name=name, parts=parts))
@@ -307,60 +318,45 @@ async def _load_task(room: str, call: OperationCall) -> Task:
 
 
 async def list_tasks(request: ListTasksRequest, call: OperationCall) -> ListTasksResponse:
-    """List the latest rooms of the caller's projects, the last updated first."""
+    """List the rooms of the caller's projects, by their last change of state. Only those that go on are replayed."""
     validate_page_size(size := request.page_size or _DEFAULT_PAGE_SIZE)
+    moment, _, room = request.page_token.partition("/")
+    try:
+        cursor = {"before_at": datetime.fromisoformat(moment) if moment else None, "before_room": room}
+    except ValueError:
+        raise InvalidParamsError("Take `pageToken` from the previous page.") from None
+    stages = [stage for stage, state in _STATES.items() if request.status in (TaskState.TASK_STATE_UNSPECIFIED, state)]
+    filters = {"stages": stages, "context": request.context_id, "since": request.status_timestamp_after.ToDatetime(UTC)}
+    page, total = await list_room_tasks(call.replica, call.access, {**filters, **cursor, "limit": size + 1})
     tasks = list[Task]()
-    for project in await list_accessible_projects(call.replica, call.access):
-        async for view in await view_project_rooms(call.replica, call.access, project.id, _LISTED_ROOMS):
-            tasks.append(await _build_task(view.build_state(), call))
-    tasks = sorted((each for each in tasks if _matches(each, request)), key=_get_cursor, reverse=True)
-    if request.page_token and not request.page_token.partition("/")[0].isdigit():
-        raise InvalidParamsError("Take `pageToken` from the previous page.")
-    rest = [each for each in tasks if not request.page_token or _get_cursor(each) < request.page_token]
-    return ListTasksResponse(
-        tasks=[await _load_task(each.id, call) if request.include_artifacts else each for each in rest[:size]],
-        next_page_token=_get_cursor(rest[size - 1]) if rest[size:] else "",
-        page_size=size,
-        total_size=len(tasks),
-    )
+    for task in map(_build_task, page[:size]):
+        needs_events = request.include_artifacts or task.status.state in OPEN_STATES
+        with suppress(TaskNotFoundError):  # deleted meanwhile
+            tasks.append(await _load_task(task.id, call) if needs_events else task)
+    token = f"{page[size - 1].since.isoformat()}/{page[size - 1].id}" if page[size:] else ""
+    return ListTasksResponse(tasks=tasks, next_page_token=token, page_size=size, total_size=total)
 
 
-def _matches(task: Task, request: ListTasksRequest) -> bool:
-    return (
-        request.context_id in ("", task.context_id)
-        and request.status in (TaskState.TASK_STATE_UNSPECIFIED, task.status.state)
-        and task.status.timestamp.ToMicroseconds() >= request.status_timestamp_after.ToMicroseconds()
-    )
-
-
-def _get_cursor(task: Task) -> str:
-    return f"{task.status.timestamp.ToMicroseconds():020}/{task.id}"
-
-
-async def _build_task(state: RoomState, call: OperationCall) -> Task:
+def _build_task(room: RoomTask) -> Task:
     """A task ends when its room first closes, and stays so, because A2A does not reopen tasks."""
-    context = await call.replica.receipts.find_context(state.room_id) or state.project
-    task = Task(id=state.room_id, context_id=context, status=TaskStatus(state=TaskState.TASK_STATE_WORKING))
-    task.status.timestamp.FromDatetime(max(step.at for step in state.timeline))
-    closings = [each for each in state.history if each.closed_by]
+    return Task(id=room.id, context_id=room.context, status=TaskStatus(state=_STATES[room.stage], timestamp=room.since))
+
+
+def _explain_wait(task: Task, state: RoomState) -> None:
     text = ""
-    if closings:
-        task.status.state = _ENDINGS.get(closings[-1].outcome, TaskState.TASK_STATE_COMPLETED)
-    elif state.status == "draft":
+    if state.status == "draft":
         text = f'{state.understanding.text}\nConfirm with {{"skill": "correct_room"}}, or add the correct `issues`.'
-        task.status.state = TaskState.TASK_STATE_INPUT_REQUIRED
     elif state.waiting_for:
         text = state.headline
     if text:
         message = Message(
             message_id=derive_id("message", task.id, text).hex,
             task_id=task.id,
-            context_id=context,
+            context_id=task.context_id,
             role=Role.ROLE_AGENT,
             parts=[new_text_part(text)],
         )
         task.status.message.CopyFrom(message)
-    return task
 
 
 def _describe_result(state: RoomState) -> str:

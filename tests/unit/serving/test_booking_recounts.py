@@ -47,9 +47,8 @@ async def project(harness: RoomHarness, event: TwinEvent, *booked: str) -> bool:
 
     class Journal:
         read, append = harness.journal.read, harness.journal.append
-        read_summaries = AsyncMock(return_value=[])
 
-        async def list_person_rooms(self, *_: object) -> list[str]:
+        async def find_rooms(self, query: str, **_: object) -> list[str]:
             return ["room/r1"]
 
     draft = Draft(stream="twin/ana", key="1", occurred_at=OPENED_AT, event=event)
