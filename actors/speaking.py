@@ -19,6 +19,7 @@ from parley.errors import LlmError, RetrievalError
 from parley.estimates import Estimate
 from parley.llm.answers import ask_and_read, compose_prompt, require_numbers
 from parley.llm.job import Job
+from parley.matching import MatchRequest
 from parley.messages import MAX_MESSAGE_LENGTH, Message, MessageKind, Source
 from parley.options import REFUSED_BELOW, Candidate
 from parley.ports import ChatModel
@@ -230,6 +231,10 @@ class Speaker:
 
     # Without an LLM
 
+    @cached_property
+    def _request(self) -> MatchRequest:
+        return build_bare_request(self.policy.profile, self.proposal)
+
     async def _compile_position(self, opening: Opening) -> Opening:
         rated, refused = set[str](), dict[str, list[tuple[str, str]]]()
         for issue, candidate, estimate in self._rate_listed():
@@ -257,7 +262,7 @@ class Speaker:
 
     def _rate_listed(self) -> Iterator[tuple[Issue, Candidate, Estimate]]:
         """Yield what each `group` entry says about each candidate."""
-        request = build_bare_request(self.policy.profile.replace(entries=self._entries), self.proposal)
+        request = self._request.replace(profile=self.policy.profile.replace(entries=self._entries))
         for issue in self.proposal.issues:
             found = {subject: rate_option(request, option) for subject, option in list_match_options(issue).items()}
             for candidate in issue.candidates:
@@ -267,25 +272,23 @@ class Speaker:
         """A twin does not ask for what its person likes but cannot have."""
         if not (isinstance(entry.value, Preference) and entry.value.score > 0):
             return False
-        request = build_bare_request(self.policy.profile, self.proposal)
-        return not select_candidates(request, "", [Candidate(id=entry.id, label=entry.value.subject)], 1)
+        return not select_candidates(self._request, "", [Candidate(id=entry.id, label=entry.value.subject)], 1)
 
     def _names_topic(self, entry: ProfileEntry) -> bool:
         topic = collect_stems(self.proposal.question) - collect_stems(" ".join(self._labels))
         if collect_stems(entry.value.to_edge().object) & topic:
             return True
-        return any(measure_overlap(label, _word_entry(entry).text) >= _MIN_NAMING_OVERLAP for label in self._labels)
+        return any(measure_overlap(label, entry.wording) >= _MIN_NAMING_OVERLAP for label in self._labels)
 
     def _propose_likes(self) -> tuple[dict[str, tuple[Candidate, ...]], list[str]]:
         """Return new candidates by the name of each open issue, and the IDs of the entries behind them."""
-        profile, proposed, sources = self.policy.profile, {}, []
-        worded = [(each, _word_entry(each).text) for each in self._entries]
-        listed = [each for issue in self.proposal.issues for each in list_match_options(issue).values()]
-        request = build_bare_request(profile, self.proposal).replace(options=listed)
+        proposed, sources = {}, []
         for issue in self.proposal.open_issues:
             if issue.subject_kind != "option":
                 continue
-            liked = find_likes(worded, issue.name, self.proposal.question)
+            listed = [each for one in self.proposal.issues for each in list_match_options(one).values()]
+            request = self._request.replace(options=listed)
+            liked = find_likes([(each, each.wording) for each in self._entries], issue.name, self.proposal.question)
             if candidates := select_candidates(request, issue.name, liked, issue.max_suggestions):
                 proposed[issue.name] = candidates
                 sources += [liked[each] for each in candidates]

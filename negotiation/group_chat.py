@@ -6,6 +6,7 @@ draft are confidential, so they go to the room's journal and are never posted.
 
 import asyncio
 from collections.abc import Mapping, Sequence
+from functools import partial
 from typing import override
 
 from autogen_agentchat.agents import BaseChatAgent
@@ -26,8 +27,9 @@ async def run_team(opening: Sequence[Message], twins: Mapping[str, Turn], mediat
     turns, graph = _Turns(), DiGraphBuilder()
     last = _Agent("mediator", mediator, turns)
     graph.add_node(last)
+    start = asyncio.Barrier(len(twins) or 1)
     for number, turn in enumerate(twins.values()):
-        twin = _Agent(f"twin_{number:02}", turn, turns)
+        twin = _Agent(f"twin_{number:02}", partial(_start_together, start, turn), turns)
         graph.add_node(twin).add_edge(twin, last)
     team = GraphFlow(graph.get_participants(), graph.build(), custom_message_types=[_Post])
     run = asyncio.create_task(team.run(task=[_Post(content=each, source=_ROOM) for each in opening] or None))
@@ -39,6 +41,12 @@ async def run_team(opening: Sequence[Message], twins: Mapping[str, Turn], mediat
         raise
     if turns.error:
         raise turns.error
+
+
+async def _start_together(start: asyncio.Barrier, turn: Turn, heard: Sequence[Message]) -> Message | None:
+    """AutoGen wakes its agents one by one, and only calls that start together reach the twins in one message."""
+    await start.wait()
+    return await turn(heard)
 
 
 class _Turns:

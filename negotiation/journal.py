@@ -2,7 +2,8 @@
 
 import asyncio
 import logging
-from collections.abc import Callable, Coroutine, Sequence
+import sys
+from collections.abc import Callable, Collection, Coroutine, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -104,6 +105,7 @@ class RoomJournal:
         self._position = 0
         self.history = RoomHistory()
         self._write_lock = asyncio.Lock()
+        self._answers: dict[int, RoomEvent] = {}  # those that wait for the next commit
         self._transaction = new_transaction()
 
     async def open(self) -> None:
@@ -114,10 +116,9 @@ class RoomJournal:
 
     async def catch_up(self) -> None:
         """Read the events appended since the last read, such as submissions from the API."""
-        while batch := await self._journal.read(self._address, after=self.history.version):
-            for episode in batch:
-                if episode.version > self.history.version:  # or a concurrent call has read it
-                    apply_event(self.history, episode)
+        for episode in await self._journal.read(self._address, after=self.history.version, limit=sys.maxsize):
+            if episode.version > self.history.version:  # or a concurrent call has read it
+                apply_event(self.history, episode)
 
     async def close(self) -> None:
         """Save the position and release the lease, so that only a later submission or alarm wakes the room."""
@@ -137,15 +138,31 @@ class RoomJournal:
             SyncError: The lease was lost (`Fenced`), or the journal stayed unavailable.
         """
         async with self._write_lock:
-            at = self.history.last.occurred_at if self.history.last else None
-            drafts: list[Draft] = []
-            for place, event in enumerate(events, self.history.version + 1):
-                at = next_timestamp(self.clock, at)
-                drafts.append(Draft(stream=self._address, key=f"{event.kind}:{place}", occurred_at=at, event=event))
-            drafts += [draft.replace(occurred_at=at) for draft in related]
-            written = (await self._append(drafts))[: len(events)]
-            for episode in written:
-                await self._apply(episode)
+            await self._write(events, related)
+
+    async def write_answer(self, event: RoomEvent) -> None:
+        """Like `write`, but twins that answer at the same time share a transaction (group commit)."""
+        key = id(event)
+        self._answers[key] = event
+        try:
+            await asyncio.sleep(0)
+            async with self._write_lock:
+                if key in self._answers:
+                    batch = dict(self._answers)
+                    await self._write(batch.values())
+                    self._answers = {other: each for other, each in self._answers.items() if other not in batch}
+        finally:
+            self._answers.pop(key, None)
+
+    async def _write(self, events: Collection[RoomEvent], related: Sequence[Draft] = ()) -> None:
+        at = self.history.last.occurred_at if self.history.last else None
+        drafts: list[Draft] = []
+        for place, event in enumerate(events, self.history.version + 1):
+            at = next_timestamp(self.clock, at)
+            drafts.append(Draft(stream=self._address, key=f"{event.kind}:{place}", occurred_at=at, event=event))
+        drafts += [draft.replace(occurred_at=at) for draft in related]
+        for episode in (await self._append(drafts))[: len(events)]:
+            await self._apply(episode)
 
     async def write_config(self, config: RoomConfig) -> None:
         """Append the room's configuration event if the stream is still empty."""

@@ -9,6 +9,8 @@ from collections.abc import Callable, Collection, Coroutine, Iterable, Mapping, 
 from functools import partial
 from typing import Any, NoReturn
 
+from pydantic import TypeAdapter
+
 from negotiation.deadline import is_closing
 from negotiation.journal import RoomJournal
 from negotiation.parsing.offline.completion import complete_proposal
@@ -24,7 +26,7 @@ from parley.events.room import BallotCast, CandidatesParsed, DaysProposed, Posit
 from parley.identity import derive_id
 from parley.llm.deadline import get_llm_time
 from parley.messages import Message, MessageKind
-from parley.options import Option
+from parley.options import Candidate, Option
 from parley.ports import Participant
 from parley.proposals import Proposal
 from parley.rooms.debate import Opening, Text
@@ -33,6 +35,7 @@ from parley.rooms.submissions import CountRetried, Joined, ProfileChanged, Reope
 log = logging.getLogger(__name__)
 
 _MAX_REASON_LENGTH = 300
+_CANDIDATES = TypeAdapter(list[Candidate])
 
 
 class Panel:
@@ -46,7 +49,7 @@ class Panel:
         self._ends_at = asyncio.get_running_loop().time() + self._config.deadline_s  # the room's clock may be fixed
         self._slots = asyncio.Semaphore(self._config.concurrent_twins if self._config.model else BATCH_SIZE)
         self._voting = asyncio.Lock()
-        self._counts: dict[tuple[int, Option | None], Count] = {}  # by stream version and draft
+        self._counts: dict[tuple[int, Option | None], Count] = {}  # by `count_version` and draft
 
     # Words
 
@@ -66,7 +69,7 @@ class Panel:
                 position = position.replace(proposed={})
             red_lines = [each.replace(person=person, message=position.id) for each in opening.red_lines if position]
             signed = opening.replace(person=person, position=position, red_lines=red_lines)
-            await self._journal.write(PositionWritten(opening=signed))
+            await self._journal.write_answer(PositionWritten(opening=signed))
 
         await run_together(ask(person) for person in self._people if person not in running.has_opened)
         if any(self._debate.openings[person].llm_failure == "unavailable" for person in self._people):
@@ -75,10 +78,12 @@ class Panel:
     async def take_turn(self, person: str, heard: Sequence[Message]) -> Message | None:
         """Have a twin cast its ballot and, at the same time, reply to what it has `heard`."""
         proposal = self._history.build_proposal(self._record).replace(messages=heard)
-        calls: list[Coroutine[Any, Any, Message | None]] = [self._cast_ballots([person], proposal)]
+        voting = self._cast_ballots([person], proposal)
         if self._config.model and any(each.person != person for each in heard):
-            calls.append(self._reply(person, proposal))
-        return (await run_together(calls))[-1]
+            calls: list[Coroutine[Any, Any, Any]] = [voting, self._reply(person, proposal)]
+            return (await run_together(calls))[-1]
+        await voting
+        return None
 
     async def propose_likes(self, people: Iterable[str], heard: Sequence[Message]) -> None:
         """Let twins reply with further options."""
@@ -96,7 +101,7 @@ class Panel:
             reply = None
         if reply and not proposal.open_issues:
             reply = reply.replace(proposed={})
-        await self._journal.write(TwinReplied(person=person, message=reply))
+        await self._journal.write_answer(TwinReplied(person=person, message=reply))
         return None if reply and any(each.id == reply.id for each in proposal.messages) else reply
 
     def _sign(self, message: Message | None, person: str, kind: MessageKind) -> Message | None:
@@ -112,7 +117,8 @@ class Panel:
         """Collect days for open time issues, and read the times, prices and rules that concern added candidates."""
         asked = fill_shortlists(self._config.proposal)
         if may_add and any(issue.subject_kind == "time" for issue in asked.open_issues):
-            stale = self._list_stale(self._people, self._ask(draft))
+            proposal = self._ask(draft)
+            stale = self._list_stale(self._compute_bases(self._people, proposal), proposal)
             await run_together(
                 self._propose_days(person, asked) for person in stale if person not in self._record.asked
             )
@@ -132,7 +138,7 @@ class Panel:
         times = {issue.name for issue in asked.open_issues if issue.subject_kind == "time"}
         admitted = {name: each for name, each in days.items() if name in times}
         if admitted != self._record.days.get(person, {}):
-            await self._journal.write(DaysProposed(person=person, candidates=admitted))
+            await self._journal.write_answer(DaysProposed(person=person, candidates=admitted))
 
     # Ballots
 
@@ -153,12 +159,14 @@ class Panel:
             afresh: Also ask each twin whose ballot is from an earlier round.
         """
         async with self._voting:
-            is_last = self._config.wait_for_people and (afresh or is_closing(self._history))
-            await self.prepare_options(draft, may_add=not is_last)
-            proposal = self._ask(draft)
-            await self._cast_ballots(self._people, proposal, afresh=afresh)
-            await self._cast_ballots(self._people, proposal)  # a twin that has just cast a veto now reads the replies
-        key = self._history.version, draft
+            has_old_ballots = afresh and not self._record.asked.issuperset(self._people)
+            if has_old_ballots or (self._history.count_version, draft) not in self._counts:
+                is_last = self._config.wait_for_people and (afresh or is_closing(self._history))
+                await self.prepare_options(draft, may_add=not is_last)
+                proposal = self._ask(draft)
+                if await self._cast_ballots(self._people, proposal, afresh=afresh):
+                    await self._cast_ballots(self._people, proposal)  # a twin with a new veto now reads the replies
+        key = self._history.count_version, draft
         if key not in self._counts:
             known = [each.pool for each in self._counts.values()]
             tally = partial(count_room, self._history, self._journal.clock.now(), self._participants, draft, known)
@@ -170,7 +178,7 @@ class Panel:
         proposed, checks = draft.option if draft.is_proposal else None, self._debate.passes[-1].checks
         await self.prepare_options(proposed, may_add=False)
         proposal, lines = self._ask(proposed), [each.text for each in draft.list_checked()]
-        bases = self._compute_bases(proposal)
+        bases = self._compute_bases(self._people, proposal)
 
         async def ask(person: str) -> bool:
             try:
@@ -180,14 +188,15 @@ class Panel:
                 return False
             if ballot.llm_failure:
                 self.raise_llm_failure(ballot.llm_failure)
-            await self._journal.write(BallotCast(ballot=ballot, basis=bases[person], is_check=True))
+            await self._journal.write_answer(BallotCast(ballot=ballot, basis=bases[person], is_check=True))
             return True
 
         return all(await run_together(ask(x) for x in self._people if x in self._participants and x not in checks))
 
-    async def _cast_ballots(self, people: Sequence[str], proposal: Proposal, *, afresh: bool = False) -> None:
-        """A standing proposal comes with the lines of its check, so that an unchanged twin repeats its answer."""
-        bases, stale = self._compute_bases(proposal), self._list_stale(people, proposal)
+    async def _cast_ballots(self, people: Sequence[str], proposal: Proposal, *, afresh: bool = False) -> bool:
+        """Return whether any was due. A proposal comes with the lines of its check, so that answers repeat."""
+        bases = self._compute_bases(people, proposal)
+        stale = self._list_stale(bases, proposal)
         text = self._debate.find_text(proposal.mediated) if proposal.mediated else None
         lines = [each.text for each in text.list_checked()] if text else []
 
@@ -196,11 +205,13 @@ class Panel:
                 ballot = await self._ask_for_ballot(person, proposal, lines)
             except VoteError as cause:
                 absence = Absence(person=person, code=ErrorCode.VOTE_ERROR, reason=str(cause)[:_MAX_REASON_LENGTH])
-                await self._journal.write(TwinAbsent(absence=absence, basis=bases[person]))
+                await self._journal.write_answer(TwinAbsent(absence=absence, basis=bases[person]))
             else:
-                await self._journal.write(BallotCast(ballot=ballot, basis=bases[person]))
+                await self._journal.write_answer(BallotCast(ballot=ballot, basis=bases[person]))
 
-        await run_together(ask(x) for x in people if x in stale or (afresh and x not in self._record.asked))
+        due = [each for each in people if each in stale or (afresh and each not in self._record.asked)]
+        await run_together(map(ask, due))
+        return bool(due)
 
     async def _ask_for_ballot(self, person: str, proposal: Proposal, lines: Sequence[str]) -> Ballot:
         asked = proposal.replace(messages=self._debate.select_for_ballot(person, proposal.messages))
@@ -210,24 +221,24 @@ class Panel:
     def _ask(self, draft: Option | None = None) -> Proposal:
         return self._history.build_proposal(self._record, draft).replace(messages=list_heard(self._history))
 
-    def _list_stale(self, people: Iterable[str], proposal: Proposal) -> list[str]:
-        bases, stale = self._compute_bases(proposal), []
-        for person in people:
+    def _list_stale(self, bases: Mapping[str, str], proposal: Proposal) -> list[str]:
+        stale = []
+        for person, basis in bases.items():
             ballot = self._record.ballots.get(person)
             rated = ballot.mediated.option if ballot and ballot.mediated else None
             lacks_proposal = ballot and proposal.mediated and rated != proposal.mediated.id
-            if lacks_proposal or bases[person] != self._record.bases.get(person):
+            if lacks_proposal or basis != self._record.bases.get(person):
                 stale.append(person)
         return stale
 
-    def _compute_bases(self, proposal: Proposal) -> dict[str, str]:
+    def _compute_bases(self, people: Iterable[str], proposal: Proposal) -> dict[str, str]:
         """Hash all that calls for a new ballot, by person. Votes and answers are no part of it."""
         submissions = self._history.get_submissions(self._record)
         listed = [each for issue in proposal.issues for each in issue.list_subjects() if not each.is_mediated]
         shares_costs = bool(proposal.tasks) or any(each.attributes.prices for each in listed)
         shared = derive_id(
             "question",
-            *(each.model_dump_json() for each in listed),
+            _CANDIDATES.dump_json(listed).decode(),
             submissions.version,
             proposal.project_context.digest,
             self._people if shares_costs else (),
@@ -237,7 +248,7 @@ class Panel:
             len(submissions.select(Reopened)),  # a closed room is not told of changed profiles
         )
         bases = {}
-        for person in self._people:
+        for person in people:
             changes = sum(isinstance(each, ProfileChanged | Joined) for each in submissions.get_own(person).values())
             replies = [x.id for x in self._debate.select_for_ballot(person, proposal.messages) if x.kind == "reply"]
             bases[person] = derive_id("ballot", shared, changes, replies, person in proposal.optional).hex

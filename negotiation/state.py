@@ -131,6 +131,7 @@ class RoomHistory:
         status: Where the room is in its lifecycle.
         open_since: When it last became open. None while it is a draft.
         changed_version: The stream version of the latest input that can change the summary.
+        count_version: That of the latest event that can change a count, unlike a silent twin or mediator.
         summary_version: The stream version up to which the stored summary includes such input.
     """
 
@@ -141,7 +142,7 @@ class RoomHistory:
         self.last: Episode | None = None
         self.status: RoomStatus = "draft"
         self.open_since: datetime | None = None
-        self.changed_version = self.summary_version = 0
+        self.changed_version = self.summary_version = self.count_version = 0
         self.consents = ConsentLog()
         self.debate = Debate()
         self._included: dict[int, Submissions] = {}  # both caches are by the number of submissions
@@ -299,9 +300,10 @@ class RoomHistory:
             submissions = (each.event.submission for each in self.submissions[:count])
             self._configs[count] = apply_submissions(self._get_opening(), submissions)
         config, context = self._configs[count], self.get_context(record)
-        if context == config.proposal.project_context:
+        if context is config.proposal.project_context:
             return config
-        return config.replace(proposal=config.proposal.with_context(context))
+        self._configs[count] = config.replace(proposal=config.proposal.with_context(context))
+        return self._configs[count]
 
     def get_context(self, record: RoundRecord | None = None) -> ProjectContext:
         """Return the project context as it was last read up to a round, or in any round if None."""
@@ -328,6 +330,8 @@ class RoomHistory:
             draft: An unchecked proposal of the mediator, in place of the one that stands.
         """
         merged = self.merge_unparsed_candidates(record, draft)
+        if not record.parsed:
+            return merged
         parsed = {(issue.name, each.id): each for issue in record.parsed for each in issue.candidates}
         issues = [
             issue.with_candidates(parsed.get((issue.name, each.id), each) for each in issue.candidates)
@@ -428,6 +432,8 @@ def apply_event(history: RoomHistory, episode: Episode) -> None:
         return
     _advance_status(history, episode)
     _track_summary(history, episode)
+    if not _is_silence(event):
+        history.count_version = episode.version
     match event:
         case RoomOpened(config=config):
             history.opening = config
@@ -490,6 +496,12 @@ def _track_summary(history: RoomHistory, episode: Episode) -> None:
             history.changed_version = episode.version
         case SupersessionConfirmed():
             history.changed_version = episode.version
+
+
+def _is_silence(event: RoomEvent) -> bool:
+    if isinstance(event, PassEnded):
+        return not (event.text or event.llm_failure)
+    return isinstance(event, TwinReplied) and event.message is None
 
 
 def _names_any(question: Question, labels: dict[str, str]) -> bool:

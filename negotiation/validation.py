@@ -127,7 +127,8 @@ def _recall_ratings(person: str, submissions: Submissions) -> dict[Target, Ratin
         for target, rating in sorted(index_targets(ballot).items(), key=lambda each: each[1].veto is not None):
             if target not in diff.removed:
                 ratings[target] = rating
-            vetoes[diff.identify(target)] = dict.fromkeys(diff.list_heirs(target), rating) if rating.veto else {}
+            heirs = diff.list_heirs(target) if rating.veto else ()
+            vetoes[diff.identify(target)] = {(issue, id): rating.replace(option=id) for issue, id in heirs}
     for inherited in vetoes.values():
         ratings = inherited | ratings
     return ratings
@@ -146,9 +147,7 @@ def _recall_clashes(person: str, submissions: Submissions) -> list[Clash]:
 def _set_ratings(ballot: Ballot, ratings: Mapping[Target, Rating], proposal: Proposal) -> Ballot:
     issues = []
     for issue in proposal.issues:
-        known = [each.id for each in issue.candidates if (issue.name, each.id) in ratings]
-        if known:
-            own = tuple(ratings[issue.name, id].replace(option=id) for id in known)
+        if own := tuple(ratings[issue.name, x.id] for x in issue.candidates if (issue.name, x.id) in ratings):
             issues.append(IssueRatings(issue=issue.name, ratings=own))
     mediated = None
     if proposal.mediated:

@@ -1,6 +1,7 @@
 """Find out from the tables whether a room is about food, and whether it is about a place or an activity."""
 
 from collections.abc import Iterable
+from functools import lru_cache
 from itertools import chain
 
 from parley.attributes import TOPICS, Topic
@@ -54,20 +55,21 @@ def find_topics_by_issue(proposal: Proposal) -> dict[str, tuple[Topic, ...]]:
     return found
 
 
-def _read_question(question: str) -> set[Topic]:
+@lru_cache(maxsize=4096)
+def _read_question(question: str) -> frozenset[Topic]:
     """What follows "for" is only the occasion: "A name for the quiz team" does not ask for an activity."""
     heading = read_heading(question)
     asked, _, _ = heading.partition(" for ")
     topics = _select_topics(find_categories(heading)) | _read_name(asked)
     if _names_dish(heading):
         topics.add("food")
-    return topics
+    return frozenset(topics)
 
 
 def _read_issue(issue: Issue, question: str) -> set[Topic]:
     if issue.subject_kind == "task":
         return set()
-    topics = set[Topic]() if isinstance(issue, PlanIssue) else _read_question(issue.name)
+    topics = set[Topic](() if isinstance(issue, PlanIssue) else _read_question(issue.name))
     for option in _list_options(issue):
         attributes = option.attributes
         topics |= _select_topics(attributes.categories) | _read_name(option.description)
@@ -81,11 +83,12 @@ def _read_issue(issue: Issue, question: str) -> set[Topic]:
     return topics
 
 
-def _read_name(text: str) -> set[Topic]:
+@lru_cache(maxsize=4096)
+def _read_name(text: str) -> frozenset[Topic]:
     """Only a term that ends a phrase says what something is: "Hyde Park" is a park, but "park fees" are not."""
     tables, label = load_tables(), read_label(text)
     if label.is_prose:
-        return set()
+        return frozenset()
     barriers = {term for rule in tables.access.values() for term in rule.barriers | rule.feature}
     topics = set[Topic]()
     for part in label.parts:
@@ -97,7 +100,7 @@ def _read_name(text: str) -> set[Topic]:
         stated = part.contents.certain.union(*(tables.expand(term).certain for term in part.phrase.absent))
         if stated & barriers:
             topics.add("place")
-    return topics
+    return frozenset(topics)
 
 
 def _may_be_restaurants(proposal: Proposal) -> bool:
@@ -118,6 +121,7 @@ def _is_dish(option: Candidate) -> bool:
     return is_stated or _names_dish(text) or _read_name(text) == {"food"}
 
 
+@lru_cache(maxsize=4096)
 def _names_dish(text: str) -> bool:
     return any(load_tables().sections[term] == "dish" for term in read_label(text).terms)
 

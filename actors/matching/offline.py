@@ -5,6 +5,7 @@ An option is rated only by the entries about that very thing or its kind in the 
 
 from collections.abc import Iterable, Iterator
 from decimal import Decimal
+from functools import lru_cache
 from typing import NamedTuple
 
 from actors.matching.tables import check_limits, screen_option
@@ -145,6 +146,7 @@ def _measure_fit(subject: _Subject, option: MatchOption) -> float:
     return fit
 
 
+@lru_cache(maxsize=4096)
 def _compare(subject: str, option: str, *, is_task: bool) -> float:
     wanted, offered = read_label(subject), read_label(option)
     terms = wanted.terms - {"food", "anything"} or wanted.terms

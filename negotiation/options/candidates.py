@@ -27,9 +27,10 @@ def fill_issues(
     by_proposer, issues = list(added), list[Issue]()
     for issue in asked.issues:
         if isinstance(issue, ListIssue):
-            if _takes_additions(issue, asked):
+            if any(issue.name in own for own in by_proposer) and _takes_additions(issue, asked):
                 issue = issue.extend(_merge_candidates(issue, asked.timezone, by_proposer))
-            issue = issue.with_candidates(filter(issue.is_affordable, issue.candidates))
+            if issue.budget is not None:
+                issue = issue.with_candidates(filter(issue.is_affordable, issue.candidates))
         issues.append(issue)
     if mediated is None or _has_lapsed(mediated, issues):
         return asked.close(issues)

@@ -3,6 +3,7 @@
 Eligibility precedes every voting rule. A rule only compares options with each other, so it always finds a winner.
 """
 
+from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import datetime
 from functools import cached_property
@@ -51,6 +52,13 @@ class Opinions:
         self.now = now or proposal.asked_at
         self.people = tuple(sorted(ballots))
         self._ratings = {person: index_targets(ballot) for person, ballot in ballots.items()}
+        self._vetoes, self._refusers = defaultdict[Target, dict[str, Veto]](dict), defaultdict[Target, set[str]](set)
+        for person in self.people:
+            for target, rating in self._ratings[person].items():
+                if rating.veto:
+                    self._vetoes[target][person] = rating.veto
+                if rating.refuses and not rating.predicted:
+                    self._refusers[target].add(person)
 
     @cached_property
     def voters(self) -> list[str]:
@@ -62,8 +70,7 @@ class Opinions:
 
     def refuses(self, person: str, issue: str, candidate: str) -> bool:
         """Return whether the person says no to a candidate. One that they have not rated is not refused."""
-        rating = self.find_rating(person, issue, candidate)
-        return rating is not None and rating.refuses and not rating.predicted
+        return person in self._refusers[issue, candidate]
 
     def find_rating(self, person: str, issue: str, candidate: str) -> Rating | None:
         """Return the person's rating for an issue name and candidate ID, or None."""
@@ -89,8 +96,7 @@ class Opinions:
 
     def collect_vetoes(self, issue: Issue, candidate: str) -> dict[str, Veto]:
         """Return the vetoes against the candidate with this ID, by person."""
-        ratings = {person: self.find_rating(person, issue.name, candidate) for person in self.people}
-        return {person: rating.veto for person, rating in ratings.items() if rating and rating.veto}
+        return dict(self._vetoes[issue.name, candidate])
 
     def get_weight(self, person: str, issue: Issue) -> float:
         """Return the issue's importance to the person. Their weights sum to 1, and are equal by default."""
@@ -204,7 +210,7 @@ def _list_voters(issue: Issue, opinions: Opinions) -> list[str]:
     """Return those of whom "most" are counted. Optional people who cannot come do not keep the others from meeting."""
     voters = opinions.voters
     optional = set(opinions.proposal.optional)
-    if issue.offers_times and not optional.issuperset(opinions.proposal.participants):
+    if optional and issue.offers_times and not optional.issuperset(opinions.proposal.participants):
         return [person for person in voters if person not in optional]
     return voters
 

@@ -7,13 +7,14 @@ theory", 1966). It is estimated by drawing plausible scores, and putting what wa
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
+from itertools import product, starmap
 from typing import NamedTuple
 
 import numpy as np
 
 from negotiation.options.opinions import Target
 from negotiation.outcomes.winner import TallyInput
-from negotiation.rules.methods import APPROVAL_THRESHOLD, FloatArray, form_beliefs
+from negotiation.rules.methods import APPROVAL_THRESHOLD, FloatArray, form_beliefs, measure_spread
 from parley.ballots import Rating
 from parley.options import NO_OPINION, Candidate, Option
 from parley.questions import Issue
@@ -78,6 +79,9 @@ class _Contest:
     def list_useful_ratings(self) -> Iterator[UsefulRating]:
         """Value each guess by the regret that its candidate is part of, times its own variance."""
         voters = [person for person, each in sorted(self.inputs.ballots.items()) if each.scored_by != "nobody"]
+        ratings = starmap(self._get_rating, product(voters, self.issue.candidates))
+        if self.issue.subject_kind != "task" and not any(map(measure_spread, ratings)):
+            return
         candidates = [each for each in self.issue.candidates if self._could_win(each, voters)]
         if self.issue.subject_kind == "task":  # everybody rates only doing it themselves
             raters = [[each.id for each in candidates]]

@@ -139,12 +139,17 @@ class Consent(NamedTuple):
 
     def settle(self, rating: Rating) -> Rating:
         """Return a rating on a candidate without what is covered. A veto ends only if all of its causes are."""
-        if not rating.obstacles or (rating.veto and not rating.violations <= self.violations):
+        if not (rating.veto or rating.unknown_constraints) or (
+            rating.veto and not rating.violations <= self.violations
+        ):
             return rating
         unknown = tuple(id for id in rating.unknown_constraints if id not in self.doubts)
         if rating.veto:
             return rating.replace(unknown_constraints=unknown, veto=None, score=NO_OPINION)
         return rating.replace(unknown_constraints=unknown)
+
+
+NO_CONSENT = Consent()
 
 
 @dataclass

@@ -11,7 +11,7 @@ from math import ceil
 from statistics import fmean
 
 from negotiation.options.opinions import Opinions, Target, index_targets, make_unknown_rating
-from negotiation.people.consent import Consent, Listing
+from negotiation.people.consent import NO_CONSENT, Listing
 from negotiation.people.own_vote import OwnMark, OwnVote
 from parley.attributes import NonChoice
 from parley.ballots import Ballot, Clash, CountedBallot, IssueRatings, Rating, Veto
@@ -261,16 +261,20 @@ class _Combiner:
         """Weigh the parts by the importance of their issues, then add what concerns only the whole."""
         parts = [self._rate_choice(choice, option) for choice in option.choices]
         score = fmean([each.score for each in parts], [self._weights[choice.issue] for choice in option.choices])
-        if not self.own.marks:  # own marks count as they were given
+        if self._has_tasks and not self.own.marks:  # own marks count as they were given
             score -= EXTRA_TASK_COST * self._count_extra_tasks(option)
         rating = _merge(option.id, parts, max(0.0, score))
         if option.wording:
             rating = self._add_wording(rating, option)
-        elif self.opinions.proposal.tasks:  # the workload is no guess
+        elif self._has_tasks:  # the workload is no guess
             rating = rating.replace(has_stated_part=True)
         for clash in self._list_clashes(option):
             rating = self._add_clash(rating, clash, option)
         return self._apply_own_score(rating, option)
+
+    @cached_property
+    def _has_tasks(self) -> bool:
+        return bool(self.opinions.proposal.tasks)
 
     @cached_property
     def _issues(self) -> dict[str, Issue]:
@@ -360,7 +364,7 @@ class _Combiner:
             return False
         cited = {*clash.constraints, *([clash.veto.evidence_id] if clash.veto else ())}
         consents = [self.own.get_consent(part, option.id) for part in clash.parts]
-        return all(each != Consent() and cited <= each.doubts | each.joint for each in consents)
+        return all(each != NO_CONSENT and cited <= each.doubts | each.joint for each in consents)
 
     def _apply_own_score(self, rating: Rating, option: Option) -> Rating:
         """A "no" to a whole option is about its time, unless the person accepts another option then."""

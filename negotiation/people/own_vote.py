@@ -7,7 +7,7 @@ from collections.abc import Hashable, Iterator
 from typing import NamedTuple
 
 from negotiation.options.opinions import Target
-from negotiation.people.consent import Consent, IssueDiff, Listing
+from negotiation.people.consent import NO_CONSENT, Consent, IssueDiff, Listing
 from negotiation.people.submissions import Submissions
 from parley.ballots import Rating
 from parley.options import MEDIATED, NO_OPINION, REFUSED_BELOW, Candidate, Choice, Option, make_option
@@ -95,7 +95,7 @@ class OwnVote:
 
     def get_consent(self, target: Target, option: str = "") -> Consent:
         """Return despite what the person accepts a candidate, alone or within the option with the ID `option`."""
-        consent = self._consents.get(target, Consent())
+        consent = self._consents.get(target, NO_CONSENT)
         if option in self.scores:
             return Consent.join([consent, self.scores[option].consent])
         if (MEDIATED, option) in self._consents:

@@ -71,7 +71,7 @@ def form_beliefs(ratings: Sequence[Sequence[Rating]], options: int) -> Beliefs:
     """
     cells = []
     for row in ratings:
-        cells += [(each.score, _measure_spread(each), each.is_opinion) for each in row]
+        cells += [(each.score, measure_spread(each), each.is_opinion) for each in row]
     scores, spreads, opinions = np.array(cells, dtype=np.float64).T.reshape(3, len(ratings), options)
 
     is_guessed = spreads > _PARTLY_STATED_SPREAD
@@ -95,8 +95,8 @@ def expect_sign(leads: FloatArray, spreads: FloatArray) -> FloatArray:
     return signs
 
 
-def _measure_spread(rating: Rating) -> float:
-    """A guess varies like a coin that falls on its side with the probability `confidence`."""
+def measure_spread(rating: Rating) -> float:
+    """Return a score's standard deviation. A guess is like a coin that falls on its side with its `confidence`."""
     if rating.basis == "stated" or rating.veto:
         return 0.0
     if rating.has_stated_part:

@@ -105,6 +105,7 @@ def read_label(text: str) -> ParsedLabel:
     return ParsedLabel(parts, merge_contents(part.contents for part in parts), terms, unrecognised)
 
 
+@lru_cache(maxsize=4096)
 def find_categories(text: str) -> Terms:
     """Return the categories that the general words of an issue or a question point to."""
     keys = normalise(text).split()

@@ -3,7 +3,7 @@
 import tomllib
 from collections import defaultdict
 from collections.abc import Iterable
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path
 from typing import NamedTuple
 
@@ -162,6 +162,7 @@ def merge_contents(parts: Iterable[TermContents]) -> TermContents:
     return TermContents(*(frozenset().union(*column) for column in zip(*parts, strict=True)))
 
 
+@lru_cache(maxsize=4096)
 def normalise(text: str) -> str:
     """Return a key that singular and plural share. A stemmer would also join "fishing" and "fish"."""
     return " ".join(map(_drop_plural, split_words(text)))

@@ -53,8 +53,8 @@ class Delegate:
         """Post the label of each issue's favourite on a line of its own, the most important first."""
         lines = []
         for issue in sorted(self.table, key=self.importance.__getitem__, reverse=True):
-            best = max(self._rate_issue(issue).ratings, key=lambda each: each.score)
-            if favourite := proposal.find_candidate(issue, best.option):
+            points = {id: 0 if (issue, id) in self.vetoes else each for id, each in self.table[issue].items()}
+            if favourite := proposal.find_candidate(issue, max(points, key=points.__getitem__)):
                 lines.append(favourite.label)
         position = Message(id="", person=self.person, text="\n".join(lines)) if lines else None
         return Opening(person=self.person, mode="speak_for_me", position=position)

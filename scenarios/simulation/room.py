@@ -6,12 +6,15 @@ By default AutoGen is left out. A test checks that the events are the same with 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
+from functools import lru_cache
 from typing import Any, Protocol
 
 from negotiation.audit import AuditedParticipant, AuditSource
-from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import RoomJournal
 from negotiation.mediator import Mediator
+from negotiation.parsing.interface import ParsedQuestion, ParseRequest
+from negotiation.parsing.offline.parser import parse_question
 from negotiation.room import Room
 from negotiation.rules.registry import load_rule
 from negotiation.state import RoomHistory
@@ -103,16 +106,17 @@ def configure_simulation(people: Sequence[str], now: datetime, request_fields: M
     if rule := request_fields.get("rule"):
         load_rule(rule)
     names = {each: each.title() for each in people}
-    request = {
-        "project": "simulation",
-        "question": "What do we agree on?",
-        "participants": tuple(names),
-        **request_fields,
-    }
-    config = build_room_config(
-        RoomRequest.model_validate(request), RoomEnvironment(room="room", names=names, asked_at=now)
-    )
+    defaults = {"project": "simulation", "question": "What do we agree on?", "participants": tuple(names)}
+    request = RoomRequest.model_validate({**defaults, **request_fields})
+    environment = RoomEnvironment(room="room", names=names, asked_at=now)
+    config = build_room_config(request, environment, _parse(make_parse_request(request, environment).model_dump_json()))
     return config.replace(paired_draws="seed" in request_fields)
+
+
+@lru_cache(maxsize=16)
+def _parse(request_json: str) -> ParsedQuestion:
+    """A study asks the same question in many rooms."""
+    return parse_question(ParseRequest.model_validate_json(request_json))
 
 
 async def simulate_room(

@@ -9,6 +9,7 @@ from random import Random
 from types import UnionType
 from typing import Any, NamedTuple, override
 
+from actors.interpreter import reduce_garbage_collection
 from negotiation.mediator import Briefing
 from negotiation.mediator_llm import build_mediator
 from parley.ballots import Ballot
@@ -51,6 +52,7 @@ def run_batch(batch: StudyBatch, responses: ResponseStore) -> StudyTables:
     Raises:
         ValueError: The population cannot be loaded, the room request is invalid, or a plugin or the LLM failed.
     """
+    reduce_garbage_collection()
     try:
         return asyncio.run(_simulate_rooms(batch, responses)).build()
     except (RequestError, OSError, ValueError) as cause:
@@ -96,7 +98,9 @@ async def _run_room(condition: StudyCondition, group: SampledGroup, seed: int, m
     for each in run.verdict.certificate.absences:
         if each.person not in absent:
             raise ValueError(f"{each.person} gave no valid answer: {each.reason}")
-    return Trial.from_run(run, await group.measure_utilities(run))
+    unchanged = set() if model else {each.person for each in people if each in group.people}
+    honest = {person: ballot for person, ballot in run.history.current.ballots.items() if person in unchanged}
+    return Trial.from_run(run, await group.measure_utilities(run, honest))
 
 
 # --- Check what policies and mediators return. A room survives their failures, but a study must not hide them.

@@ -2,7 +2,7 @@
 
 import csv
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 from functools import cache, lru_cache
 from pathlib import Path
@@ -88,14 +88,19 @@ class SampledGroup(NamedTuple):
         """The fields of the room request that come with the group."""
         return build_request_fields(self.world) if self.world else {"issues": self.issues}
 
-    async def measure_utilities(self, run: RoomRun) -> list[float]:
-        """Return each person's utility from 0 to 1: the true one in a task, or else their twin's honest score."""
+    async def measure_utilities(self, run: RoomRun, honest: Mapping[str, Ballot]) -> list[float]:
+        """Return each person's utility from 0 to 1: the true one in a task, or else their twin's honest score.
+
+        Args:
+            honest: By person, ballots that neither a strategy nor the debate has changed. Other twins are asked again.
+        """
         if (winner := run.verdict.winner) is None:
             return [0.0] * len(self.people)
         if self.world:
             result = read_result(winner)
             return [self.world.compute_utility(each.person, result) for each in self.people]
-        return [_score_result(await each.cast_ballot(run.proposal), winner) / MAX_SCORE for each in self.people]
+        ballots = [honest.get(each.person) or await each.cast_ballot(run.proposal) for each in self.people]
+        return [_score_result(ballot, winner) / MAX_SCORE for ballot in ballots]
 
 
 def _score_result(ballot: Ballot, winner: Option) -> float:
@@ -139,20 +144,19 @@ def load_population(source: PopulationSource, seed: int, now: datetime) -> Popul
         case "random":
             return _RandomPeople(generate_game(source.people, seed, 0))
         case "invented":
-            people = (f"p{number}" for number in range(source.people))
-            return _Twins(
-                {each: _invent_journal(each, source.things, Random(f"{seed}/{each}")) for each in people}, now
-            )
+            people = [f"p{number}" for number in range(source.people)]
+            return _Twins(people, lambda each: _invent_journal(each, source.things, Random(f"{seed}/{each}")), now)
         case "tasks":
             return _TaskGroups(source.family)
         case "polis":
             return _PolisPeople(path)
         case "files":
-            folders = [each for each in path.iterdir() if each.is_dir()]
-            return _Twins({each.name: _read_folder(each, now - timedelta(hours=1)) for each in folders}, now)
+            people = [each.name for each in path.iterdir() if each.is_dir()]
+            return _Twins(people, lambda each: _read_folder(path / each, now - timedelta(hours=1)), now)
         case "profiles":
             profiles = [Profile.model_validate_json(file.read_bytes()) for file in path.glob("*.json")]
-            return _Twins({profile.person: _build_journal(profile) for profile in profiles}, now)
+            journals = {profile.person: _build_journal(profile) for profile in profiles}
+            return _Twins(journals, journals.__getitem__, now)
 
 
 def _invent_journal(person: str, things: Sequence[str], rng: Random) -> list[Draft]:
@@ -246,12 +250,12 @@ class _PolisPeople:
 
 
 class _Twins:
-    def __init__(self, journals: Mapping[str, list[Draft]], now: datetime) -> None:
-        self._journals, self._names, self._now = journals, sorted(journals), now
+    def __init__(self, people: Iterable[str], load_journal: Callable[[str], list[Draft]], now: datetime) -> None:
+        self._load_journal, self._names, self._now = cache(load_journal), sorted(people), now
         self._twin = cache(self._build_twin)
 
     def draw(self, size: int, rng: Random, says: Mapping[str, str], model: ChatModel | None) -> SampledGroup:
-        if unknown := says.keys() - self._journals.keys():
+        if unknown := [person for person in says if person not in self._names]:
             raise ValueError(f"{min(unknown)} is not in the population")
         members = _sample(self._names, size, rng)
         build = self._build_twin if model else self._twin  # a model lasts for one batch
@@ -259,4 +263,4 @@ class _Twins:
 
     def _build_twin(self, person: str, says: str, model: ChatModel | None) -> ProfileTwin:
         additions = read_files(person, {"correction.md": says.encode()}, self._now) if says else []
-        return ProfileTwin(person, [*self._journals[person], *additions], self._now, model)
+        return ProfileTwin(person, [*self._load_journal(person), *additions], self._now, model)
