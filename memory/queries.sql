@@ -98,7 +98,9 @@ WITH given AS (
 ), moved AS (
     INSERT INTO stream (address, head, transaction_id)
     SELECT stream, count(*), %(transaction_id)s FROM given
-    WHERE (SELECT epoch FROM lease WHERE address = %(lease)s FOR SHARE) IS NOT DISTINCT FROM %(epoch)s::bigint
+    WHERE NOT EXISTS (
+        SELECT FROM (SELECT * FROM jsonb_to_recordset(%(fences)s) AS (address text, epoch bigint) ORDER BY address OFFSET 0) fence
+        WHERE fence.epoch IS DISTINCT FROM (SELECT epoch FROM lease WHERE address = fence.address FOR SHARE))
       AND NOT EXISTS (SELECT FROM given g WHERE (SELECT true FROM event e WHERE e.stream = g.stream AND e.key = g.key))
     GROUP BY stream ORDER BY stream
     ON CONFLICT (address) DO UPDATE SET head = stream.head + excluded.head, transaction_id = excluded.transaction_id

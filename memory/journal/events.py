@@ -85,16 +85,16 @@ class PostgresJournal:
             BookingConflict: A booking overlaps one that its twin did not know.
             RequestError: An event holds text that cannot be stored.
         """
-        if not drafts:
-            return []
+        return await self._append(drafts, transaction_id, [fence] if fence else []) if drafts else []
+
+    async def _append(self, drafts: Sequence[Draft], transaction_id: str, fences: Sequence[Fence]) -> list[Episode]:
         writer = _EventWriter(transaction_id, self._clock.now())
         batch = _DraftBatch.from_drafts(drafts)
-        if written := await self._postgres.run_autocommit(partial(writer.try_fast_append, batch, fence)):
+        if written := await self._postgres.run_autocommit(partial(writer.try_fast_append, batch, fences)):
             return written
 
         async def work(connection: Connection) -> list[Episode]:
-            if fence is not None:
-                await _check_fences(connection, [fence])
+            await _check_fences(connection, fences)
             return await writer.append(connection, batch)
 
         return await self._postgres.run(work)
@@ -104,15 +104,10 @@ class PostgresJournal:
         await self._appends((draft, fence))
 
     async def _append_batch(self, calls: Sequence[tuple[Draft, Fence]]) -> Sequence[object]:
-        writer = _EventWriter(new_transaction(), self._clock.now())
-
-        async def work(connection: Connection) -> list[Episode]:
-            await _check_fences(connection, [fence for _, fence in calls])
-            return await writer.append(connection, _DraftBatch.from_drafts([draft for draft, _ in calls]))
-
         if len(calls) > 1:
             with suppress(Fenced, RequestError):  # only the caller at fault may fail
-                return await self._postgres.run(work)
+                drafts, fences = zip(*calls, strict=True)
+                return await self._append(drafts, new_transaction(), fences)
         alone = (self.append([draft], new_transaction(), fence=fence) for draft, fence in calls)
         return await asyncio.gather(*alone, return_exceptions=True)
 
@@ -120,7 +115,7 @@ class PostgresJournal:
         """Append all drafts, unless the first one's key exists. Return whether they were appended."""
         writer = _EventWriter(transaction_id, self._clock.now())
         batch, first = _DraftBatch.from_drafts(drafts), drafts[0]
-        if await self._postgres.run_autocommit(partial(writer.try_fast_append, batch, None)):
+        if await self._postgres.run_autocommit(partial(writer.try_fast_append, batch, ())):
             return True
 
         async def work(connection: Connection) -> bool:
@@ -354,19 +349,21 @@ class _EventWriter:
         await _lock_streams(connection, sorted({draft.stream for draft in batch.drafts}), self.transaction_id)
         stored = await _fetch_by_key(connection, list(batch.first))
         if new_drafts := [draft for name, draft in batch.first.items() if name not in stored]:
-            stored |= await self._write(connection, new_drafts, None)
+            stored |= await self._write(connection, new_drafts, ())
         return batch.order_like_drafts(stored)
 
-    async def try_fast_append(self, batch: _DraftBatch, fence: Fence | None, connection: Connection) -> list[Episode]:
-        """Append in one round trip. Write and return nothing if a key exists or the fence is stale."""
+    async def try_fast_append(
+        self, batch: _DraftBatch, fences: Sequence[Fence], connection: Connection
+    ) -> list[Episode]:
+        """Append in one round trip. Write and return nothing if a key exists or a fence is stale."""
         try:
-            written = await self._write(connection, list(batch.first.values()), fence)
+            written = await self._write(connection, list(batch.first.values()), fences)
         except UniqueViolation:  # a concurrent writer used one of the keys
             return []
         return batch.order_like_drafts(written) if written else []
 
     async def _write(
-        self, connection: Connection, new_drafts: Sequence[Draft], fence: Fence | None
+        self, connection: Connection, new_drafts: Sequence[Draft], fences: Sequence[Fence]
     ) -> dict[_EventKey, Episode]:
         counters = {draft.stream: count(1) for draft in new_drafts}
         numbered = [(draft, next(counters[draft.stream])) for draft in new_drafts]
@@ -374,8 +371,7 @@ class _EventWriter:
             "events": Jsonb([_build_row(*each) for each in numbered]),
             "at": self.at,
             "transaction_id": self.transaction_id,
-            "lease": fence and fence.address,
-            "epoch": fence and fence.epoch,
+            "fences": Jsonb([dict(each) for each in fences]),
         }
         heads = {row[0]: row[1] for row in await (await connection.execute(SQL["write_events"], parameters)).fetchall()}
         return {
