@@ -401,7 +401,7 @@ def attacks(data: OwnData = None, with_model: WithModel = False) -> Benchmark:
 def scale(
     only: Annotated[
         list[str] | None,
-        Option(metavar="PART", help="Run only chat, import, rooms, tokens, locomo or retrieval. Repeatable."),
+        Option(metavar="PART", help="Run only chat, import, rooms, studies, tokens, locomo or retrieval."),
     ] = None,
     baseline: Baseline = None,
     data: Annotated[Path | None, Option(exists=True, help="LoCoMo's folder. Without it, locomo is skipped.")] = None,

@@ -36,6 +36,13 @@ ROWS = (
     ScaleRow("chat", "answers_per_cpu_s", "  per CPU second", higher_is_better=True),
     ScaleRow("rooms", "room_cpu_ms", "Room of {twins:,}, CPU ms per participant"),
     ScaleRow("rooms", "room_growth", "  relative to a tenth of the size (1 is linear)"),
+    ScaleRow("studies", "rules_per_cpu_s", "Debates per CPU s without start-up: utility tables", higher_is_better=True),
+    ScaleRow("studies", "dinner_per_cpu_s", "  twins with profiles", higher_is_better=True),
+    ScaleRow("studies", "deliberation_per_cpu_s", "  generated tasks", higher_is_better=True),
+    ScaleRow("studies", "workers_1_per_cpu_s", "Debates per CPU s with start-up: one worker", higher_is_better=True),
+    ScaleRow("studies", "workers_2_per_cpu_s", "  two workers", higher_is_better=True),
+    ScaleRow("studies", "workers_1_per_s", "Debates a second with start-up: one worker", higher_is_better=True),
+    ScaleRow("studies", "workers_2_per_s", "  two workers", higher_is_better=True),
     ScaleRow("retrieval", "parley_p95_ms", "Retrieval at {memories:,} memories, P95 ms *"),
     ScaleRow("retrieval", "parley_long_p95_ms", "  for one person who has half of them *"),
 )

@@ -15,11 +15,12 @@ from evals.scale.imports import measure_import, measure_tokens
 from evals.scale.load import print_progress
 from evals.scale.recall import measure_recall
 from evals.scale.rooms import measure_rooms
+from evals.scale.studies import measure_studies
 from scenarios.reporting import Figures, Progress
 from scenarios.temporary_server import Installation, TemporaryServer, temporary_server
 
 _SERVER_PARTS = ("chat", "import", "rooms")
-PARTS = (*_SERVER_PARTS, "tokens", "locomo", "retrieval")
+PARTS = (*_SERVER_PARTS, "studies", "tokens", "locomo", "retrieval")
 _LEAP_DAY = "0 0 29 2 *"
 # The defaults, except that no scheduled maintenance falls into a measurement.
 _SETTINGS = {"NOW": "", "STORES__RECONCILE": _LEAP_DAY, "INGESTION__NIGHTLY": _LEAP_DAY}
@@ -82,6 +83,8 @@ def _measure_part(
             yield from measure_import(get_server(), sizes["messages"], seed)
         case "rooms":
             yield from measure_rooms(get_server(), sizes["twins"], seed)
+        case "studies":
+            yield from measure_studies(checkout)
         case "tokens":
             yield measure_tokens(checkout, sizes["messages"], seed)
         case "locomo":

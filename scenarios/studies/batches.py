@@ -1,6 +1,7 @@
 """Batches of simulated rooms: the unit of parallel work and of resuming a study."""
 
 import asyncio
+import time
 from collections.abc import Sequence
 from contextlib import AsyncExitStack
 from dataclasses import dataclass
@@ -46,15 +47,23 @@ class StudyBatch(NamedTuple):
     settings: Settings | None
 
 
-def run_batch(batch: StudyBatch, responses: ResponseStore) -> StudyTables:
-    """Simulate a batch in this process. The result does not depend on where or when it runs.
+class FinishedBatch(NamedTuple):
+    """A batch's tables, and the CPU seconds that its process spent on them."""
+
+    tables: StudyTables
+    cpu_s: float
+
+
+def run_batch(batch: StudyBatch, responses: ResponseStore) -> FinishedBatch:
+    """Simulate a batch in this process. The tables do not depend on where or when it runs.
 
     Raises:
         ValueError: The population cannot be loaded, the room request is invalid, or a plugin or the LLM failed.
     """
     reduce_garbage_collection()
+    started = time.process_time()
     try:
-        return asyncio.run(_simulate_rooms(batch, responses)).build()
+        return FinishedBatch(asyncio.run(_simulate_rooms(batch, responses)).build(), time.process_time() - started)
     except (RequestError, OSError, ValueError) as cause:
         raise ValueError(f"{batch.label}: {cause}") from cause
 

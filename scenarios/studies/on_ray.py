@@ -8,10 +8,9 @@ import ray
 from ray.exceptions import RayError, RayTaskError
 from ray.util.scheduling_strategies import NodeAffinitySchedulingStrategy
 
-from scenarios.studies.batches import StudyBatch, run_batch
+from scenarios.studies.batches import FinishedBatch, StudyBatch, run_batch
 from scenarios.studies.plugins import find_sources
 from scenarios.studies.responses import ResponseFolder, SavedResponse
-from scenarios.studies.tables import StudyTables
 
 
 class _RemoteResponses:
@@ -31,7 +30,7 @@ class _RemoteResponses:
 
 def run_batches_on_ray(
     batches: Mapping[Path, StudyBatch], responses: ResponseFolder, address: str
-) -> Generator[tuple[Path, StudyTables]]:
+) -> Generator[tuple[Path, FinishedBatch]]:
     """Upload the plugins, and yield each batch's key and tables as it finishes. Ray retries one whose node dies.
 
     Raises:

@@ -13,17 +13,16 @@ from threading import Thread
 
 from parley.settings import PROVIDER_FIELDS, Settings, load_settings
 from scenarios.reporting import Progress
-from scenarios.studies.batches import StudyBatch, run_batch
+from scenarios.studies.batches import FinishedBatch, StudyBatch, run_batch
 from scenarios.studies.condition import StudyCondition
 from scenarios.studies.responses import ResponseFolder
 from scenarios.studies.results import SavedBatch, StudyResults, save_batch, write_results
 from scenarios.studies.study import Study
-from scenarios.studies.tables import StudyTables
 
 ROOMS_PER_BATCH = 50
 LLM_ROOMS_PER_BATCH = 5
 
-type _FinishedBatches = Generator[tuple[Path, StudyTables]]
+type _FinishedBatches = Generator[tuple[Path, FinishedBatch]]
 
 
 def run_study(
@@ -84,14 +83,16 @@ def _split_rooms(condition: StudyCondition, rooms: range, folder: Path) -> dict[
 
 
 def _save_batches(pending: Mapping[Path, StudyBatch], finished: _FinishedBatches) -> None:
-    started = time.monotonic()
+    started, cpu_s = time.monotonic(), 0.0
     with Progress(sys.stderr) as progress, closing(finished):
         progress.begin(len(pending))
-        for path, tables in finished:
-            save_batch(path, tables)
+        for path, batch in finished:
+            save_batch(path, batch.tables)
+            cpu_s += batch.cpu_s
             progress.step(pending[path].label)
-    rooms = sum(len(batch.rooms) for batch in pending.values())
-    print(f"Simulated {rooms} rooms in {time.monotonic() - started:.1f} s", file=sys.stderr)
+    rooms, seconds = sum(len(batch.rooms) for batch in pending.values()), time.monotonic() - started
+    rates = f": {rooms / seconds:.1f} a second, {rooms / cpu_s:.1f} per CPU second of a started worker" if cpu_s else ""
+    print(f"Simulated {rooms} rooms in {seconds:.1f} s{rates}", file=sys.stderr)
 
 
 def _run_batches(
@@ -112,7 +113,7 @@ def _run_batches(
             pool.shutdown(cancel_futures=True)
 
 
-def _run_here(batch: StudyBatch, responses: ResponseFolder) -> StudyTables:
+def _run_here(batch: StudyBatch, responses: ResponseFolder) -> FinishedBatch:
     """Use another thread if this one already runs an event loop, as in a notebook."""
     if not _has_event_loop():
         return run_batch(batch, responses)
