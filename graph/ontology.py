@@ -103,9 +103,17 @@ ENTITY_DESCRIPTIONS = {
 def describe_entity(entity: Entity) -> str:
     """Return the text that is embedded for a node: its name, and for a named entity its type.
 
-    Twins, votes and the decision log's nodes are never searched by meaning, so their text is empty.
+    Twins, votes, proposals and the decision log's nodes are never searched by meaning, so their text is empty.
     """
-    if entity.label in (Label.DIGITAL_TWIN, Label.VOTE, Label.PROJECT, Label.DECISION, Label.ITEM, Label.LOG_PAGE):
+    if entity.label in (
+        Label.DIGITAL_TWIN,
+        Label.VOTE,
+        Label.PROPOSAL,
+        Label.PROJECT,
+        Label.DECISION,
+        Label.ITEM,
+        Label.LOG_PAGE,
+    ):
         return ""
     description = ENTITY_DESCRIPTIONS.get(str(entity.attributes.get("type")))
     return f"{entity.name} ({description})" if description else entity.name

@@ -297,8 +297,9 @@ class RoomHistory:
         """Return the configuration with its corrections and participants as of a round, or the latest if None."""
         count = self._count_submissions(record)
         if count not in self._configs:
-            submissions = (each.event.submission for each in self.submissions[:count])
-            self._configs[count] = apply_submissions(self._get_opening(), submissions)
+            known = max((each for each in self._configs if each < count), default=0)
+            later = (each.event.submission for each in self.submissions[known:count])
+            self._configs[count] = apply_submissions(self._configs.get(known) or self._get_opening(), later)
         config, context = self._configs[count], self.get_context(record)
         if context is config.proposal.project_context:
             return config

@@ -147,7 +147,8 @@ def _recall_clashes(person: str, submissions: Submissions) -> list[Clash]:
 def _set_ratings(ballot: Ballot, ratings: Mapping[Target, Rating], proposal: Proposal) -> Ballot:
     issues = []
     for issue in proposal.issues:
-        if own := tuple(ratings[issue.name, x.id] for x in issue.candidates if (issue.name, x.id) in ratings):
+        own = tuple(ratings[issue.name, each.id] for each in issue.candidates if (issue.name, each.id) in ratings)
+        if own:
             issues.append(IssueRatings(issue=issue.name, ratings=own))
     mediated = None
     if proposal.mediated:

@@ -40,6 +40,8 @@ type _Part = tuple[Issue, Candidate]
 
 def fill_shortlists(proposal: Proposal) -> Proposal:
     """Return the proposal with the latest shortlist as the candidates of each issue that lists none."""
+    if not proposal.project_context.rules:
+        return proposal
     issues = {issue.name: issue for issue in proposal.issues}
     for rule in proposal.project_context.rules:
         if isinstance(rule.value, ProjectShortlist | ProjectDecision):

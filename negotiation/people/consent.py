@@ -139,9 +139,7 @@ class Consent(NamedTuple):
 
     def settle(self, rating: Rating) -> Rating:
         """Return a rating on a candidate without what is covered. A veto ends only if all of its causes are."""
-        if not (rating.veto or rating.unknown_constraints) or (
-            rating.veto and not rating.violations <= self.violations
-        ):
+        if self is NO_CONSENT or not rating.obstacles or (rating.veto and not rating.violations <= self.violations):
             return rating
         unknown = tuple(id for id in rating.unknown_constraints if id not in self.doubts)
         if rating.veto:
@@ -209,8 +207,8 @@ class ConsentLog:
                         self._counted_version, findings, episode.recorded_at, is_question=True
                     )
             case Submitted(submission=submission):
-                self._shown[str(episode.id)] = self._offered
-                self._record_submission(str(episode.id), submission, episode.recorded_at)
+                self._shown[id := str(episode.id)] = self._offered
+                self._record_submission(id, submission, episode.recorded_at)
 
     def get_version(self, id: str) -> int:
         """Return how many edits preceded the vote with this journal ID or, for an answer, its question."""

@@ -142,7 +142,7 @@ class OwnVote:
         """Return the marks that nothing has replaced, oldest first, and set `scores`."""
         standing: list[OwnMark] = []
         for id, submission in submissions.get_own(self._person).items():
-            if isinstance(submission, Vote | CandidateAnswer):
+            if (standing or self.removed_vetoes) and isinstance(submission, Vote | CandidateAnswer):
                 accepted = self._identify_accepted(id, submission)
                 standing = [each for each in standing if each.origin not in accepted]
                 self.removed_vetoes = {key: each for key, each in self.removed_vetoes.items() if key not in accepted}
@@ -199,7 +199,7 @@ class OwnVote:
                     self.removed_vetoes[diff.identify(mark.target)] = diff.before[mark.target], id
                 for issue, candidate in diff.list_heirs(mark.target):
                     inherited = mark.replace(issue=issue, candidate=candidate)
-                    yield OwnMark(inherited, id, question, Consent(), diff.identify(mark.target))
+                    yield OwnMark(inherited, id, question, NO_CONSENT, diff.identify(mark.target))
 
     def _find_consent(self, id: str, submission: Vote | CandidateAnswer, mark: Mark) -> Consent:
         if mark.is_in_favour and isinstance(submission, Vote) and submission.card:
@@ -208,7 +208,7 @@ class OwnVote:
             return self._log.find_vote_consent(id, mark.target)
         if mark.says == "fine":
             return self._log.find_answer_consent(id, mark.target, mark.evidence)
-        return Consent()
+        return NO_CONSENT
 
     def _is_veto(self, mark: Mark, listing: Listing) -> bool:
         """Whether it says "impossible", or no to a time or to a task of the person's own."""
@@ -220,7 +220,7 @@ class OwnVote:
         self.unseen_times = {each.target for each in diff.added.values() if each.is_time}
         self._missed_drops = any(each.candidate.given_up for each in (*diff.added.values(), *diff.removed.values()))
         for option_id, score in vote.scores.items():
-            option, consent = self._log.options[option_id], Consent()
+            option, consent = self._log.options[option_id], NO_CONSENT
             if score > NO_OPINION:
                 consent = Consent.join(self._log.find_vote_consent(id, part) for part in option.parts)
             if option.parts.isdisjoint(diff.removed):
@@ -237,7 +237,8 @@ class OwnVote:
         if mark.says == "fine" and target in self.marks and self.marks[target].origin is not None:
             del self.marks[target]
             self.possibilities.pop(target, None)
-        self._consents[target] = Consent.join([self.get_consent(target), own.consent])
+        earlier = self._consents.get(target)
+        self._consents[target] = Consent.join([earlier, own.consent]) if earlier else own.consent
         if not (mark.says == "fine" and mark.evidence):  # that an option is safe says nothing about liking it
             self._count(own)
 

@@ -98,7 +98,8 @@ class ProfileTwin:
         fold = ProfileFold(person, person.title(), "UTC")
         fold.read(self._journal.values())
         self._build_policy = partial(DisclosurePolicy, fold, "", default_mode=mode)
-        self._evaluator = Evaluator(matcher or build_matcher(model), fold, self._load_namespace)
+        load_namespace = self._load_namespace if model or matcher else None  # Only an LLM reads passages.
+        self._evaluator = Evaluator(matcher or build_matcher(model), fold, load_namespace)
 
     async def _load_namespace(self) -> Namespace:
         memories = (as_stored(self.person, each) for each in build_memories(self.person, self._journal.values()))
