@@ -166,7 +166,7 @@ async def test_a_crash_at_any_event_gives_the_same_provisional_verdict() -> None
             await Room(harness.config, {each.person: each for each in people}, room_journal).run()
             break
         assert await harness.room(*people, owner="second").run() == expected
-    assert lives > 10
+    assert lives == 7  # opening, start of the pass, positions, ballots, its end, count, result
 
 
 async def test_a_provisional_verdict_is_readable_after_its_person_is_erased() -> None:
