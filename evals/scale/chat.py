@@ -1,14 +1,35 @@
-"""Chat throughput: sixteen people, each with a page of notes, ask their twins at once."""
+"""Latency and cost of chat questions against their rate, beside plain Mem0 searches behind the same Ray Serve proxy.
 
-from collections.abc import Iterator
+Sixteen members of a project each have a page of notes. Requests arrive at random times, whether or not the earlier
+ones have been answered (an open loop), and a request's latency counts from the time at which it was due.
+"""
+
+import asyncio
+import json
+import random
+import subprocess
+import time
+from collections.abc import Generator, Iterator, Sequence
+from contextlib import contextmanager
 from itertools import cycle, islice
 
+import aiohttp
+import numpy as np
+import psutil
+
 from evals.prose import ProseGenerator
+from evals.scale import plain_mem0
 from evals.scale.load import JsonRequest, ServerStopwatch, send_requests, wait_until_idle
+from parley.log import LOG_FILE
+from parley.processes import list_process_tree
 from scenarios.temporary_server import TemporaryServer
 
+RATES = (5, 10, 15, 25, 40)
+"""Offered requests a second."""
+
 _PEOPLE = [f"asker{number}" for number in range(16)]
-_WARM_UP, _QUESTIONS = 48, 240
+_WARM_UP = 48  # requests
+_CHAT_S, _PLAIN_S, _IDLE_S = 8, 4, 4
 
 
 def build_chat_request(person: str, message: str) -> JsonRequest:
@@ -25,20 +46,77 @@ def generate_questions(prose: ProseGenerator) -> Iterator[str]:
             yield question
 
 
-def measure_chat(server: TemporaryServer, seed: int) -> dict[str, float]:
-    """Return the answers per second, and per CPU second including the projections that follow the last answer."""
-    prose = ProseGenerator(seed)
+def measure_chat(server: TemporaryServer, seed: int) -> Iterator[dict[str, float]]:
+    """Yield the figures of each of `RATES`, with names such as `chat_p95_ms_at_15`.
+
+    `retrieval_p95_ms` is what the twins log. `chat_p95_ms` and `plain_p95_ms` are of whole requests. `chat_cpu_ms` and
+    `plain_cpu_ms` are per request, of all processes less their idle use, and include the projections that follow.
+
+    Raises:
+        ValueError: The server does not run on Ray, or plain Mem0 did not start.
+        aiohttp.ClientError: A request failed.
+    """
+    prose, rng = ProseGenerator(seed), random.Random(seed)
     for upload in [server.upload(server.create_person(uid), {"notes.md": _write_notes(prose)}) for uid in _PEOPLE]:
         server.wait_for_upload(upload)
-    requests = map(build_chat_request, cycle(_PEOPLE), generate_questions(prose))
-    send_requests(server, islice(requests, _WARM_UP), len(_PEOPLE))
-    wait_until_idle(server, _PEOPLE)
+    server.call("PUT", "/projects/askers", json={"title": "Askers", "members": _PEOPLE})
+    questions = generate_questions(prose)
+    chats, searches = (map(build, cycle(_PEOPLE), questions) for build in (build_chat_request, _build_plain_request))
+    with _serve_plain_mem0(server), (server.state / LOG_FILE).open() as log:
+        send_requests(server, [*islice(chats, _WARM_UP), *islice(searches, _WARM_UP)])
+        wait_until_idle(server, _PEOPLE)
+        with ServerStopwatch(server) as stopwatch:
+            time.sleep(_IDLE_S)
+            idle = stopwatch.read()
+        log.read()
+        for rate in RATES:
+            figures: dict[str, float] = {}
+            for name, requests, seconds in (("chat", chats, _CHAT_S), ("plain", searches, _PLAIN_S)):
+                schedule = [(rng.uniform(0, seconds), each) for each in islice(requests, rate * seconds)]
+                with ServerStopwatch(server) as stopwatch:
+                    figures[f"{name}_p95_ms"] = np.percentile(asyncio.run(_time_requests(server.url, schedule)), 95)
+                    wait_until_idle(server)
+                    used = stopwatch.read()
+                figures[f"{name}_cpu_ms"] = 1000 * (used.cpu - used.wall * idle.cpu / idle.wall) / len(schedule)
+            retrievals = [json.loads(line)["retrieval_ms"] for line in log if '"retrieval_ms"' in line]
+            figures["retrieval_p95_ms"] = np.percentile(retrievals, 95)
+            yield {f"{name}_at_{rate}": float(value) for name, value in figures.items()}
 
-    with ServerStopwatch(server) as stopwatch:
-        send_requests(server, islice(requests, _QUESTIONS), len(_PEOPLE))
-        seconds = stopwatch.read().wall
-        wait_until_idle(server)
-        return {"answers_per_s": _QUESTIONS / seconds, "answers_per_cpu_s": _QUESTIONS / stopwatch.read().cpu}
+
+def _build_plain_request(person: str, message: str) -> JsonRequest:
+    return "POST", f"{plain_mem0.ROUTE}/{person}", {"message": message}
+
+
+async def _time_requests(url: str, schedule: Sequence[tuple[float, JsonRequest]]) -> list[float]:
+    """Send each request after its delay in seconds, and return the latencies in milliseconds."""
+    started = time.perf_counter()
+
+    async def send(client: aiohttp.ClientSession, delay_s: float, request: JsonRequest) -> float:
+        await asyncio.sleep(started + delay_s - time.perf_counter())
+        method, path, body = request
+        async with client.request(method, path, json=body) as response:
+            await response.read()
+        return 1000 * (time.perf_counter() - started - delay_s)
+
+    # Beyond the client's 100 connections, requests queue here. That time counts too.
+    async with aiohttp.ClientSession(url, raise_for_status=True) as client:
+        return await asyncio.gather(*(send(client, *each) for each in schedule))
+
+
+@contextmanager
+def _serve_plain_mem0(server: TemporaryServer) -> Generator[None]:
+    """The raylet's command line has the cluster's address, and its environment Ray's options."""
+    own = set(list_process_tree(server.pid))
+    raylet = next((x for x in psutil.process_iter(["name"]) if x.pid in own and x.info["name"] == "raylet"), None)
+    if raylet is None:
+        raise ValueError("this benchmark needs a server on Ray")
+    address = next(each.partition("=")[2] for each in raylet.cmdline() if each.startswith("--gcs-address="))
+    command = [server.installation.python, "-P", plain_mem0.__file__, address, server.conninfo]
+    folder, pipe = server.installation.folder, subprocess.PIPE
+    with subprocess.Popen(command, cwd=folder, env=raylet.environ(), stdin=pipe, stdout=pipe, text=True) as driver:
+        if not any(line.strip() == plain_mem0.ROUTE for line in driver.stdout or ()):
+            raise ValueError("plain Mem0 did not start")
+        yield
 
 
 def _write_notes(prose: ProseGenerator) -> bytes:

@@ -7,6 +7,7 @@ from rich.console import Console
 from rich.table import Column, Table
 
 from evals.faithfulness.report import Result
+from evals.scale.chat import RATES
 from scenarios.reporting import Figures
 
 
@@ -25,6 +26,13 @@ class ScaleRow(NamedTuple):
         return f"{now / before if self.higher_is_better else before / now:.2f}x"
 
 
+_CHAT_LABELS = {
+    "retrieval_p95_ms": "{rate} chats a second: retrieval, P95 ms",
+    "chat_p95_ms": "  whole request, P95 ms",
+    "chat_cpu_ms": "  CPU ms",
+    "plain_p95_ms": "  plain Mem0 at that rate, P95 ms",
+    "plain_cpu_ms": "  plain Mem0, CPU ms",
+}
 ROWS = (
     ScaleRow("import", "constraint_s", "{messages:,} messages: a recent constraint counts, s"),
     ScaleRow("import", "constraint_cpu_s", "  CPU s"),
@@ -32,8 +40,11 @@ ROWS = (
     ScaleRow("import", "import_cpu_s", "  CPU s"),
     ScaleRow("locomo", "recall_percent", "LoCoMo R@5, %", higher_is_better=True),
     ScaleRow("tokens", "tokens", "{messages:,} messages: tokens sent to a scripted LLM"),
-    ScaleRow("chat", "answers_per_s", "Chat answers a second, 16 at once", higher_is_better=True),
-    ScaleRow("chat", "answers_per_cpu_s", "  per CPU second", higher_is_better=True),
+    *(
+        ScaleRow("chat", f"{figure}_at_{rate}", label.format(rate=rate))
+        for rate in RATES
+        for figure, label in _CHAT_LABELS.items()
+    ),
     ScaleRow("rooms", "room_cpu_ms", "Room of {twins:,}, CPU ms per participant"),
     ScaleRow("rooms", "room_growth", "  relative to a tenth of the size (1 is linear)"),
     ScaleRow("studies", "rules_per_cpu_s", "Debates per CPU s without start-up: utility tables", higher_is_better=True),

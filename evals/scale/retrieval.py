@@ -19,7 +19,7 @@ from datetime import UTC, datetime
 from functools import partial
 from itertools import batched
 from pathlib import Path
-from typing import Any, override
+from typing import Any
 
 import numpy as np
 from pydantic_core import to_json
@@ -29,6 +29,7 @@ from actors.chat.retrieval import Retrieval, RetrievalRequest
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from evals.prose import ProseGenerator
+from evals.scale.plain_mem0 import open_plain_mem0
 from graph import embedded_falkordb
 from graph.drivers import FalkorBackend
 from graph.graphiti_graph import GraphitiGraph
@@ -95,7 +96,7 @@ async def _measure(conninfo: str, socket: str, memories: int, seed: int) -> dict
         twins = {uid: Retrieval(Principal(uid, "Sam", (), "UTC"), dependencies) for uid in (*askers, _LONG)}
         for uid in twins:
             await graph.put_facts(_make_facts(uid, min(sizes[uid] // _MEMORIES_PER_FACT, _MAX_FACTS), prose))
-        mem0 = _open_plain_mem0(conninfo)
+        mem0 = open_plain_mem0(conninfo, LocalEmbedder())
         stack.callback(mem0.vector_store.connection_pool.close)
         stack.callback(mem0.close)
         graphs = {uid: await plain_graph.open_graphiti(person_group(uid)) for uid in twins}
@@ -132,32 +133,6 @@ async def _search_plain(mem0: Any, graphs: Mapping[str, Any], person: str, quest
     if not mem0.search(question, filters={"user_id": person}, threshold=0.0)["results"]:
         raise ValueError(f"Mem0 found no memories for {question!r}")
     await graphs[person].search(question)  # without `group_ids`, which is faster on a graph of one group
-
-
-def _open_plain_mem0(conninfo: str) -> Any:
-    import mem0  # after `Mem0Recall` has switched off its telemetry and downloads
-    from langchain.embeddings import Embeddings
-
-    model = LocalEmbedder()
-
-    class LocalEmbeddings(Embeddings):
-        @override
-        def embed_query(self, text: str) -> list[float]:
-            return self.embed_documents([text])[0]
-
-        @override
-        def embed_documents(self, texts: list[str]) -> list[list[float]]:
-            return model.embed_sync(texts).tolist()
-
-    store = {"connection_string": conninfo, "collection_name": "memory", "embedding_model_dims": model.dimension}
-    return mem0.Memory.from_config(
-        {
-            "vector_store": {"provider": "pgvector", "config": store | {"hnsw": False}},
-            "embedder": {"provider": "langchain", "config": {"model": LocalEmbeddings()}},
-            "llm": {"provider": "openai", "config": {"api_key": "unused", "openai_base_url": "http://llm.invalid"}},
-            "history_db_path": ":memory:",
-        }
-    )
 
 
 def _build_dependencies(

@@ -78,7 +78,7 @@ def _measure_part(
     sizes, seed = bench.options, bench.seed
     match part:
         case "chat":
-            yield measure_chat(get_server(), seed)
+            yield from measure_chat(get_server(), seed)
         case "import":
             yield from measure_import(get_server(), sizes["messages"], seed)
         case "rooms":

@@ -57,8 +57,8 @@ def test_a_failed_part_is_reported_and_the_next_one_runs(tmp_path: Path, capsys:
     [
         ("import", {"constraint_s": 600}, {"constraint_s": 10}, "600 10 60.00x"),
         ("import", {"constraint_s": 600}, {"failed": 1}, "600 failed CPU"),
-        ("chat", {"answers_per_s": 4}, {"answers_per_s": 10}, "4 10 2.50x"),
-        ("chat", {}, {"answers_per_s": 10}, "once 10 per CPU"),
+        ("locomo", {"recall_percent": 4}, {"recall_percent": 10}, "4 10 2.50x"),
+        ("chat", {}, {"retrieval_p95_ms_at_15": 10}, "15 chats a second: retrieval, P95 ms 10 whole"),
         ("retrieval", {}, {"parley_p95_ms": 20, "plain_p95_ms": 30}, "30 20 1.50x"),
     ],
 )

@@ -1,0 +1,79 @@
+"""Plain Mem0 on Parley's table. As a script, it serves searches on a running server's Ray until its input closes.
+
+The script runs in the checkout under test, so it imports only what every version has.
+"""
+
+import logging
+import sys
+from typing import Any, override
+
+from memory.encoders.embedding import make_embedder
+from parley.compat import bind_serve_replica_to_loopback, disable_mem0_spacy
+from parley.settings import configure_vendors, load_settings
+
+ROUTE = "/plain-mem0"
+
+
+def open_plain_mem0(conninfo: str, model: Any) -> Any:
+    """Return a `mem0.Memory` on this database, with a local embedder of any version of Parley."""
+    configure_vendors()
+    import mem0  # after its telemetry has been switched off
+    from langchain.embeddings import Embeddings
+
+    embed = getattr(model, "embed_sync", None) or model.embed_english
+
+    class LocalEmbeddings(Embeddings):
+        @override
+        def embed_query(self, text: str) -> list[float]:
+            return self.embed_documents([text])[0]
+
+        @override
+        def embed_documents(self, texts: list[str]) -> list[list[float]]:
+            return embed(texts).tolist()
+
+    disable_mem0_spacy()
+    store = {"connection_string": conninfo, "collection_name": "memory", "embedding_model_dims": model.dimension}
+    return mem0.Memory.from_config(
+        {
+            "vector_store": {"provider": "pgvector", "config": store | {"hnsw": False}},
+            "embedder": {"provider": "langchain", "config": {"model": LocalEmbeddings()}},
+            "llm": {"provider": "openai", "config": {"api_key": "unused", "openai_base_url": "http://llm.invalid"}},
+            "history_db_path": ":memory:",
+        }
+    )
+
+
+def _serve(address: str, conninfo: str) -> None:
+    import ray
+    from fastapi import FastAPI, HTTPException
+    from ray import serve
+
+    def create_app() -> FastAPI:
+        bind_serve_replica_to_loopback()
+        app, memory = FastAPI(), open_plain_mem0(conninfo, make_embedder(load_settings()))
+
+        @app.post("/{person}")
+        def search(person: str, body: dict[str, str]) -> list[str]:
+            found = memory.search(body["message"], filters={"user_id": person}, threshold=0.0)["results"]
+            if not found:
+                raise HTTPException(404)  # Its time would mean nothing.
+            return [each["memory"] for each in found]
+
+        return app
+
+    quiet = {"enable_access_log": False, "log_level": "WARNING"}
+
+    @serve.deployment(ray_actor_options={"num_cpus": 0}, max_ongoing_requests=1000, logging_config=quiet)
+    @serve.ingress(create_app)
+    class PlainMem0:
+        pass
+
+    ray.init(address=address, log_to_driver=False, logging_level=logging.ERROR)
+    serve.run(PlainMem0.bind(), name="plain", route_prefix=ROUTE)  # pyrefly: ignore[missing-attribute]
+    print(ROUTE, flush=True)
+    sys.stdin.read()
+    serve.delete("plain")
+
+
+if __name__ == "__main__":
+    _serve(*sys.argv[1:])
