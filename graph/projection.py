@@ -10,8 +10,7 @@ from datetime import UTC, datetime
 from graph.ontology import Label, Relation, document, named_entity, proposal, topic, twin, user, vote
 from graph.rows import AS_OF, PRECEDENCE
 from parley.ballots import CountedBallot
-from parley.events.base import Event
-from parley.events.chat import MessageAnswered, MessageSent
+from parley.events.chat import MessageSent
 from parley.events.imports import (
     AppointmentImported,
     CalendarCovered,
@@ -25,12 +24,7 @@ from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpen
 from parley.events.twin import (
     ChoiceMade,
     Corrected,
-    Disclosed,
-    Explained,
     PreferenceStated,
-    Retracted,
-    TimeBooked,
-    VerdictRemembered,
 )
 from parley.identity import derive_id, person_group, project_group, twin_address
 from parley.journal import Episode, select
@@ -81,9 +75,7 @@ _HARD_CONSTRAINT_PRECEDENCE = 1 << 40  # above any offset into a document
 
 def build_personal_facts(person: str, name: str, episodes: Iterable[Episode]) -> list[Fact]:
     """Convert events of `twin/<person>` to facts of the group `person-<person>`, in order."""
-    episodes = list(episodes)
-    facts = [] if all(_is_generated(each.event) for each in episodes) else [build_twin_fact(person, name)]
-    owner = twin(person, name)
+    owner, facts = twin(person, name), list[Fact]()
     for episode in episodes:
         event = episode.event
         match event:
@@ -103,16 +95,9 @@ def build_personal_facts(person: str, name: str, episodes: Iterable[Episode]) ->
                 facts.append(_build_authored_fact(person_group(person), owner, episode, event))
             case EntitiesFound():
                 facts += _build_mention_facts(person_group(person), episode, event)
-            case MessageSent():
+            case MessageSent(is_follow_up=False):
                 facts.append(_build_chat_fact(owner, episode, event))
-    return facts
-
-
-def _is_generated(event: Event) -> bool:
-    """Return whether the twin or a room caused an event, rather than the person."""
-    if isinstance(event, Retracted):
-        return event.room is not None
-    return isinstance(event, MessageAnswered | VerdictRemembered | Disclosed | Explained | TimeBooked)
+    return [build_twin_fact(person, name), *facts] if facts else []
 
 
 def build_twin_fact(person: str, name: str) -> Fact:
@@ -262,7 +247,7 @@ def _build_authored_fact(group: str, author: Entity, episode: Episode, file: Fil
 
 
 def _build_chat_fact(owner: Entity, episode: Episode, message: MessageSent) -> Fact:
-    """Record that someone chatted with the twin, without the text. Each turn supersedes the last in its session."""
+    """Record that someone chatted with the twin, without the text. Each day supersedes the last in its session."""
     sender = message.sender
     speaker = user(sender, owner.name if sender == owner.key else sender)
     session = message.session_id

@@ -121,7 +121,10 @@ WITH given AS (
     INSERT INTO outbox (stream, version, transaction_id)
     SELECT stream, version, %(transaction_id)s FROM placed WHERE projected ORDER BY stream, version
 )
-SELECT address, before, pg_notify('journal', address) FROM moved;
+SELECT address, before, (
+    SELECT pg_notify('journal', address) FROM given
+    WHERE stream = address AND kind NOT IN ('message_sent', 'message_answered', 'extraction_finished') LIMIT 1
+) FROM moved;
 
 -- name: events_by_key
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
@@ -129,8 +132,9 @@ FROM unnest(%(streams)s::text[], %(keys)s::text[]) AS wanted (stream, key)
 JOIN event e ON e.stream = wanted.stream AND e.key = wanted.key;
 
 -- name: events_after
+-- `(SELECT parameter)` hides a size from the planner, which would otherwise plan each call anew.
 SELECT n, e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM unnest(%(stream)s::text[], %(after)s::bigint[], %(limit)s::bigint[]) WITH ORDINALITY AS call (address, seen, most, n),
+FROM unnest((SELECT %(stream)s::text[]), %(after)s::bigint[], %(limit)s::bigint[]) WITH ORDINALITY AS call (address, seen, most, n),
      LATERAL (SELECT * FROM event WHERE stream = address AND version > seen ORDER BY version LIMIT most) e
 ORDER BY n, e.version;
 
@@ -152,15 +156,17 @@ ORDER BY e.version;
 
 -- name: last_turns
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM chat_message c
-JOIN event e ON e.id = c.id
-WHERE c.person = %(person)s AND c.session_id = %(session_id)s
-ORDER BY c.version DESC
-LIMIT %(last)s OFFSET %(offset)s;
+FROM (SELECT id FROM chat_message WHERE person = %(person)s AND session_id = %(session_id)s
+      ORDER BY version DESC LIMIT (SELECT %(last)s::int) OFFSET (SELECT %(offset)s::int)) c,
+     LATERAL (SELECT * FROM event WHERE id = c.id LIMIT 1) e
+ORDER BY e.version DESC;
 
 -- name: last_turn
-SELECT (SELECT turn FROM chat_message WHERE person = %(person)s AND session_id = %(session_id)s ORDER BY version DESC LIMIT 1),
-       (SELECT max(ts) FROM chat_message WHERE person = %(person)s);
+SELECT coalesce(max(turn), 0),
+       greatest((SELECT max(ts) FROM chat_message WHERE person = %(person)s),
+                (SELECT max(uploaded_at) FROM upload WHERE person = %(person)s AND uploaded_at > %(now)s)),
+       coalesce(bool_or(sender = %(sender)s AND ts::date = %(now)s::date), false)
+FROM (SELECT * FROM chat_message WHERE person = %(person)s AND session_id = %(session_id)s ORDER BY version DESC LIMIT 2) c;
 
 -- name: stream_head
 SELECT head FROM stream WHERE address = %(address)s;
@@ -676,7 +682,7 @@ RETURNING u.person;
 
 -- Returns a row if any of the person's files is queued or being read.
 -- name: person_has_unread
-SELECT n FROM unnest(%(person)s::text[]) WITH ORDINALITY AS call (person, n)
+SELECT n FROM unnest((SELECT %(person)s::text[])) WITH ORDINALITY AS call (person, n)
 WHERE person IN (SELECT u.person FROM upload_file f JOIN upload u ON u.id = f.upload WHERE f.state IN ('queued', 'reading'))
    OR EXISTS (SELECT FROM text_queue q WHERE q.person = call.person AND q.state = 'waiting' AND q.sha256 IS NOT NULL);
 

@@ -44,6 +44,7 @@ class ChatTurnInput(Value):
         person: The twin's owner.
         sender: UID of the message's author.
         is_edit: It replaces an earlier version of itself.
+        is_follow_up: Its sender also wrote the message before it in its session, on the same day.
         tool: Set if a button sent it.
     """
 
@@ -57,6 +58,7 @@ class ChatTurnInput(Value):
     said_at: AwareDatetime
     project: str | None = None
     is_edit: bool = False
+    is_follow_up: bool = False
     tool: ButtonCall | None = None
 
 
@@ -158,6 +160,7 @@ def build_message_draft(turn: ChatTurnInput) -> Draft[MessageSent]:
         requests_secrecy=is_owner and opens_with_secrecy_request(turn.content) and not find_named_secret(turn.content),
         is_amendment=is_owner and is_amendment(turn.content),
         is_edit=turn.is_edit,
+        is_follow_up=turn.is_follow_up,
         tool=turn.tool,
     )
     return build_draft(turn.person, make_chat_key(turn.session_id, turn.message_id, turn.role), turn.said_at, event)

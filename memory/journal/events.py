@@ -274,10 +274,17 @@ class PostgresJournal:
         turns = await self.query_events("last_turns", person=person, session_id=session_id, last=last, offset=offset)
         return select(reversed(turns), MessageSent, MessageAnswered)
 
-    async def get_last_turn(self, person: str, session_id: str) -> tuple[int, datetime | None]:
-        """Return the session's last turn number (0 if none) and the time of the twin's last turn anywhere."""
-        [(turn, at)] = await self._postgres.fetch_all("last_turn", person=person, session_id=session_id)
-        return turn or 0, at
+    async def get_last_turn(self, person: str, session_id: str, sender: str) -> tuple[int, datetime | None, bool]:
+        """Return what a new message follows.
+
+        Returns:
+            The session's last turn number, or 0; the time of the twin's last turn or upload that the message must come
+            after; and whether `sender` wrote one of the session's last two turns today, in UTC.
+        """
+        rows = await self._postgres.fetch_all(
+            "last_turn", person=person, session_id=session_id, sender=sender, now=self._clock.now()
+        )
+        return rows[0]
 
     async def count_by_kind(self, stream: str) -> dict[str, int]:
         """Count a stream's events by kind."""
@@ -304,7 +311,7 @@ class PostgresJournal:
         return select(parse_valid_episodes(await self._postgres.fetch_all("ballots_awaiting_import")), BallotCast)
 
     def listen(self) -> AsyncGenerator[str]:
-        """Yield a stream's address after each append, and "" whenever appends may have been missed."""
+        """Yield a stream's address after each append but a chat turn's, and "" whenever some may have been missed."""
         return self._postgres.listen("journal")
 
     async def query_events(self, name: str, **parameters: object) -> list[Episode]:

@@ -37,6 +37,7 @@ class MessageSent(_Turn):
         requests_secrecy: It asks to keep the previous message confidential or, if there is none, the next.
         is_amendment: It corrects the previous message, and is as confidential as that.
         is_edit: It replaces an earlier version of itself.
+        is_follow_up: Its sender also wrote the message before it in its session, on the same day.
         tool: Set if a button sent it. `content` is then the button's label.
     """
 
@@ -50,6 +51,7 @@ class MessageSent(_Turn):
     requests_secrecy: bool = False
     is_amendment: bool = False
     is_edit: bool = False
+    is_follow_up: bool = False
     tool: ButtonCall | None = None
 
 

@@ -6,9 +6,8 @@ It calls no LLM, and waits for none.
 
 import asyncio
 import logging
-import time
 from collections import defaultdict
-from collections.abc import AsyncGenerator, Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import AsyncGenerator, Callable, Collection, Mapping, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from itertools import batched
@@ -24,10 +23,9 @@ from memory.journal.outbox import Outbox, OutboxBatch
 from memory.journal.registry import Registry
 from negotiation.people.participation import list_all_participants
 from parley.errors import SyncError, TwinError
-from parley.events.chat import ChatTurn
 from parley.events.project import MessageWithdrawn, NoteAdded
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened, SupersessionConfirmed
-from parley.events.twin import ExtractionFinished, Forgotten, Retracted
+from parley.events.twin import Forgotten, Retracted
 from parley.identity import parse_owner, project_address, project_group, twin_address
 from parley.journal import Episode, select
 from parley.ports import FactGraph, Observer
@@ -40,7 +38,6 @@ log = logging.getLogger(__name__)
 
 _BATCH_ROWS = 500
 _BATCH_FACTS = 200
-_CHAT_BUDGET_S = 0.5
 _MAX_SLOW_STREAMS = 4  # Each holds up to a batch of events in memory.
 
 
@@ -73,10 +70,11 @@ class Projector:
 
     Attributes:
         has_files: Whether an uploaded file was waiting for the last step, and with it the person who uploaded it.
+        is_behind: Whether the last step left work for the next.
     """
 
     def __init__(self, dependencies: ProjectorDependencies) -> None:
-        self.has_files = False
+        self.has_files = self.is_behind = False
         self._deps = dependencies
         self._running: dict[str, asyncio.Task[int]] = {}
         self._paused: Collection[str] | None = ()
@@ -85,23 +83,19 @@ class Projector:
     async def step(self, timeout_s: float | None = None) -> bool:
         """Project one batch per stream. Return whether anything was projected or is still running.
 
-        While the outbox is short, chat-only batches run one after another, to leave capacity for requests.
-
         Args:
             timeout_s: After this, slow streams continue in the background, so that a large file blocks nobody else.
                 None waits for all.
         """
         projected = await self._collect_finished()
         batches = await self._deps.outbox.fetch_pending(_BATCH_ROWS, exclude=[*self._running])
-        keeping_up = sum(len(batch.rows) for batch in batches) < _BATCH_ROWS
-        if not keeping_up:  # One long import can fill the page, and must not hide the other streams.
+        is_full = sum(len(batch.rows) for batch in batches) == _BATCH_ROWS
+        if is_full:  # One long import can fill the page, and must not hide the other streams.
             busy = [*self._running, *(batch.stream for batch in batches)]
             batches += await self._deps.outbox.fetch_pending(_BATCH_ROWS, exclude=busy)
-        chat_batches = {batch.stream: batch for batch in batches if keeping_up and _is_chat_only(batch)}
         for batch in batches:
-            if batch.stream not in chat_batches:
-                self._start(batch)
-        await self._project_sequentially(chat_batches.values())
+            if not self._is_paused(batch.stream):
+                self._running[batch.stream] = asyncio.create_task(self._project(batch))
         if self._running:
             await asyncio.wait(self._running.values(), timeout=timeout_s)
         while len(slow := [task for task in self._running.values() if not task.done()]) > _MAX_SLOW_STREAMS:
@@ -110,24 +104,13 @@ class Projector:
         await self._finish_files()
         if self._deps.recounts is not None:
             await self._deps.recounts.follow_queues()
+        self.is_behind = bool(self._running or (is_full and projected))
         return bool(projected or self._running)
 
     async def _collect_finished(self) -> int:
         """Release the finished streams, and return the number of rows that they projected."""
         ended = [self._running.pop(stream) for stream, task in [*self._running.items()] if task.done()]
         return sum(await asyncio.gather(*ended))
-
-    async def _project_sequentially(self, batches: Iterable[OutboxBatch]) -> None:
-        """Project batches until the time budget is spent. The others grow until the next step."""
-        deadline = time.monotonic() + _CHAT_BUDGET_S
-        for batch in batches:
-            if (remaining_s := deadline - time.monotonic()) > 0 and (task := self._start(batch)):
-                await asyncio.wait([task], timeout=remaining_s)
-
-    def _start(self, batch: OutboxBatch) -> "asyncio.Task[int] | None":
-        if not self._is_paused(batch.stream):
-            self._running[batch.stream] = asyncio.create_task(self._project(batch))
-        return self._running.get(batch.stream)
 
     @asynccontextmanager
     async def pause(self, streams: Collection[str] | None) -> AsyncGenerator[None]:
@@ -253,7 +236,3 @@ class Projector:
             stream = twin_address(file.person)
             if await self._deps.leases.get_position(stream) >= file.version:
                 await self._deps.documents.mark_ingested(file)
-
-
-def _is_chat_only(batch: OutboxBatch) -> bool:
-    return all(isinstance(episode.event, ChatTurn | ExtractionFinished) for episode in batch.episodes)

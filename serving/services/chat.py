@@ -127,7 +127,7 @@ async def store_message(thread: ChatThread, body: ChatIn, replica: Replica, repl
     if body.tool and role == "guest":
         raise RequestError("Only a twin's own person may call its tools.", 403, "Send the message without `tool`.")
     await _check_message_id(thread, body, replica)
-    last, at = await adapters.journal.get_last_turn(uid, thread.session_id)
+    last, at, is_follow_up = await adapters.journal.get_last_turn(uid, thread.session_id, asker)
     turn = ChatTurnInput(
         person=Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone),
         role=role,
@@ -136,9 +136,10 @@ async def store_message(thread: ChatThread, body: ChatIn, replica: Replica, repl
         message_id=message_id,
         turn=last + 1,
         content=body.message,
-        said_at=await adapters.documents.next_timestamp(uid, next_timestamp(adapters.clock, at)),
+        said_at=next_timestamp(adapters.clock, at),
         project=body.project,
         is_edit=bool(replaces),
+        is_follow_up=is_follow_up,
         tool=_convert_tool(body),
     )
     message = await replica.build_message_draft(turn)

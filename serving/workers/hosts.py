@@ -51,8 +51,8 @@ _MAX_TWIN_LOAD_S = 300.0
 class ProjectorHost(RoomHost):
     """Runs the projector, the scheduler and the eraser, and resumes abandoned rooms.
 
-    It reacts to the journal's NOTIFY and also polls every second. A second instance waits for the locks.
-    On a server without room hosts it also runs the rooms, which saves a process.
+    It reacts to the journal's NOTIFY and polls every second, which collects chat turns into batches. A second
+    instance waits for the locks. On a server without room hosts it also runs the rooms, which saves a process.
     """
 
     def __init__(self, hosts: "Hosts") -> None:
@@ -125,15 +125,15 @@ class ProjectorHost(RoomHost):
 
     async def _run_once(self, adapters: Adapters, projector: Projector) -> None:
         self._has_work.clear()
-        progressed, started = False, time.monotonic()
+        started = time.monotonic()
         for work in (projector.step(_STEP_TIMEOUT_S), self._wake_rooms(adapters)):
             try:
-                progressed = bool(await work) or progressed
+                await work
             except Exception as error:  # One failing step must not stop the other.
                 log.warning("a projector step failed", exc_info=error)
         if not projector.has_files:  # Under load, wait for larger batches: requests take priority over projections.
             await asyncio.sleep(min(2 * (time.monotonic() - started), _MAX_BATCH_DELAY_S))
-        if not progressed:
+        if not projector.is_behind:
             with suppress(TimeoutError):
                 await asyncio.wait_for(self._has_work.wait(), _POLL_S)
 
