@@ -59,7 +59,8 @@ class Twin:
         self._stream, self._fold = twin_address(principal.uid), self.memory.fold
         self._similarity = SimilarityService(dependencies.embedder)
         self._conversation = TwinChat(principal, dependencies, self.memory.retrieval)
-        evaluator = Evaluator(dependencies.matcher, self._fold, self.memory.retrieval.load_namespace, uses_choices=True)
+        load_namespace = self.memory.retrieval.load_namespace if dependencies.model else None  # Only an LLM reads text.
+        evaluator = Evaluator(dependencies.matcher, self._fold, load_namespace, uses_choices=True)
         self._adviser = Adviser(evaluator, dependencies.model)
         self._evaluator, self._conflicts = evaluator, ConflictChecker(evaluator)
         self._session_locks: dict[tuple[str, str], asyncio.Lock] = {}  # by session and sender

@@ -235,9 +235,12 @@ ORDER BY b.stream, b.version;
 -- ──────────────────────────────────────────────────────────────── listings ──
 
 -- name: list_sessions
-SELECT session_id, (array_agg(left(payload ->> 'content', 120) ORDER BY e.version))[1], max(ts)
-FROM chat_message JOIN event e USING (id) WHERE person = %(person)s AND role = 'person' AND payload ->> 'content' <> ''
-GROUP BY session_id ORDER BY max(e.version) DESC LIMIT %(limit)s OFFSET %(offset)s;
+SELECT session_id, opening, ts FROM chat_message latest, LATERAL (
+    SELECT left(payload ->> 'content', 120) AS opening FROM chat_message c, LATERAL (SELECT payload FROM event WHERE id = c.id LIMIT 1) e
+    WHERE (person, session_id, role) = (latest.person, latest.session_id, 'person') AND payload ->> 'content' <> ''
+    ORDER BY version LIMIT 1
+) first
+WHERE person = %(person)s AND is_latest ORDER BY version DESC LIMIT %(limit)s OFFSET %(offset)s;
 
 -- name: list_uploads
 SELECT u.id FROM upload u JOIN upload_file f ON f.upload = u.id WHERE u.person = %(person)s
@@ -926,12 +929,11 @@ WHERE e.kind = 'passage_shared' AND e.stream IN (SELECT 'project/' || project FR
 
 -- The sessions with turns since their last summary.
 -- name: sessions_to_summarise
-SELECT c.person, c.session_id, max(c.version), count(*)
+SELECT c.person, c.session_id, (SELECT max(version) FROM chat_message WHERE (person, session_id) = (c.person, c.session_id))
 FROM chat_message c
-WHERE c.version > coalesce((
+WHERE c.is_latest AND c.version > coalesce((
     SELECT max((e.payload ->> 'up_to')::bigint) FROM event e
     WHERE e.stream = 'twin/' || c.person AND e.kind = 'session_summarised'
       AND item_of(e.payload) = 'session:' || c.session_id
 ), 0)
-GROUP BY c.person, c.session_id
 ORDER BY c.person, c.session_id;

@@ -150,6 +150,7 @@ class NewMemory(Value):
     session_id: str | None = None
     turn: int | None = None
     expiration_date: str | None = None  # ISO date; only for low-importance chat
+    is_question: bool = False  # a chat message that only asks
     embedded_text: str | None = None  # what is embedded, when it is not the text itself
     extra: dict[str, str | int | float | bool | None] = Field(default_factory=dict)
 
@@ -160,11 +161,15 @@ class Recall(Protocol):
     async def write(self, person: str, memories: Sequence[NewMemory]) -> list[str]:
         """Store memories and return their IDs in order. Idempotent by journal ID and part."""
 
-    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
-        """Return the most similar unexpired memories, best first, with the cosine as `score`."""
+    async def search(self, person: str, query: str, *, limit: int = 60, questions: bool = True) -> list[Memory]:
+        """Return the most similar unexpired memories, best first, with the cosine as `score`.
 
-    async def list_memories(self, person: str) -> list[Memory]:
-        """Return all of a person's memories, including expired ones, in no particular order."""
+        Args:
+            questions: If false, those with `is_question` take no place among them.
+        """
+
+    async def list_memories(self, person: str, *, newest: int | None = None) -> list[Memory]:
+        """Return all of a person's memories, including expired ones, or the `newest` so many, newest first."""
 
     async def forget(self, person: str, journal_ids: Sequence[str]) -> int:
         """Delete the memories of these journal events and return their number."""

@@ -15,7 +15,7 @@ from actors.chat.project_context import SharedContext
 from actors.dependencies import Principal, TwinDependencies
 from actors.profile.memories import as_stored, build_memories, cite_memory, list_retracted_ids
 from graph.ontology import twin
-from memory.retrieval.namespace import MemoryQuery, Namespace, find_surrounding
+from memory.retrieval.namespace import MemoryQuery, Namespace
 from memory.retrieval.query import strip_names, to_first_person
 from parley.errors import RetrievalError
 from parley.events.chat import ChatTurn, MessageSent
@@ -26,7 +26,6 @@ from parley.journal import Episode, select, select_events
 from parley.ports import NewMemory
 from parley.records import Evidence, Fact, Memory
 from parley.text.credentials import has_credentials
-from parley.text.quotation import split_quotable
 
 log = logging.getLogger(__name__)
 
@@ -155,23 +154,21 @@ class Retrieval:
             await asyncio.sleep(0)  # other twins share this event loop
 
     async def find_similar(self, text: str, limit: int) -> list[Memory]:
-        """Return the owner's memories that are closest to a text, best first, each with its own cosine as `score`.
+        """Return `Namespace.find_similar`, which may be more than `limit` memories.
 
-        An imported message may share its vector with a window or have none yet, so candidates are embedded here.
+        The messages of a window share its vector. If the best messages tie, they are embedded to order them.
 
         Raises:
             RetrievalError: The store or the embedder is unavailable.
         """
-        if not text.strip():
-            return []
-        dense = await self._dependencies.recall.search(self._principal.uid, text, limit=limit)
-        keyword = (await self.load_namespace()).search_keywords(text, _is_imported_message)
-        found = {each.id: each for each in (*dense, *keyword)}
-        if messages := list(filter(_is_imported_message, found.values())):
-            query, *vectors = await self._dependencies.embedder.embed([text, *(each.text for each in messages)])
-            for message, vector in zip(messages, vectors, strict=True):
-                found[message.id] = message.with_score(max(0.0, sumprod(query, vector)))
-        return sorted(found.values(), key=lambda each: (-each.score, each.id))[:limit]
+        found = await (await self.load_namespace()).find_similar(text, limit)
+        messages = [each for each in found if each.metadata["domain"] == "message"]
+        tied = [each for each in messages if each.score == messages[0].score]
+        if len(tied) > 1:
+            query, *vectors = await self._dependencies.embedder.embed([text, *(each.text for each in tied)])
+            cosines = {each.id: sumprod(query, vector) for each, vector in zip(tied, vectors, strict=True)}
+            found.sort(key=lambda each: (-each.score, -cosines.get(each.id, 1.0)))
+        return found
 
     def is_indexed(self, new: NewMemory) -> bool:
         """Whether the index has this memory with the same text. No store is queried."""
@@ -214,15 +211,12 @@ class Retrieval:
         found.turns = [turn for turn in turns if str(turn.id) != request.event_id and turn.event.message_id in sent]
 
     async def _search_memories(self, request: RetrievalRequest, found: Retrieved) -> None:
-        def is_ranked(memory: Memory) -> bool:
-            return request.allows(memory) and not _is_question(memory)
-
         try:
             namespace = await self.load_namespace()
             # The personal graph also holds names from private files, so it is never read for a guest.
             entities = await self._find_entities(request.text) if request.projects is None else []
             now = self._dependencies.clock.now()
-            best = await namespace.search(MemoryQuery(request.text, self._names, now, is_ranked, entities))
+            best = await namespace.search(MemoryQuery(request.text, self._names, now, request.allows, entities))
         except RetrievalError:
             found.missing.append("memories")
             return
@@ -230,10 +224,8 @@ class Retrieval:
         best = best[: max(1, fitting)]
         found.add(map(found.register, best))
         if request.wide:
-            nearby = islice(filter(request.allows, find_surrounding(best, namespace.known.values())), _MAX_SURROUNDING)
-            questions = namespace.search_keywords(
-                request.text, lambda each: _is_question(each) and request.allows(each)
-            )
+            nearby = islice(filter(request.allows, namespace.find_surrounding(best)), _MAX_SURROUNDING)
+            questions = filter(request.allows, namespace.search_questions(request.text))
             found.surrounding += [
                 found.register(each) for each in (*nearby, *questions) if not has_credentials(each.text)
             ]
@@ -278,12 +270,3 @@ class Retrieval:
                     found.add(await self.shared.search_graph(project, request.text, _MAX_FACTS))
             except RetrievalError:
                 found.missing.append(f"project {project}")
-
-
-def _is_imported_message(memory: Memory) -> bool:
-    return memory.metadata["domain"] == "message"
-
-
-def _is_question(memory: Memory) -> bool:
-    """Earlier questions resemble a new one more than its answer does, so they come last, and only in a wide search."""
-    return memory.metadata["domain"] == "chat" and all(part.endswith("?") for part in split_quotable(memory.text))

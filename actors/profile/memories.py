@@ -14,7 +14,7 @@ from parley.identity import derive_id
 from parley.journal import Episode, select_events
 from parley.ports import NewMemory
 from parley.records import Authorship, Evidence, EvidenceSource, Memory, Span
-from parley.text.quotation import split_by_author
+from parley.text.quotation import split_by_author, split_quotable
 
 CHAT_RETENTION = timedelta(days=90)
 """Chat memories expire this long after they were journaled, whatever date they carry."""
@@ -150,6 +150,7 @@ def _project_message(episode: Episode, message: MessageSent) -> Iterator[NewMemo
             domain="chat",
             session_id=message.session_id,
             turn=message.turn,
+            is_question=all(sentence.endswith("?") for sentence in split_quotable(text)),
             expiration_date=expiry,
             extra=_omit_none(
                 part=part if message.pasted else None,

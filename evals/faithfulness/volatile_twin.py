@@ -75,11 +75,12 @@ class _Recall:
         single, packed = plan_rows(person, memories)
         self._stored += [(as_stored(person, new), new.embedded_text or new.text) for new in (*single, *packed)]
 
-    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
-        vectors = await self._embedder.embed_matrix([query, *(text for _, text in self._stored)])
+    async def search(self, person: str, query: str, *, limit: int = 60, questions: bool = True) -> list[Memory]:
+        stored = [each for each in self._stored if questions or not each[0].metadata["is_question"]]
+        vectors = await self._embedder.embed_matrix([query, *(text for _, text in stored)])
         cosines = vectors[1:] @ vectors[0]
         best: list[int] = np.argsort(-cosines, kind="stable")[:limit].tolist()
-        rows = (self._stored[index][0].model_copy(update={"score": float(cosines[index])}) for index in best)
+        rows = (stored[index][0].model_copy(update={"score": float(cosines[index])}) for index in best)
         return unpack_hits(rows, limit)
 
     async def list_memories(self, person: str) -> list[Memory]:

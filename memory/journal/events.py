@@ -290,12 +290,8 @@ class PostgresJournal:
         """Count a stream's events by kind."""
         return dict(await self._postgres.fetch_all("stream_counts", stream=stream))
 
-    async def list_sessions_to_summarise(self) -> list[tuple[str, str, int, int]]:
-        """List chat sessions that continued after their last summary.
-
-        Returns:
-            Tuples of person, session ID, version of the last turn and number of new turns.
-        """
+    async def list_sessions_to_summarise(self) -> list[tuple[str, str, int]]:
+        """List the person, ID and last version of each chat session in which they wrote after its last summary."""
         return await self._postgres.fetch_all("sessions_to_summarise")
 
     async def find_rooms(self, query: str, **parameters: object) -> list[str]:

@@ -71,10 +71,26 @@ CREATE TABLE chat_message (
     ts             timestamptz NOT NULL,
     project        text,
     version        bigint NOT NULL,
+    is_latest      boolean NOT NULL DEFAULT false, -- of the person's own messages in its session
     transaction_id text NOT NULL,
     UNIQUE (person, session_id, message_id, role)
 );
 CREATE INDEX chat_message_session ON chat_message (person, session_id, version);
+CREATE INDEX chat_message_latest ON chat_message (person, version) WHERE is_latest;
+CREATE INDEX chat_message_session_latest ON chat_message (session_id, person) WHERE is_latest;
+
+CREATE FUNCTION mark_latest_message() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan = off AS $$
+DECLARE
+    changed chat_message := coalesce(NEW, OLD);
+BEGIN
+    UPDATE chat_message SET is_latest = false WHERE (person, session_id) = (changed.person, changed.session_id) AND is_latest;
+    UPDATE chat_message SET is_latest = true WHERE id = (
+        SELECT id FROM chat_message WHERE (person, session_id, role) = (changed.person, changed.session_id, 'person')
+        ORDER BY version DESC LIMIT 1);
+    RETURN NULL;
+END $$;
+CREATE TRIGGER mark_new AFTER INSERT ON chat_message FOR EACH ROW WHEN (NEW.role = 'person') EXECUTE FUNCTION mark_latest_message();
+CREATE TRIGGER mark_earlier AFTER DELETE ON chat_message FOR EACH ROW WHEN (OLD.is_latest) EXECUTE FUNCTION mark_latest_message();
 
 -- A keyword index of each project's notes, passages and messages, which triggers keep in step with their events.
 -- `weight` is BM25's term frequency factor, with k1 = 0.9, b = 0.3 and a usual length of 20 terms.

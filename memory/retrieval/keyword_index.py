@@ -5,6 +5,7 @@ import math
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping
+from functools import lru_cache
 
 from parley.text import words as language
 from parley.text.stop_words import STOP_WORDS
@@ -23,13 +24,15 @@ def tokenize(text: str) -> list[str]:
 
 def extract_terms(text: str) -> list[str]:
     """Return the stems of all words except English stop words, in order."""
-    return [stem(word.replace("'", "")) for word in tokenize(text) if not _is_stop_word(word)]
+    return list(filter(None, map(_make_term, tokenize(text))))
 
 
-def _is_stop_word(word: str) -> bool:
-    """Whether a word is a stop word or a contraction of one: "we'll" is, "well" is not."""
+@lru_cache(maxsize=100_000)
+def _make_term(word: str) -> str:
+    """A stop word has no term, nor has a contraction of one: "we'll" has none, but "well" has."""
     head, apostrophe, _ = word.partition("'")
-    return word in STOP_WORDS or (apostrophe != "" and (head in STOP_WORDS or word.endswith("n't")))
+    is_stop_word = word in STOP_WORDS or (apostrophe != "" and (head in STOP_WORDS or word.endswith("n't")))
+    return "" if is_stop_word else stem(word.replace("'", ""))
 
 
 class KeywordIndex:
@@ -38,27 +41,23 @@ class KeywordIndex:
     def __init__(self, *, k1: float = K1, b: float = B) -> None:
         self._k1, self._b = k1, b
         self._postings: dict[str, dict[str, int]] = {}
-        self._term_counts: dict[str, Counter[str]] = {}
-        self._lengths: dict[str, int] = {}
+        self._terms: dict[str, list[str]] = {}
         self._total_terms = 0
 
     def add(self, id: str, text: str) -> None:
         """Index a text; one with the same id is replaced."""
         self.remove(id)
-        counts = Counter(extract_terms(text))
-        self._term_counts[id] = counts
-        self._lengths[id] = counts.total()
-        self._total_terms += self._lengths[id]
-        for term, count in counts.items():
-            self._postings.setdefault(term, {})[id] = count
+        terms = self._terms[id] = extract_terms(text)
+        self._total_terms += len(terms)
+        for term in terms:
+            posting = self._postings.setdefault(term, {})
+            posting[id] = posting.get(id, 0) + 1
 
     def remove(self, id: str) -> None:
         """Remove a text. An unknown ID is ignored."""
-        counts = self._term_counts.pop(id, None)
-        if counts is None:
-            return
-        self._total_terms -= self._lengths.pop(id)
-        for term in counts:
+        terms = self._terms.pop(id, [])
+        self._total_terms -= len(terms)
+        for term in set(terms):
             posting = self._postings[term]
             del posting[id]
             if not posting:
@@ -74,13 +73,13 @@ class KeywordIndex:
         if not self._total_terms:
             return {}
         scores: dict[str, float] = {}
-        lengths = self._lengths
-        base, per_term = self._k1 * (1 - self._b), self._k1 * self._b * len(lengths) / self._total_terms
+        terms = self._terms
+        base, per_term = self._k1 * (1 - self._b), self._k1 * self._b * len(terms) / self._total_terms
         for term, query_count in Counter(extract_terms(query)).items():
             posting = self._postings.get(term, {})
             weight = query_count * self._idf(posting) * (self._k1 + 1)
             for id, count in posting.items():
-                scores[id] = scores.get(id, 0.0) + weight * count / (count + base + per_term * lengths[id])
+                scores[id] = scores.get(id, 0.0) + weight * count / (count + base + per_term * len(terms[id]))
         cutoff = heapq.nlargest(limit, scores.values())[-1] if limit and scores else 0.0
         best = sorted((-score, id) for id, score in scores.items() if score >= cutoff)
         return {id: -score for score, id in best[:limit]}
@@ -99,4 +98,4 @@ class KeywordIndex:
         return [(self._idf(posting) / total, posting) for posting in postings]
 
     def _idf(self, posting: Mapping[str, int]) -> float:
-        return math.log(1 + (len(self._term_counts) - len(posting) + 0.5) / (len(posting) + 0.5))
+        return math.log(1 + (len(self._terms) - len(posting) + 0.5) / (len(posting) + 0.5))

@@ -71,10 +71,10 @@ class Mem0Cloud:
                     raise RetrievalError("Mem0 Cloud failed to store a memory.", retryable=True)
         return ids
 
-    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
+    async def search(self, person: str, query: str, *, limit: int = 60, questions: bool = True) -> list[Memory]:
         """Return the most similar memories, best first.
 
-        Expiry follows our clock, not the platform's. If it removes results, a larger search follows.
+        Expiry follows our clock, not the platform's. If it or `questions` removes results, a larger search follows.
         """
         if not query.strip() or limit < 1:
             return []
@@ -84,13 +84,15 @@ class Mem0Cloud:
                 "search", query=query, filters=self._build_filters(person), top_k=top_k, threshold=0.0
             )
             found = [memory for memory in _parse_memories(response["results"]) if not _is_expired(memory, now)]
+            found = [memory for memory in found if questions or not memory.metadata["is_question"]]
             if len(found) >= limit or len(response["results"]) < top_k:
                 break
         return sorted(found, key=lambda memory: (-memory.score, memory.id))[:limit]
 
-    async def list_memories(self, person: str) -> list[Memory]:
-        """Return all of a person's memories, including expired ones, in no particular order."""
-        return _parse_memories(await self._list_rows(person))
+    async def list_memories(self, person: str, *, newest: int | None = None) -> list[Memory]:
+        """Return all of a person's memories or the `newest` so many, newest first. The platform cannot sort them."""
+        memories = _parse_memories(await self._list_rows(person))
+        return sorted(memories, key=lambda each: (each.metadata["created_at"], each.id), reverse=True)[:newest]
 
     async def forget(self, person: str, journal_ids: Sequence[str]) -> int:
         """Delete the memories of these journal events and return their number."""

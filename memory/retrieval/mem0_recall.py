@@ -2,7 +2,7 @@
 
 Texts are stored verbatim (`infer=False`), so replaying the journal gives the same memories. Their metadata holds:
 
-    domain, source, importance, session_id, turn, whose, speaker, journal_id, transaction_id
+    domain, source, importance, session_id, turn, whose, speaker, journal_id, transaction_id, is_question
                         As in `NewMemory`.
     created_at          ISO time. `created_epoch` is the same in seconds, for filters.
     expiration_date     ISO date, absent if it never expires. `expires_epoch` is the end of that UTC day.
@@ -27,7 +27,7 @@ from psycopg.errors import UniqueViolation
 from psycopg_pool import ConnectionPool
 
 from memory.postgres import PostgresSource, ping
-from memory.retrieval import windows
+from memory.retrieval import vector_collection, windows
 from memory.retrieval.vector_collection import CollectionSpec, PgVector, VectorCollection
 from parley.compat import disable_mem0_history, disable_mem0_spacy
 from parley.errors import RetrievalError, translate_errors
@@ -40,11 +40,8 @@ from parley.settings import configure_vendors
 _COLLECTION = "memory"
 _CONNECTIONS = 4
 _NO_LIMIT = 1_000_000_000
-_MAX_WINDOW_LOOKUPS = 8  # for more events, reading all windows is faster
 _ORIGINAL_TEXT = "original_text"
-_RESERVED_KEYS = frozenset(
-    {"user_id", "agent_id", "run_id", "actor_id", "role", "data", "hash", "updated_at", _ORIGINAL_TEXT}
-)
+_MEM0_KEYS = {"user_id", "agent_id", "run_id", "actor_id", "role", "data", "hash", "updated_at", "text_lemmatized"}
 
 _THREADS = ThreadPoolExecutor(16, "mem0")
 """Mem0's calls wait for the embedder, which needs asyncio's default threads, so they must not use those up."""
@@ -163,11 +160,14 @@ class Mem0Recall:
 
         await self._run(add)
 
-    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
+    async def search(self, person: str, query: str, *, limit: int = 60, questions: bool = True) -> list[Memory]:
         """Return the most similar unexpired memories, best first, with the cosine (>= 0) as `score`.
 
         Mem0 selects them by meaning and keywords. Only the cosine is passed on: our ranking weighs keywords itself.
         A window counts once toward `limit`, and its messages share its score.
+
+        Args:
+            questions: If false, those with `is_question` take no place among them.
         """
         if not query.strip() or limit < 1:
             return []
@@ -179,16 +179,21 @@ class Mem0Recall:
             )
             return response["results"]
 
+        wanted: _Row = {"user_id": person} if questions else {"user_id": person, "is_question": False}
         # The expiry filter slows the scan of every row, and is rarely needed: expired rows are deleted each night.
-        rows = await self._run(partial(search, {"user_id": person}))
+        rows = await self._run(partial(search, wanted))
         if any((row["metadata"] or {}).get("expires_epoch", now) <= now for row in rows):
-            rows = await self._run(partial(search, {"user_id": person, "expires_epoch": {"gt": now}}))
+            rows = await self._run(partial(search, wanted | {"expires_epoch": {"gt": now}}))
         found = [_parse_memory(row, row["score_details"]["semantic_score"]) for row in rows]
         return windows.unpack_hits(sorted(found, key=lambda memory: (-memory.score, memory.id)), limit)
 
-    async def list_memories(self, person: str) -> list[Memory]:
-        """Return all of a person's memories, including expired ones, in no particular order."""
-        return await asyncio.to_thread(windows.unpack_rows, map(_parse_memory, await self._list_rows(user_id=person)))
+    async def list_memories(self, person: str, *, newest: int | None = None) -> list[Memory]:
+        """Return all of a person's memories, including expired ones, or the `newest` so many, newest first."""
+        rows = await self._select_rows(
+            vector_collection.NEWEST_ROWS, person, newest
+        )  # A window has the time of its last message.
+        memories = await asyncio.to_thread(windows.unpack_rows, map(_parse_memory, rows))
+        return sorted(memories, key=lambda each: each.metadata.get("created_epoch", 0), reverse=True)[:newest]
 
     async def forget(self, person: str, journal_ids: Sequence[str]) -> int:
         """Delete the memories of these journal events and return their number.
@@ -212,15 +217,13 @@ class Mem0Recall:
         if NO_EVENT in journal_ids:  # Mem0 has no filter for a missing key
             return await self._list_rows(user_id=person)
         rows = await self._list_rows(user_id=person, journal_id={"in": list(journal_ids)})
-        if len(journal_ids) > _MAX_WINDOW_LOOKUPS:
-            return rows + await self._list_rows(user_id=person, domain=windows.WINDOW_DOMAIN)
-        for id in journal_ids:
-            rows += await self._list_rows(user_id=person, members={"contains": id})
-        return list({row["id"]: row for row in rows}.values())
+        return rows + await self._select_rows(vector_collection.WINDOWS_OF_EVENTS, list(journal_ids), person)
 
     async def delete_expired(self, at: datetime) -> int:
         """Delete everyone's memories that have expired by `at` and return their number."""
-        return await self._delete(await self._list_rows(user_id="*", expires_epoch={"lte": at.timestamp()}))
+        return await self._delete(
+            await self._select_rows(vector_collection.EXPIRED_ROWS, at.astimezone(UTC).date().isoformat())
+        )
 
     async def clear(self, person: str) -> int:
         """Delete all of a person's memories and return their number."""
@@ -236,6 +239,14 @@ class Mem0Recall:
     async def _list_rows(self, **filters: object) -> list[_Row]:
         response = await self._run(lambda client: client.get_all(filters=filters, top_k=_NO_LIMIT, show_expired=True))
         return response["results"]
+
+    async def _select_rows(self, query: str, *parameters: object) -> list[_Row]:
+        """Return the result of one of the collection's own queries, in the form of Mem0's."""
+        rows = []
+        for id, payload in await self._run_in_thread(partial(self._collection.fetch_all, query, parameters)):
+            metadata = {key: value for key, value in payload.items() if key not in _MEM0_KEYS}
+            rows.append({"id": str(id), "user_id": payload["user_id"], "memory": payload["data"], "metadata": metadata})
+        return rows
 
     async def _delete(self, rows: Sequence[_Row]) -> int:
         def delete(client: Any) -> None:
@@ -302,7 +313,7 @@ def build_metadata(memory: NewMemory) -> dict[str, Any]:
     }
     if memory.expiration_date is not None:
         metadata["expiration_date"] = memory.expiration_date
-    if reserved := (metadata.keys() | _RESERVED_KEYS) & memory.extra.keys():
+    if reserved := (metadata.keys() | _MEM0_KEYS | {_ORIGINAL_TEXT}) & memory.extra.keys():
         raise ValueError(f"NewMemory.extra uses reserved keys: {sorted(reserved)}")
     return {**memory.extra, **metadata}
 

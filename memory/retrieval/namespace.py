@@ -1,12 +1,12 @@
 """Search one person's memories: Mem0's cosine, and the stages that docs/decisions/retrieval.md shows to gain on it."""
 
 import heapq
+from bisect import bisect_left, insort
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from functools import lru_cache
 from itertools import islice
-from math import inf
 from typing import NamedTuple
 
 from memory.retrieval.conversations import (
@@ -23,6 +23,7 @@ from memory.retrieval.query import find_names, find_subjects, strip_names, to_fi
 from parley.ports import Recall
 from parley.records import Memory
 from parley.text.temporal.dates import TIME_WORD
+from parley.text.words import measure_overlap
 
 _MAX_CANDIDATES = 60  # from each of vector and keyword search
 _MAX_SESSIONS = 12  # whose messages are ranked in context
@@ -56,7 +57,9 @@ class MemoryQuery(NamedTuple):
 
 
 class Namespace:
-    """An index of one person's memories by ID, keyword and chat session.
+    """An index of one person's memories by ID, event, keyword, chat session and place in a file.
+
+    Earlier questions resemble a new one more than its answer does, so they are indexed apart.
 
     Attributes:
         known: All memories by ID.
@@ -65,7 +68,10 @@ class Namespace:
     def __init__(self, person: str, recall: Recall, memories: Iterable[Memory]) -> None:
         self._person, self._recall = person, recall
         self.known: dict[str, Memory] = {}
-        self._index = KeywordIndex()
+        self._index, self._question_index = KeywordIndex(), KeywordIndex()
+        self._questions: dict[str, Memory] = {}
+        self._events: dict[str, list[str]] = {}
+        self._files: dict[str, list[tuple[int, str]]] = {}  # the start and ID of each passage, in order
         self._sessions: dict[Session, dict[str, Memory]] = {}
         self._speakers: set[str] = set()
         for memory in memories:
@@ -73,22 +79,36 @@ class Namespace:
 
     def add(self, memory: Memory) -> None:
         """Index a memory, replacing one with the same ID. The store is not changed."""
+        self._remove(memory.id)
         self.known[memory.id] = memory
-        self._index.add(memory.id, memory.text)
+        self._events.setdefault(memory.metadata.get("journal_id", ""), []).append(memory.id)
+        if memory.metadata.get("is_question"):
+            self._questions[memory.id] = memory
+            self._question_index.add(memory.id, memory.text)
+        else:
+            self._index.add(memory.id, memory.text)
+        if _is_passage(memory):
+            insort(self._files.setdefault(memory.metadata["sha256"], []), (memory.metadata["start"], memory.id))
         if (session := find_session(memory)) is not None:
             self._sessions.setdefault(session, {})[memory.id] = memory
             self._speakers |= {memory.metadata.get("speaker") or ""} - {""}
 
     def forget(self, journal_ids: Iterable[str]) -> None:
         """Remove the memories of these journal events from the index. The store is not changed."""
-        removed = set(journal_ids)
-        for memory in (
-            [each for each in self.known.values() if each.metadata["journal_id"] in removed] if removed else ()
-        ):
-            del self.known[memory.id]
-            self._index.remove(memory.id)
-            if (session := find_session(memory)) is not None:
-                del self._sessions[session][memory.id]
+        for journal_id in journal_ids:
+            for id in self._events.pop(journal_id, ()):
+                self._remove(id)
+
+    def _remove(self, id: str) -> None:
+        if (memory := self.known.pop(id, None)) is None:
+            return
+        index = self._question_index if self._questions.pop(id, None) else self._index
+        index.remove(id)
+        if _is_passage(memory):
+            places = self._files[memory.metadata["sha256"]]
+            del places[bisect_left(places, (memory.metadata["start"], id))]
+        if (session := find_session(memory)) is not None:
+            del self._sessions[session][id]
 
     def find_question(self, reply: Memory, allowed: Callable[[Memory], bool]) -> Memory | None:
         """Find the other person's message that directly precedes an own message, on the same day or the day before.
@@ -113,14 +133,39 @@ class Namespace:
                 previous = None
         return None
 
-    def search_keywords(self, words: str, allowed: Callable[[Memory], bool]) -> list[Memory]:
-        """Return up to 60 allowed memories that match the words, without querying the store.
+    def search_questions(self, words: str) -> list[Memory]:
+        """Return the 60 earlier questions that best match the words, or all if there are no more."""
+        if len(self._questions) <= _MAX_CANDIDATES:
+            return list(self._questions.values())
+        return [self.known[id] for id in self._question_index.search(words, limit=_MAX_CANDIDATES)]
 
-        If no more than 60 memories are allowed, all are returned. The order is unspecified.
+    def find_surrounding(self, hits: Sequence[Memory]) -> Iterator[Memory]:
+        """Yield the other passages of the hits' files, nearest to a hit first (parent-document retrieval).
+
+        If the person has at most 500 memories, the passages of other files follow, newest first.
+
+        Args:
+            hits: Search results, best first. Distances to a better hit count less.
         """
-        if len(few := list(islice(filter(allowed, self.known.values()), _MAX_CANDIDATES + 1))) <= _MAX_CANDIDATES:
-            return few
-        return list(islice(filter(allowed, (self.known[id] for id in self._index.search(words))), _MAX_CANDIDATES))
+        placed = [(rank, hit) for rank, hit in enumerate(hits) if hit.metadata.get("sha256") in self._files]
+        walks = [self._walk_file(hit, step, weight=5 + rank) for rank, hit in placed for step in (-1, 1)]
+        seen = {hit.id for hit in hits}
+        for _, id in heapq.merge(*walks):
+            if id not in seen:
+                seen.add(id)
+                yield self.known[id]
+        if len(self.known) <= _MAX_SMALL_NAMESPACE:
+            rest = [each for each in self.known.values() if _is_passage(each) and each.id not in seen]
+            yield from sorted(rest, key=lambda each: (each.metadata["created_at"], each.id), reverse=True)
+
+    def _walk_file(self, hit: Memory, step: int, weight: int) -> Iterator[tuple[int, str]]:
+        """Yield the weighted distance and ID of each passage after a hit, or with a `step` of -1, before it."""
+        places, at = self._files[hit.metadata["sha256"]], hit.metadata["start"]
+        index = bisect_left(places, (at, "")) + min(step, 0)
+        while 0 <= index < len(places):
+            start, id = places[index]
+            yield weight * max(0, start - at, at - self.known[id].metadata["end"]), id
+            index += step
 
     async def search(self, search: MemoryQuery) -> list[Memory]:
         """Return the matching memories, best first, and each wording once.
@@ -131,12 +176,26 @@ class Namespace:
             RetrievalError: The store is unavailable.
         """
         question = to_first_person(search.text, search.names)
-        nearest = await self._recall.search(self._person, question, limit=_MAX_CANDIDATES)
+        nearest = await self._recall.search(self._person, question, limit=_MAX_CANDIDATES, questions=False)
         ranked = self._rank_memories(search, nearest)
-        messages = iter(self._rank_messages(search, nearest))
+        messages = iter(self._rank_messages(search, nearest) if self._sessions else ())
         return deduplicate(
             next(messages, each).with_score(each.score) if find_session(each) else each for each in ranked
         )
+
+    async def find_similar(self, text: str, limit: int) -> list[Memory]:
+        """Rank the `limit` nearest rows and the best matches by keyword, including questions and copies.
+
+        Raises:
+            RetrievalError: The store is unavailable.
+        """
+        nearest = await self._recall.search(self._person, text, limit=limit)
+        found = {id: self.known[id] for id in self._index.search(text, limit=limit)} | {x.id: x for x in nearest}
+        cosines = _read_cosines(nearest)
+        scored = (
+            x.with_score(cosines[x.id] + _WORDS_WEIGHT * measure_overlap(text, x.text) ** 2) for x in found.values()
+        )
+        return sorted(scored, key=lambda each: (-each.score, each.id))
 
     def _rank_memories(self, search: MemoryQuery, nearest: Sequence[Memory]) -> list[Memory]:
         """Coverage is squared: one word in common is chance, but all of them are a lookup of a name or a code."""
@@ -196,6 +255,10 @@ class Namespace:
         return scores
 
 
+def _is_passage(memory: Memory) -> bool:
+    return "sha256" in memory.metadata and memory.metadata["source"] != "preference"
+
+
 def _read_cosines(nearest: Sequence[Memory]) -> defaultdict[str, float]:
     """A memory that the store did not return counts as much as the last one that it did."""
     lowest = min((each.score for each in nearest), default=0.0)
@@ -228,30 +291,3 @@ def _read_wording(text: str) -> tuple[str, bool]:
 
 def _recency_key(memory: Memory) -> tuple[str, bool]:
     return memory.metadata["created_at"][:19], memory.metadata.get("source") != "preference"
-
-
-# --- Parent-document retrieval: the text around search results.
-
-
-def find_surrounding(hits: Sequence[Memory], known: Collection[Memory]) -> list[Memory]:
-    """Return the other passages of the hits' files, nearest to a hit first.
-
-    Args:
-        hits: Search results, best first. Distances to a better hit count less.
-        known: All of the person's memories. If there are at most 500, the passages of other files follow, newest first.
-    """
-    offsets: dict[str, list[tuple[int, int]]] = {}
-    for rank, hit in enumerate(hits):
-        if hit.metadata.get("start") is not None:
-            offsets.setdefault(hit.metadata["sha256"], []).append((rank, hit.metadata["start"]))
-
-    def distance(memory: Memory) -> float:
-        data = memory.metadata
-        near = offsets.get(data["sha256"], ())
-        return min(((5 + rank) * max(0, data["start"] - at, at - data["end"]) for rank, at in near), default=inf)
-
-    found, is_small = {hit.id for hit in hits}, len(known) <= _MAX_SMALL_NAMESPACE
-    from_files = (each for each in known if (file := each.metadata.get("sha256")) and (is_small or file in offsets))
-    rest = [each for each in from_files if each.id not in found and each.metadata["source"] != "preference"]
-    rest.sort(key=lambda each: (each.metadata["created_at"], each.id), reverse=True)
-    return sorted(rest, key=distance)

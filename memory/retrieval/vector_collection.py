@@ -2,8 +2,8 @@
 
 import threading
 import time
-from collections.abc import Callable
-from typing import LiteralString, cast, override
+from collections.abc import Callable, Sequence
+from typing import Any, LiteralString, cast, override
 
 import psycopg
 from psycopg import sql
@@ -33,7 +33,7 @@ CREATE TABLE IF NOT EXISTS {table} (id uuid PRIMARY KEY, vector vector({size}), 
 
 -- Search is exact within one person's rows. An HNSW index would pick the nearest vectors of all people first and
 -- filter afterwards, which leaves almost nothing.
-CREATE INDEX IF NOT EXISTS {user_index} ON {table} ((payload->>'user_id'));
+CREATE INDEX IF NOT EXISTS {user_index} ON {table} ((payload->>'user_id'), (payload->>'is_question'));
 
 -- Mem0's IDs are random, so this is what makes writes idempotent.
 CREATE UNIQUE INDEX IF NOT EXISTS {event_index}
@@ -42,6 +42,20 @@ CREATE UNIQUE INDEX IF NOT EXISTS {event_index}
 -- The index for Mem0's keyword query. Planner statistics on it would hold people's words.
 CREATE INDEX IF NOT EXISTS {keyword_index} ON {table} USING gin (to_tsvector('simple', payload->>'text_lemmatized'));
 ALTER INDEX {keyword_index} ALTER COLUMN 1 SET STATISTICS 0;
+
+CREATE INDEX IF NOT EXISTS {time_index} ON {table} ((payload->>'user_id'), (payload->'created_epoch'), id);
+CREATE INDEX IF NOT EXISTS {expiry_index} ON {table} ((payload->>'expiration_date'));
+CREATE INDEX IF NOT EXISTS {member_index} ON {table} USING gin ({members}) WITH (fastupdate = off);
+"""
+
+# Mem0's listing has no order, and would read every row for the other two.
+NEWEST_ROWS = """
+SELECT id, payload FROM {table} WHERE payload->>'user_id' = %s ORDER BY payload->'created_epoch' DESC, id DESC LIMIT %s
+"""
+EXPIRED_ROWS = "SELECT id, payload FROM {table} WHERE payload->>'expiration_date' < %s"
+WINDOWS_OF_EVENTS = """
+WITH found AS MATERIALIZED (SELECT id, payload FROM {table} WHERE {members} ?| %s)
+SELECT * FROM found WHERE payload->>'user_id' = %s
 """
 
 
@@ -103,6 +117,15 @@ class VectorCollection:
                 time.sleep(_RETRY_DELAY_S)
             except psycopg.Error as cause:
                 raise RetrievalError(f"Memory store query failed: {str(cause).strip()}") from cause
+
+    def fetch_all(self, query: str, parameters: Sequence[object]) -> list[tuple[Any, ...]]:
+        """Return the rows of one of this module's queries. Raises like `run`."""
+
+        def fetch(pool: ConnectionPool) -> list[tuple[Any, ...]]:
+            with pool.connection() as connection:
+                return connection.execute(self._compose(query), parameters).fetchall()
+
+        return self.run(fetch)
 
     def close(self) -> None:
         """Close the pool. The next operation opens a new one."""
@@ -171,12 +194,18 @@ class VectorCollection:
             user_index=sql.Identifier(f"{table}_user_id"),
             event_index=sql.Identifier(f"{table}_journal_id"),
             keyword_index=sql.Identifier(f"{table}_text_lemmatized_idx"),
+            time_index=sql.Identifier(f"{table}_created"),
+            expiry_index=sql.Identifier(f"{table}_expiry"),
+            member_index=sql.Identifier(f"{table}_members"),
+            members=sql.SQL("jsonb_path_query_array((payload->>'members')::jsonb, 'strict $.**.journal_id')"),
             size=sql.Literal(self.vectors.dimension),
         )
 
 
 def _configure_connection(connection: psycopg.Connection) -> None:
     connection.set_autocommit(True)  # every statement can be repeated on its own
+    # A filter decompresses each payload, which the planner takes for free. Mem0 sends even its keys as parameters.
+    connection.execute("SET enable_seqscan = off; SET plan_cache_mode = force_custom_plan")
     set_json_loads(from_json, connection)
     connection.adapters.register_dumper(PgVector, _VectorDumper)
 

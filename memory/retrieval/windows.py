@@ -80,7 +80,7 @@ def _build_window(messages: Sequence[Memory], words: Sequence[str]) -> NewMemory
         (each.id, len(each.text), {key: value for key, value in each.metadata.items() if key not in common})
         for each in messages
     ]
-    created_at = datetime.fromisoformat(first["created_at"])
+    created_at = max(datetime.fromisoformat(each.metadata["created_at"]) for each in messages)
     return NewMemory(
         journal_id=make_window_key(first.get("thread"), created_at),
         text="\n".join(each.text for each in messages),

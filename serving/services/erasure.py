@@ -45,9 +45,8 @@ async def list_memories(
     if about:
         memories = await replica.twin(uid).call(TwinMemory.search_memories, about, min(offset + limit, _MAX_MEMORIES))
     else:
-        memories = sorted(
-            await replica.stores.recall.list_memories(uid), key=lambda each: (each.metadata["created_at"], each.id)
-        )[::-1]
+        newest = offset + limit + len(list_profile_memory_ids(uid))
+        memories = await replica.stores.recall.list_memories(uid, newest=newest)
     found = [each for each in memories if each.metadata["journal_id"] not in list_profile_memory_ids(uid)]
     return [cite_memory(each) for each in found[offset : offset + limit]]
 

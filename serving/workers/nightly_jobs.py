@@ -37,7 +37,7 @@ class SessionSummariser:
     async def summarise(self, transaction_id: str) -> int:
         """Summarise every session that has new turns, and return the number of summaries written."""
         written = 0
-        for person, session, last, _ in await self._journal.list_sessions_to_summarise():
+        for person, session, last in await self._journal.list_sessions_to_summarise():
             turns = await self._journal.read_turns(person, session, _MAX_TURNS)
             with bind_scope(transaction=transaction_id, twin=person), bind_cause(Cause(person)):
                 written += await self._summarise_session(person, session, last, turns, transaction_id)

@@ -136,6 +136,7 @@ async def test_memory_round_trip(recall: Mem0Recall) -> None:
         "source": "document",
         "importance": 0.9,
         "session_id": "s1",
+        "is_question": False,
         "turn": 3,
         "whose": "own",
         "speaker": None,
@@ -326,3 +327,10 @@ async def test_different_embedder_is_rejected(
         await Mem0Recall(conninfo, other, FixedClock(NOW)).open()
 
     assert not error.value.retryable
+
+
+async def test_earlier_questions_take_no_place_unless_wanted(recall: Mem0Recall) -> None:
+    question, answer = "Where is the tent?", "The camping gear is upstairs."
+    await recall.write("ana", [make_memory("q", question, is_question=True), make_memory("a", answer)])
+    assert texts(await recall.search("ana", question, limit=1)) == [question]
+    assert texts(await recall.search("ana", question, limit=1, questions=False)) == [answer]

@@ -1,5 +1,6 @@
 """The listing routes and the web page's static files."""
 
+from scenarios.temporary_server import wait_until
 from tests.e2e.server import ApiClient, assert_problem
 
 
@@ -24,6 +25,11 @@ def test_sessions_are_listed_newest_first_without_guests(client: ApiClient) -> N
     assert [each.opening for each in client.api.list_sessions(host)] == ["Second?", "First?"]
     assert [each.session_id for each in client.api.list_sessions(host, limit=1, offset=1)] == ["a/b"]
     assert [turn.content for turn in client.api.list_turns(host, "a/b")] == ["First?", answer]
+    client.ask(host, "The kayak leaks.", session_id="a/b")
+    assert [each.opening for each in client.api.list_sessions(host)] == ["First?", "Second?"]
+    [latest] = wait_until(lambda: [x for x in client.api.list_memories(host) if "kayak" in x.quote], "projected", 0.2)
+    client.api.erase_memory(host, latest.id)
+    assert [each.opening for each in client.api.list_sessions(host)] == ["Second?", "First?"]
 
 
 def test_page_sets_a_content_policy_and_rejects_path_traversal(client: ApiClient) -> None:

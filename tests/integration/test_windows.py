@@ -152,3 +152,12 @@ async def test_erasing_one_message_keeps_its_neighbours(harness: TwinHarness, fr
     assert receipt.removed["mem0"] == 1 and "kayak" not in "".join(read_rows(fresh_database, uid))
     auditor = ProjectionAuditor(adapters.journal, harness.recall, harness.graph, adapters.clock)
     assert not any(await auditor.compare(uid, "Erin", position))
+
+
+async def test_the_newest_are_a_prefix_of_all_memories(harness: TwinHarness) -> None:
+    notes = [make_memory(f"note-{n}", "A note.", created_at=NOW + timedelta(hours=197)) for n in range(5)]
+    await harness.recall.write("pages", [*make_messages(200), *notes])
+    everything = await harness.recall.list_memories("pages")
+    assert [each.metadata["journal_id"] for each in everything[:2]] == ["event-199", "event-198"]
+    for count in (1, 3, 6, 50):
+        assert await harness.recall.list_memories("pages", newest=count) == everything[:count]

@@ -77,8 +77,8 @@ class FakeMemoryStore:
             self.stored.setdefault(id, Memory(id=id, person=person, text=new.text, metadata=metadata, score=0.5))
         return [derive_memory_id(person, new) for new in memories]
 
-    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
-        return (await self.list_memories(person))[:limit]
+    async def search(self, person: str, query: str, *, limit: int = 60, questions: bool = True) -> list[Memory]:
+        return [x for x in await self.list_memories(person) if questions or not x.metadata["is_question"]][:limit]
 
     async def list_memories(self, person: str) -> list[Memory]:
         return [memory for memory in self.stored.values() if memory.person == person]

@@ -135,6 +135,11 @@ def test_chat_facts_omit_text_and_twin_turns() -> None:
     assert "secret" not in fact.text
 
 
+def test_a_follow_up_writes_nothing_to_the_graph() -> None:
+    message = make_chat_turn("And then?", "guest", sender="ben").replace(is_follow_up=True)
+    assert build_personal_facts("ana", "Ana", [store(message)]) == []
+
+
 def test_twin_fact_comes_with_first_event() -> None:
     [first, *_] = build_personal_facts("ana", "Ana", [make_statement(TEA)])
     assert (first.source.label, first.relation, first.target.label) == ("User", "HAS_TWIN", "DigitalTwin")

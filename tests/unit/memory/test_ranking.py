@@ -193,3 +193,13 @@ def test_an_entry_expires_when_its_utc_day_has_passed() -> None:
     assert not is_expired(entry, datetime(2026, 6, 1, 23, 59, 59, tzinfo=UTC))
     assert is_expired(entry, datetime(2026, 6, 2, tzinfo=UTC))
     assert not is_expired(memory("b"), datetime(2999, 1, 1, tzinfo=UTC))
+
+
+def test_surrounding_passages_come_by_distance_and_without_the_forgotten() -> None:
+    passages = [
+        memory(str(n), journal_id=f"j{n}", source="document", sha256="file", start=10 * n, end=10 * n + 9)
+        for n in range(6)
+    ]
+    namespace = Namespace("mel", AsyncMock(), [*reversed(passages), *passages])
+    namespace.forget(["j1"])
+    assert [each.id for each in namespace.find_surrounding([passages[3]])] == ["2", "4", "5", "0"]
