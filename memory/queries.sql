@@ -5,16 +5,17 @@
 -- Returns the budget that is spent, or else reserves the tokens, if any. It takes no lock, so a budget can be
 -- exceeded by one call for each connection that runs this at the same instant.
 -- name: reserve_tokens
-WITH used AS NOT MATERIALIZED (
-    SELECT person, program, room, CASE WHEN reserved_until > now() THEN reserved ELSE tokens_read + tokens_written END AS tokens
-    FROM model_usage WHERE day = %(day)s
+WITH used AS (
+    SELECT payer, tokens_read + tokens_written AS tokens FROM model_usage_total WHERE payer IN ('', %(payer)s) AND day = %(day)s
+    UNION ALL
+    SELECT unnest(ARRAY['', coalesce(person, program)]), reserved FROM model_usage WHERE reserved_until > now()
 ), spent AS (
     SELECT CASE
-        WHEN (SELECT coalesce(sum(tokens_read + tokens_written), 0) FROM model_usage_total WHERE day = %(day)s)
-           + (SELECT coalesce(sum(reserved), 0) FROM model_usage WHERE reserved_until > now()) >= %(server_limit)s THEN 'server'
+        WHEN (SELECT coalesce(sum(tokens), 0) FROM used WHERE payer = '') >= %(server_limit)s THEN 'server'
         WHEN %(payer)s::text IS NULL THEN NULL
-        WHEN (SELECT coalesce(sum(tokens), 0) FROM used WHERE person = %(payer)s OR program = %(payer)s) >= %(payer_limit)s THEN 'payer'
-        WHEN (SELECT sum(tokens) FROM used WHERE room = %(room)s) >= %(room_limit)s THEN 'room'
+        WHEN (SELECT coalesce(sum(tokens), 0) FROM used WHERE payer = %(payer)s) >= %(payer_limit)s THEN 'payer'
+        WHEN (SELECT sum(CASE WHEN reserved_until > now() THEN reserved ELSE tokens_read + tokens_written END)
+              FROM model_usage WHERE room = %(room)s AND day = %(day)s) >= %(room_limit)s THEN 'room'
     END AS budget
 ), reservation AS (
     INSERT INTO model_usage (id, person, program, room, about_others, day, transaction_id, reserved, reserved_until,
@@ -38,22 +39,25 @@ WITH settled AS (
     SET calls = excluded.calls, tokens_read = excluded.tokens_read, tokens_cached = excluded.tokens_cached,
         tokens_written = excluded.tokens_written, dollars = excluded.dollars, reserved = 0, reserved_until = NULL
     WHERE model_usage.reserved > 0
-    RETURNING day, calls, tokens_read, tokens_cached, tokens_written, cached, over_budget, coalesce(dollars, 0), transaction_id
+    RETURNING *
 )
-INSERT INTO model_usage_total AS total SELECT * FROM settled
-ON CONFLICT (day) DO UPDATE
+INSERT INTO model_usage_total AS total
+SELECT payer, CASE WHEN payer = person THEN person END, about_others AND payer <> '', day,
+       calls, tokens_read, tokens_cached, tokens_written, cached, over_budget, coalesce(dollars, 0), transaction_id
+FROM settled, unnest(ARRAY['', coalesce(person, program)]) AS payer WHERE payer IS NOT NULL
+ON CONFLICT (payer, day, about_others) DO UPDATE
 SET calls = total.calls + excluded.calls, tokens_read = total.tokens_read + excluded.tokens_read,
     tokens_cached = total.tokens_cached + excluded.tokens_cached, tokens_written = total.tokens_written + excluded.tokens_written,
     cached = total.cached + excluded.cached, over_budget = total.over_budget + excluded.over_budget,
     dollars = total.dollars + excluded.dollars;
 
 -- name: usage_of_server
-SELECT dollars, calls, tokens_read, tokens_cached, tokens_written, cached, over_budget FROM model_usage_total WHERE day = %(day)s;
+SELECT dollars, calls, tokens_read, tokens_cached, tokens_written, cached, over_budget FROM model_usage_total
+WHERE payer = '' AND day = %(day)s;
 
 -- name: usage_by_day
-SELECT day, about_others, sum(calls), sum(tokens_read), sum(tokens_cached), sum(tokens_written), sum(cached), sum(over_budget)
-FROM model_usage WHERE person = %(person)s AND day <= %(day)s AND day > %(day)s - %(span)s
-GROUP BY day, about_others ORDER BY day DESC;
+SELECT day, about_others, calls, tokens_read, tokens_cached, tokens_written, cached, over_budget FROM model_usage_total
+WHERE payer = %(person)s AND day <= %(day)s AND day > %(day)s - %(span)s ORDER BY day DESC;
 
 -- name: usage_of_upload
 SELECT CASE WHEN every(dollars IS NOT NULL OR calls = 0) THEN sum(dollars) END,
@@ -459,7 +463,7 @@ JOIN snapshot USING (address, shape);
 -- name: save_snapshot
 INSERT INTO snapshot (address, version, shape, state, transaction_id)
 SELECT l.address, %(version)s, %(shape)s, %(state)s::jsonb, %(transaction_id)s
-FROM lease l WHERE l.address = %(address)s AND l.epoch = %(epoch)s
+FROM lease l WHERE l.address = %(address)s AND l.epoch = %(epoch)s FOR SHARE
 ON CONFLICT (address) DO UPDATE SET
     version = excluded.version, shape = excluded.shape, state = excluded.state, transaction_id = excluded.transaction_id
 WHERE snapshot.version < excluded.version OR snapshot.shape <> excluded.shape;

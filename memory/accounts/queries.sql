@@ -88,7 +88,7 @@ FROM account_policy LEFT JOIN person ON uid = %(person)s;
 
 -- name: accounts
 SELECT uid, name, uid IN (SELECT person FROM server_operator), invitation IS NOT NULL, invited_by, suspended,
-       may_create_projects, storage_mb, (SELECT coalesce(sum(bytes), 0) FROM stored_file f WHERE f.person = uid)
+       may_create_projects, storage_mb, stored_bytes
 FROM person
 WHERE uid = coalesce(%(person)s, uid) AND strpos(lower(concat_ws(' ', uid, name, invited_by)), lower(%(text)s::text)) > 0
 ORDER BY uid LIMIT %(limit)s OFFSET %(offset)s;
@@ -102,12 +102,11 @@ UPDATE person SET
 WHERE uid = %(person)s;
 
 -- name: storage_after_upload
-SELECT bool_or(bytes > 0 AND %(upload)s = ALL(uploads)),
-       sum(bytes) FILTER (WHERE person = %(person)s),
-       (SELECT coalesce(storage_mb, person_storage_mb) FROM account_policy, person WHERE uid = %(person)s),
-       sum(bytes),
-       (SELECT server_storage_mb FROM account_policy)
-FROM stored_file;
+SELECT EXISTS (SELECT FROM upload_file f WHERE upload = %(upload)s AND size + text_size > 0 AND NOT EXISTS (
+           SELECT FROM upload_file copy WHERE copy.sha256 = f.sha256 AND copy.upload <> f.upload
+                                          AND (SELECT person FROM upload WHERE id = copy.upload) = uid OFFSET 0)),
+       stored_bytes, coalesce(storage_mb, person_storage_mb), (SELECT sum(stored_bytes) FROM person), server_storage_mb
+FROM account_policy, person WHERE uid = %(person)s;
 
 -- name: accounts_without_place
 SELECT uid FROM person

@@ -25,9 +25,7 @@ async def export_shared_events(person: str, connection: Connection) -> list[Epis
     """Return a person's notes and messages in projects, chats with other twins and contributions to rooms."""
     journal = JournalRewrite(connection)
     messages = await journal.fetch_ids("messages_to_other_twins", person=person)
-    projects = await journal.fetch_ids("projects_of", person=person)
-    notes = await journal.fetch_ids("notes_by", person=person, projects=projects)
-    notes += await journal.fetch_ids("conversation_by", person=person, projects=projects)
+    notes = await journal.fetch_ids("notes_and_messages_by", person=person)
     rooms = await journal.fetch_ids("rooms_of", person=person, projects=[])
     contributions = await journal.fetch_ids("room_contributions", person=person, rooms=rooms)
     return await journal.load_events(
@@ -36,9 +34,10 @@ async def export_shared_events(person: str, connection: Connection) -> list[Epis
 
 
 async def list_shared_streams(person: str, connection: Connection) -> tuple[list[str], list[str]]:
-    """Return the addresses of the projects, and of the rooms, that a person's twin may have read."""
+    """Return the addresses of the projects that a person's twin may have read, and of their rooms that hide words."""
     journal = JournalRewrite(connection)
     seats = await journal.fetch_ids("rooms_of", person=person, projects=[])
     projects = await journal.fetch_ids("projects_of", person=person)
+    projects += await journal.fetch_ids("projects_written_to", person=person)
     projects = sorted({*projects, *await journal.fetch_ids("projects_of_rooms", rooms=seats)})
-    return projects, await journal.fetch_ids("rooms_of", person=person, projects=projects)
+    return projects, await journal.fetch_ids("rooms_with_withdrawals", projects=projects)

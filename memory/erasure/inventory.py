@@ -16,18 +16,16 @@ class PersonalRows:
         rows: An SQL condition on `%(person)s`.
         exported: Whether they are exported, as `records/<table>.json`.
         secrets: Columns left out of the export.
-        cache: Whether they may quote any of the person's text, and so are deleted on every erasure.
     """
 
     rows: LiteralString = _BY_PERSON
     exported: bool = True
     secrets: tuple[str, ...] = ()
-    cache: bool = False
 
 
 PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "outbox": PersonalRows(f"stream = {_TWIN}", exported=False),
-    "snapshot": PersonalRows(f"address = {_TWIN}", exported=False, cache=True),
+    "snapshot": PersonalRows(f"address = {_TWIN}", exported=False),
     "lease": PersonalRows(f"address = {_TWIN}", exported=False),
     "chat_message": PersonalRows(exported=False),  # these two are exported as the journal
     "event": PersonalRows(f"stream = {_TWIN}", exported=False),
@@ -52,7 +50,8 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "project_member": PersonalRows(),
     # Calls about others would reveal the size of their profiles. They are deleted with the row in `person`.
     "model_usage": PersonalRows(f"{_BY_PERSON} AND NOT about_others"),
-    "model_answer": PersonalRows(exported=False, cache=True),  # may repeat an unchecked draft, or withdrawn words
+    "model_usage_total": PersonalRows(exported=False),
+    "model_answer": PersonalRows(exported=False),  # may repeat an unchecked draft, or withdrawn words
     "calendar_feed": PersonalRows(secrets=("sha256",)),
     "webhook_delivery": PersonalRows(f"webhook IN (SELECT id FROM webhook WHERE {_BY_PERSON})"),
     "webhook": PersonalRows(secrets=("secret", "owner")),
@@ -77,6 +76,6 @@ INDIRECTLY_ERASED_TABLES = {
 
 IMPERSONAL_TABLES = frozenset(
     {"migration", "queue_migration", "embedding_model", "tombstone", "request_count", "routine"}
-    | {"llm_connection", "used_session_id", "revocation", "account_policy", "model_usage_total"}
+    | {"llm_connection", "used_session_id", "revocation", "account_policy"}
     | {"message_receipt", "procrastinate_events", "procrastinate_periodic_defers", "procrastinate_workers"}
 )

@@ -10,13 +10,14 @@ from psycopg import AsyncCursor
 from memory.erasure.inventory import PERSONAL_TABLES
 from memory.jobs import enqueue
 from memory.journal.events import append_within
-from memory.journal.rows import encode_payload, normalise_event, parse_episode
+from memory.journal.rows import encode_payload, normalise_event, parse_episode, parse_valid_episodes
 from memory.journal.uploads import FileKey
 from memory.postgres import Connection, parse_statements
 from memory.text_queue.store import move_texts
 from parley.events.base import Event
+from parley.events.twin import PreferenceStated
 from parley.identity import new_transaction
-from parley.journal import Draft, Episode
+from parley.journal import Draft, Episode, select_events
 
 STATEMENTS = parse_statements((Path(__file__).parent / "statements.sql").read_text())
 
@@ -31,6 +32,8 @@ class JournalRewrite:
         touched: The kind of each blanked or replaced event, by stream and former ID.
         restored: The same for events whose retraction is erased. Only the projections change.
         blanked: The former IDs of blanked events.
+        blanked_keys: The keys of the statements among them.
+        versions: The version of each touched event, by ID.
         replaced: The new version of each replaced event, by ID.
         removed: Row counts for the receipt.
         fenced: Addresses whose owners hold stale state.
@@ -42,6 +45,8 @@ class JournalRewrite:
         self.touched = defaultdict[str, dict[str, str]](dict)
         self.restored = defaultdict[str, dict[str, str]](dict)
         self.blanked: set[str] = set()
+        self.blanked_keys: set[str] = set()
+        self.versions: dict[str, int] = {}
         self.replaced: dict[str, Episode] = {}
         self.removed = Counter[str]()
         self.fenced: set[str] = set()
@@ -94,8 +99,10 @@ class JournalRewrite:
             return
         erased = list({*ids, *await self.fetch_ids("answers_to", ids=list(ids))})
         await self.run("drop_messages", ids=erased)
-        for stream, id, kind in await self.fetch_all("blank", ids=erased):
-            self.touched[stream][id] = kind
+        statements = parse_valid_episodes(await self.fetch_all("statements_among", ids=erased))
+        self.blanked_keys.update(each.statement.key for each in select_events(statements, PreferenceStated))
+        for stream, version, id, kind in await self.fetch_all("blank", ids=erased):
+            self.touched[stream][id], self.versions[id] = kind, version
             self.blanked.add(id)
             self.removed["journal"] += 1
 
@@ -106,17 +113,15 @@ class JournalRewrite:
         updated = original.replace(event=normalise_event(event))
         if await self.run("replace", id=original.id, payload=encode_payload(event)):
             self.touched[original.stream][str(original.id)] = original.event.kind
+            self.versions[str(original.id)] = original.version
             self.replaced[str(original.id)] = updated
             self.removed["journal_redacted"] += 1
 
-    async def delete_personal_rows(self, person: str, *, caches_only: bool = False) -> None:
-        """Delete a person's rows from all personal tables, or only from the caches."""
+    async def delete_personal_rows(self, person: str) -> None:
+        """Delete a person's rows from all personal tables."""
         for table, personal in PERSONAL_TABLES.items():
-            if personal.cache or not caches_only:
-                cursor = await self._connection.execute(
-                    f"DELETE FROM {table} WHERE {personal.rows}", {"person": person}
-                )
-                self.removed["journal" if table == "event" else table] += cursor.rowcount
+            cursor = await self._connection.execute(f"DELETE FROM {table} WHERE {personal.rows}", {"person": person})
+            self.removed["journal" if table == "event" else table] += cursor.rowcount
 
     async def reingest_files(self, person: str, files: list[str]) -> None:
         """Enqueue a person's already read files, named by SHA-256, to be read again."""

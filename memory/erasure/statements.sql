@@ -24,12 +24,11 @@ SELECT FROM stream WHERE address = ANY(%(addresses)s) ORDER BY address FOR UPDAT
 SELECT uid FROM person WHERE uid = %(person)s FOR UPDATE;
 
 -- name: episodes
-SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM unnest(%(ids)s::uuid[]) AS wanted (id) JOIN event e USING (id)
-ORDER BY e.stream, e.version;
+SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
+FROM event WHERE id = ANY(%(ids)s::uuid[]) ORDER BY stream, version;
 
 -- name: drop_messages
-DELETE FROM chat_message USING unnest(%(ids)s::uuid[]) AS target (id) WHERE chat_message.id = target.id;
+DELETE FROM chat_message WHERE id = ANY(%(ids)s::uuid[]);
 
 -- The row stays, so that versions remain gapless. Its key is freed, so that the same data can be submitted again.
 -- name: blank
@@ -39,13 +38,17 @@ SET kind = 'erased', key = 'erased:' || gen_random_uuid(), id = gen_random_uuid(
     occurred_at = e.recorded_at
 FROM unnest(%(ids)s::uuid[]) AS target (id) JOIN event was USING (id)
 WHERE e.id = target.id
-RETURNING e.stream, target.id::text, was.kind;
+RETURNING e.stream, e.version, target.id::text, was.kind;
 
 -- name: replace
 UPDATE event SET payload = %(payload)s::jsonb WHERE id = %(id)s;
 
--- name: drop_snapshots
-DELETE FROM snapshot WHERE address = ANY(%(addresses)s);
+-- A snapshot from before the first changed event has nothing of it.
+-- name: drop_snapshot
+DELETE FROM snapshot WHERE address = %(address)s AND version >= %(since)s;
+
+-- name: drop_cached_responses
+DELETE FROM model_answer WHERE person = ANY(%(people)s);
 
 -- name: drop_room
 WITH waiting AS (DELETE FROM outbox WHERE stream = %(stream)s),
@@ -59,7 +62,7 @@ DELETE FROM stream WHERE address = %(stream)s;
 -- name: drop_from_audiences
 UPDATE event
 SET payload = jsonb_set(payload #- '{record,question}', '{record,audience}', (payload #> '{record,audience}') - %(person)s::text)
-WHERE kind = 'disclosed' AND payload #> '{record,audience}' ? %(person)s;
+WHERE id = ANY(ARRAY(SELECT id FROM referring_to('person/' || %(person)s) WHERE kind = 'disclosed'));
 
 -- name: add_tombstones
 INSERT INTO tombstone SELECT mark_of(name), %(transaction_id)s FROM unnest(%(names)s::text[]) AS name
@@ -67,109 +70,98 @@ ON CONFLICT DO NOTHING;
 
 -- ───────────────────────────────────────────────────────────── finding events ──
 
--- Searches whole payloads, so that future event kinds are covered. Events imported from files cite nothing.
--- name: citing
-SELECT DISTINCT e.id
-FROM event e, regexp_matches(e.payload::text, '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}', 'g') AS cited
-WHERE e.kind NOT IN ('chunk_imported', 'item_imported', 'entities_found', 'appointment_imported',
-                     'calendar_covered', 'note_added', 'passage_shared', 'erased')
-  AND e.stream = ANY(%(streams)s)
-  AND cited[1] IN (SELECT unnest(%(ids)s::text[]));
+-- `list_refs` in the schema says by which names `referring_to` finds an event.
+-- name: twin_events_citing
+SELECT id FROM referring_to(VARIADIC %(ids)s::text[]) WHERE stream ^@ 'twin/';
 
+-- name: rooms_citing
+SELECT DISTINCT stream FROM referring_to(VARIADIC %(ids)s::text[]) WHERE stream ^@ 'room/';
+
+-- The only search of an erasure: a person may have written a sentence anywhere.
 -- name: containing
-SELECT e.id FROM event e
-WHERE (e.stream = 'twin/' || %(person)s
-       OR e.stream = ANY(%(projects)s) AND %(person)s IN (e.payload ->> 'person', e.payload #>> '{message,person}'))
-  AND EXISTS (
-      SELECT FROM unnest(%(words)s::text[]) AS word WHERE strpos(e.payload::text, word) > 0);
+SELECT id FROM event WHERE stream = 'twin/' || %(person)s AND payload::text LIKE ANY(%(patterns)s::text[])
+UNION ALL
+SELECT id FROM referring_to('author/' || %(person)s)
+WHERE kind <> 'note_added' AND payload::text LIKE ANY(%(patterns)s::text[]);
 
 -- name: superseding
-SELECT id FROM event
-WHERE stream = %(stream)s AND kind IN ('preference_stated', 'corrected') AND payload @? '$.**.supersedes[0]';
+SELECT id FROM unnest(%(keys)s::text[]) AS erased, referring_to(%(stream)s || '/' || md5(split_part(erased, '|', 1)))
+GROUP BY id;
+
+-- name: statements_among
+SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
+FROM event WHERE id = ANY(%(ids)s::uuid[]) AND kind = 'preference_stated';
 
 -- name: statements_of
 SELECT id FROM event WHERE stream = %(stream)s AND kind = 'preference_stated';
 
 -- name: reasoned_events
-SELECT stream, id::text FROM event
-WHERE kind IN ('recommended', 'explained', 'values_written')
-  AND (stream = %(stream)s OR payload #> '{recommendation,request,members}' ? split_part(%(stream)s, '/', 2)
-   OR 'project/' || coalesce(payload ->> 'project', payload #>> '{recommendation,request,project}') = ANY(%(projects)s));
+SELECT stream, id::text FROM unnest(%(addresses)s::text[]) AS address, referring_to('reasoning/' || address);
 
 -- name: file_events
-SELECT id FROM event
-WHERE (stream = 'twin/' || %(person)s OR stream = ANY(%(projects)s) AND payload ->> 'person' = %(person)s)
-  AND (%(kind)s::text IS NULL OR kind = %(kind)s)
-  AND (coalesce(payload ->> 'sha256', payload #>> '{statement,span,document}', payload #>> '{busy,span,document}')
-       = ANY(%(files)s)
-       OR transaction_id = ANY(%(transactions)s)
-          AND (kind IN ('appointment_imported', 'preference_stated') OR payload ->> 'sha256' IS NOT NULL));
+SELECT id FROM referring_to(VARIADIC ARRAY(
+    SELECT 'file/' || unnest(%(files)s::text[]) UNION SELECT 'import/' || unnest(%(transactions)s::text[])))
+WHERE (stream = 'twin/' || %(person)s OR 'author/' || %(person)s = ANY(refs)) AND kind = coalesce(%(kind)s, kind);
+
+-- name: sharings_of_files
+SELECT id FROM unnest(%(files)s::text[]) AS file, referring_to('file/' || file) WHERE kind = 'document_shared';
 
 -- name: project_contributions
-SELECT id FROM event
-WHERE stream = ANY(%(projects)s) AND %(person)s IN (payload ->> 'person', payload ->> 'by', payload #>> '{message,person}');
+SELECT id FROM referring_to('author/' || %(person)s);
 
--- name: conversation_by
-SELECT id FROM event
-WHERE stream = ANY(%(projects)s) AND kind IN ('message_posted', 'message_withdrawn')
-  AND %(person)s IN (payload ->> 'by', payload #>> '{message,person}');
+-- name: notes_and_messages_by
+SELECT id FROM referring_to('author/' || %(person)s) WHERE kind IN ('note_added', 'message_posted', 'message_withdrawn');
 
 -- name: conversation_of_project
 SELECT id FROM event
 WHERE stream = 'project/' || %(project)s AND kind IN ('message_posted', 'message_withdrawn', 'question_raised');
 
 -- name: links_to_room
-SELECT id FROM event WHERE stream = ANY(%(projects)s) AND key = 'question:' || %(room)s;
+SELECT id FROM event WHERE stream = %(project)s AND key = 'question:' || %(room)s;
 
 -- name: notes_by
-SELECT id FROM event WHERE stream = ANY(%(projects)s) AND kind = 'note_added' AND payload ->> 'by' = %(person)s;
+SELECT id FROM referring_to('author/' || %(person)s) WHERE kind = 'note_added';
 
 -- name: messages_to_other_twins
-SELECT id FROM chat_message WHERE sender = %(person)s AND person <> %(person)s;
+SELECT id FROM chat_message WHERE sender = %(person)s AND sender <> person AND role <> 'twin';
 
 -- name: answers_to
 SELECT answer.id FROM chat_message question JOIN chat_message answer USING (person, session_id, message_id)
 WHERE question.id = ANY(%(ids)s::uuid[]) AND answer.role = 'twin';
 
 -- name: answers_citing
-SELECT id FROM event
-WHERE kind = 'message_answered'
-  AND (jsonb_path_query_array(payload, '$.answer.evidence[*].id') ?| %(ids)s::text[]
-       OR payload #> '{answer,read}' ?| %(ids)s::text[]);
+SELECT id FROM referring_to(VARIADIC %(ids)s::text[]) WHERE kind = 'message_answered';
 
 -- Includes the entries that an erased one replaced, which would otherwise hold again.
 -- name: notes_of_project
-WITH RECURSIVE note AS (
+WITH RECURSIVE note AS NOT MATERIALIZED (
     SELECT id, payload -> 'replaces' AS replaces FROM event
     WHERE stream = 'project/' || %(project)s AND kind = 'note_added'
 ), erased AS (
-    SELECT * FROM note WHERE %(id)s::text IS NULL OR id::text = %(id)s
-    UNION SELECT note.* FROM note JOIN erased ON erased.replaces ? note.id::text
+    SELECT * FROM note WHERE %(id)s::text IS NULL OR id = substring(%(id)s FROM '^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$')::uuid
+    UNION SELECT note.* FROM erased JOIN note ON note.id = ANY(ARRAY(SELECT jsonb_array_elements_text(erased.replaces)::uuid))
 )
 SELECT id FROM erased;
 
--- Rooms are selected without parsing their events, so that an invalid one stops only an erasure that must change it.
+-- The rooms in which a person has had a seat or has acted, and those of these projects that name them at all.
 -- name: rooms_of
-SELECT stream FROM event
-WHERE kind = 'opened'
-  AND (stream IN (SELECT stream FROM room_participant WHERE person = %(person)s) OR payload -> 'config' -> 'proposal' ->> 'opened_by' = %(person)s
-       OR stream IN ( -- An owner can act on a room without a seat in it.
-           SELECT stream FROM event WHERE kind = 'action' AND payload ->> 'person' = %(person)s
-                                       OR kind = 'submission' AND payload #>> '{submission,person}' = %(person)s)
-       OR 'project/' || (payload -> 'config' -> 'proposal' ->> 'project') = ANY(%(projects)s));
+SELECT DISTINCT stream FROM referring_to('person/' || %(person)s) AS e
+WHERE stream ^@ 'room/' AND (
+    payload #> '{config,proposal,participants}' ? %(person)s
+    OR %(person)s IN (payload #>> '{config,proposal,opened_by}', payload ->> 'person', payload #>> '{submission,person}')
+    OR (SELECT 'project/' || project FROM room WHERE stream = e.stream) = ANY(%(projects)s));
 
--- name: rooms_naming
-SELECT DISTINCT stream FROM event
-WHERE stream = ANY(%(rooms)s)
-  AND jsonb_path_exists(payload, 'strict $.** ? (@ == $uid)', jsonb_build_object('uid', %(person)s::text));
+-- The running rooms of these projects and of this person.
+-- name: running_rooms
+SELECT address FROM lease WHERE NOT released AND address LIKE 'room/%%' AND (
+    SELECT bool_or(person = %(person)s OR 'project/' || project = ANY(%(projects)s)) FROM room_participant WHERE stream = address);
 
 -- name: openings_quoting
-SELECT id FROM event
-WHERE stream = ANY(%(rooms)s) AND kind = 'opened' AND payload #> '{config,proposal,context}' ?| %(notes)s::text[];
+SELECT DISTINCT id FROM unnest(%(notes)s::text[]) AS note, referring_to('note/' || md5(note))
+WHERE 'project/' || (payload #>> '{config,proposal,project}') = ANY(%(projects)s);
 
 -- name: projects_of_rooms
-SELECT DISTINCT 'project/' || (payload #>> '{config,proposal,project}') FROM event
-WHERE stream = ANY(%(rooms)s) AND kind = 'opened';
+SELECT DISTINCT 'project/' || project FROM room WHERE stream = ANY(%(rooms)s);
 
 -- name: twins_of_room
 SELECT 'twin/' || person FROM room_participant WHERE stream = %(stream)s;
@@ -179,58 +171,61 @@ SELECT id FROM event WHERE stream = %(stream)s;
 
 -- A room's events in twins' streams: its verdicts and people's own votes.
 -- name: twin_events_of_room
-SELECT id FROM event
-WHERE stream = ANY(%(twins)s)
-  AND kind IN ('verdict_remembered', 'time_booked', 'disclosed', 'choice_made')
-  AND (%(room)s IN (payload ->> 'room', payload #>> '{booking,room}', payload #>> '{record,room}')
-       OR strpos(payload #>> '{decision,subject}', %(room)s) > 0);
+SELECT id FROM referring_to(%(stream)s) WHERE stream = ANY(%(twins)s);
 
+-- A file restores only what a file has replaced, so each kind of removal has its own last word.
 -- name: unretracted_events
-SELECT id FROM event WHERE stream = %(stream)s AND (%(all)s OR id IN (SELECT unnest(%(ids)s::uuid[])))
+SELECT unnest(%(ids)s::text[])
 EXCEPT
-SELECT retracted_ids(%(stream)s);
+SELECT target
+FROM referring_to(VARIADIC %(ids)s::text[]) AS e, unnest(ARRAY['ids', 'restores']) AS list,
+     jsonb_array_elements_text(e.payload -> list) AS target
+WHERE e.stream = %(stream)s AND e.kind IN ('retracted', 'forgotten')
+GROUP BY target, e.kind HAVING (array_agg(list ORDER BY e.version DESC))[1] = 'ids';
 
+-- The retractions among these events, the others of the same items, and the links between files.
 -- name: file_rulings
-SELECT id FROM event WHERE stream = %(stream)s AND kind IN ('retracted', 'files_linked', 'corrected');
+WITH erased AS (SELECT id, item_of(payload) AS item FROM event WHERE id = ANY(%(ids)s::uuid[]) AND kind = 'retracted')
+SELECT id FROM erased
+UNION SELECT id FROM event WHERE stream = %(stream)s AND kind = 'retracted' AND item_of(payload) = ANY(ARRAY(SELECT item FROM erased))
+UNION SELECT id FROM event WHERE stream = %(stream)s AND kind = 'files_linked';
+
+-- name: corrections_of
+SELECT id FROM referring_to(VARIADIC %(ids)s::text[]) WHERE kind = 'corrected';
 
 -- name: undo_events
-SELECT id FROM event WHERE stream = %(stream)s AND kind = 'forgotten' AND payload ->> 'undoes' = %(id)s;
+SELECT id FROM referring_to(%(id)s) WHERE stream = %(stream)s AND kind = 'forgotten' AND payload ->> 'undoes' = %(id)s;
 
 -- Requests to forget that can no longer be undone: the next message was answered, or a day has passed. An undone
 -- request waits for the projections, because erasing it removes the list of what they must restore.
 -- name: final_retractions
 SELECT e.stream, e.id::text FROM event e
 WHERE e.payload -> 'awaits_erasure' = 'true' AND (e.recorded_at < %(now)s - interval '1 day' OR EXISTS (
-    SELECT FROM chat_message question JOIN chat_message answer USING (person, session_id, message_id)
-    WHERE question.person = split_part(e.stream, '/', 2) AND question.role = 'person' AND answer.role = 'twin'
-      AND answer.version > e.version))
+    SELECT FROM event answer
+    WHERE answer.stream = e.stream AND answer.version > e.version AND answer.kind = 'message_answered' AND (
+        SELECT true FROM chat_message WHERE (person, session_id, message_id, role)
+            = (split_part(e.stream, '/', 2), answer.payload ->> 'session_id', answer.payload ->> 'message_id', 'person'))))
   AND NOT EXISTS (
-    SELECT FROM event undo JOIN lease ON lease.address = undo.stream
-    WHERE undo.stream = e.stream AND undo.version > lease.position
-      AND undo.kind = 'forgotten' AND undo.payload ->> 'undoes' = e.id::text);
+    SELECT FROM referring_to(e.id::text) AS undo
+    WHERE undo.payload ->> 'undoes' = e.id::text AND undo.version > (SELECT position FROM lease WHERE address = e.stream));
 
 -- ─────────────────────────────────────────────────────── projects and uploads ──
 
--- Projects that the person belongs to or has contributed to.
+-- The projects that the person belongs to or has uploaded to.
 -- name: projects_of
 SELECT 'project/' || project FROM project_member WHERE person = %(person)s
 UNION
-SELECT 'project/' || project FROM upload WHERE person = %(person)s AND project IS NOT NULL
-UNION
-SELECT e.stream FROM project p JOIN event e ON e.stream = 'project/' || p.id
-WHERE %(person)s IN (e.payload ->> 'by', e.payload #>> '{message,person}');
+SELECT 'project/' || project FROM upload WHERE person = %(person)s AND project IS NOT NULL;
 
 -- name: twins_in
-SELECT 'twin/' || person FROM project_member WHERE 'project/' || project = ANY(%(projects)s)
+SELECT 'twin/' || person FROM project_member WHERE project = ANY(%(projects)s)
 UNION
-SELECT 'twin/' || person FROM link_seat WHERE 'project/' || project = ANY(%(projects)s);
-
--- name: every_twin
-SELECT 'twin/' || uid FROM person;
+SELECT 'twin/' || person FROM link_seat WHERE project = ANY(%(projects)s);
 
 -- name: abandon_projects
 UPDATE project p SET title = id
-WHERE ARRAY(SELECT person FROM project_member WHERE project = p.id) = ARRAY[%(person)s::text]
+WHERE id IN (SELECT project FROM project_member WHERE person = %(person)s)
+  AND ARRAY(SELECT person FROM project_member WHERE project = p.id) = ARRAY[%(person)s::text]
 RETURNING id;
 
 -- name: uploader
@@ -275,7 +270,7 @@ DELETE FROM upload WHERE id = ANY(%(uploads)s) RETURNING transaction_id;
 
 -- name: drop_unheld_documents
 DELETE FROM document WHERE person = %(person)s AND sha256 = ANY(%(files)s) AND sha256 NOT IN (
-    SELECT f.sha256 FROM upload_file f JOIN upload u ON u.id = f.upload WHERE u.person = %(person)s);
+    SELECT f.sha256 FROM upload_file f JOIN upload u ON u.id = f.upload WHERE u.person = %(person)s AND f.sha256 = ANY(%(files)s));
 
 -- Each takes the name and the project of an upload that remains.
 -- name: update_held_documents
@@ -294,9 +289,8 @@ WITH heir AS (
     JOIN upload other ON other.id = copy.upload AND other.person = u.person
     WHERE u.id = ANY(%(uploads)s) AND (u.project, f.own) IS NOT DISTINCT FROM (other.project, copy.own)
     ORDER BY f.sha256, f.transaction_id, copy.number)
-UPDATE event e SET transaction_id = heir.transaction_id FROM heir
-WHERE (e.stream = 'twin/' || %(person)s OR e.stream = ANY(%(projects)s))
-  AND e.transaction_id = heir.erased AND file_of(e.payload) = heir.sha256
+UPDATE event e SET transaction_id = heir.transaction_id FROM heir, referring_to('file/' || heir.sha256) AS own
+WHERE e.id = own.id AND own.transaction_id = heir.erased
 RETURNING heir.sha256;
 
 -- Files that a remaining upload was the first to import.
@@ -306,8 +300,7 @@ JOIN event e ON e.stream = 'twin/' || %(person)s AND e.key = 'document:' || f.sh
 WHERE f.sha256 = ANY(%(files)s) AND e.transaction_id = f.transaction_id;
 
 -- name: files_of_events
-SELECT DISTINCT payload ->> 'sha256' FROM unnest(%(ids)s::uuid[]) AS wanted (id) JOIN event USING (id)
-WHERE payload ->> 'sha256' IS NOT NULL;
+SELECT DISTINCT payload ->> 'sha256' FROM event WHERE id = ANY(%(ids)s::uuid[]) AND payload ->> 'sha256' IS NOT NULL;
 
 -- A file that is being read may have loaded the earlier answers, so it is checked afterwards.
 -- name: people_with_new_answers
@@ -330,13 +323,12 @@ SELECT sha256, speakers, own_names FROM speaker_answer WHERE person = %(person)s
 -- Every version of these authors' items in a file, with its statements and the projects' copies.
 -- name: events_of_speakers
 WITH spoken AS (
-    SELECT key, item_of(payload) AS item FROM event
-    WHERE stream = 'twin/' || %(person)s AND kind = 'item_imported' AND payload ->> 'sha256' = %(file)s
-      AND payload ->> 'author' = ANY(%(names)s))
-SELECT id FROM event WHERE stream = 'twin/' || %(person)s AND item_of(payload) IN (SELECT item FROM spoken)
+    SELECT key, item_of(payload) AS item FROM referring_to('file/' || %(file)s)
+    WHERE stream = 'twin/' || %(person)s AND kind = 'item_imported' AND payload ->> 'author' = ANY(%(names)s))
+SELECT id FROM event WHERE stream = 'twin/' || %(person)s AND item_of(payload) = ANY(ARRAY(SELECT item FROM spoken))
 UNION
-SELECT id FROM event
-WHERE stream = ANY(%(projects)s) AND kind = 'passage_shared'
+SELECT id FROM referring_to('author/' || %(person)s)
+WHERE kind = 'passage_shared'
   AND regexp_replace(key, ':[0-9]{1,6}$', '') IN (SELECT 'context:' || %(person)s || ':' || key FROM spoken);
 
 -- Files that follow an answer which is about to be erased keep it as their own, so that they lose no entries.
@@ -364,8 +356,13 @@ VALUES (mark_of(%(target)s), (SELECT uid FROM person WHERE uid = %(person)s), %(
 UPDATE erasure SET person = NULL WHERE person = %(person)s AND pending IS NOT NULL;
 
 -- name: pending_erasures
-SELECT number, receipt, pending, extract(epoch FROM clock_timestamp() - begun_at)::float8
-FROM erasure WHERE pending IS NOT NULL ORDER BY number;
+SELECT number, receipt, pending FROM erasure WHERE pending <> '{}' ORDER BY number;
+
+-- All that wait for the purge, once one of them has waited for long enough.
+-- name: erasures_to_purge
+SELECT number, receipt FROM erasure
+WHERE pending = '{}' AND %(after_s)s <= (
+    SELECT greatest(0, extract(epoch FROM clock_timestamp() - min(begun_at))) FROM erasure WHERE pending = '{}');
 
 -- name: advance_erasure
 UPDATE erasure SET receipt = %(receipt)s::jsonb, pending = %(pending)s::jsonb WHERE number = %(number)s;
@@ -376,7 +373,7 @@ SELECT receipt FROM erasure WHERE target = mark_of(%(target)s) ORDER BY number D
 -- Delivers the last erased event again, so that the twin recomputes its person's writing style and values.
 -- name: redeliver_last_erased
 INSERT INTO outbox (stream, version, transaction_id)
-SELECT stream, max(version), %(transaction_id)s FROM event WHERE stream = %(stream)s AND kind = 'erased' GROUP BY stream
+SELECT stream, version, %(transaction_id)s FROM event WHERE stream = %(stream)s AND kind = 'erased' ORDER BY version DESC LIMIT 1
 ON CONFLICT DO NOTHING;
 
 -- ────────────────────────────────────────────────────────── export and import ──
@@ -389,6 +386,15 @@ WHERE stream = ANY(%(rooms)s) AND %(person)s = CASE
     WHEN kind = 'position' THEN payload #>> '{opening,person}'
     WHEN kind IN ('reply', 'days', 'action') THEN payload ->> 'person'
 END;
+
+-- The rooms of these projects in which words may be hidden.
+-- name: rooms_with_withdrawals
+SELECT DISTINCT stream FROM event e
+WHERE kind = 'submission' AND payload #>> '{submission,kind}' IN ('withdrawal', 'guests')
+  AND (SELECT 'project/' || project FROM room WHERE stream = e.stream) = ANY(%(projects)s);
+
+-- name: projects_written_to
+SELECT DISTINCT stream FROM referring_to('author/' || %(person)s);
 
 -- name: files_by
 SELECT f.sha256 FROM upload_file f JOIN upload u ON u.id = f.upload WHERE u.person = %(person)s;

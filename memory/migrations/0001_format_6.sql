@@ -17,6 +17,7 @@ CREATE TABLE person (
     suspended      boolean NOT NULL DEFAULT false,
     may_create_projects boolean,
     storage_mb     int,
+    stored_bytes   bigint NOT NULL DEFAULT 0,
     transaction_id text NOT NULL
 );
 CREATE INDEX person_invited ON person (invited_to_project) WHERE invited_to_project IS NOT NULL;
@@ -45,6 +46,57 @@ CREATE TABLE stream (
     transaction_id text NOT NULL
 );
 
+-- What an event refers to, so that an erasure finds it without reading the others:
+--   ID                    any journal ID anywhere in it, so that future kinds of events are covered
+--   file/HASH, import/ID  the file that it comes from, and the transaction that imported it
+--   author/UID            who contributed it to a project
+--   person/UID            whom the input of a room may name, and who heard a disclosure
+--   note/MD5              a project's note that a room was opened with
+--   room/ID               the room that a twin's event is about
+--   reasoning/ADDRESS     the twins and the project that a twin's reasoning may draw on
+--   twin/UID/MD5          the key of a value that a statement supersedes
+CREATE FUNCTION list_refs(stream text, kind text, transaction_id text, payload jsonb) RETURNS text[]
+LANGUAGE plpgsql IMMUTABLE AS $$
+DECLARE
+    file text := coalesce(payload ->> 'sha256', payload #>> '{statement,span,document}', payload #>> '{busy,span,document}');
+    refs text[] := ARRAY['file/' || file];
+BEGIN
+    IF file IS NOT NULL OR kind IN ('appointment_imported', 'preference_stated') THEN
+        refs := refs || ('import/' || transaction_id);
+    END IF;
+    IF stream ^@ 'project/' THEN
+        refs := refs || ('author/' || coalesce(payload ->> 'person', payload ->> 'by', payload #>> '{message,person}'));
+    ELSIF kind NOT IN ('chunk_imported', 'item_imported', 'entities_found', 'appointment_imported', 'calendar_covered') THEN
+        -- A room that was only checked against a decision has nothing of it.
+        IF kind IN ('project_context', 'verdict', 'summary') THEN
+            payload := payload #- '{context,checked}' #- '{summary,proposal,project_context,checked}';
+        END IF;
+        refs := refs || ARRAY(
+            SELECT DISTINCT id[1] FROM regexp_matches(payload::text, '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}', 'g') AS id);
+    END IF;
+    IF kind IN ('opened', 'submission', 'action') THEN
+        refs := refs || ARRAY(
+            SELECT 'person/' || (uid #>> '{}') FROM jsonb_path_query(payload, 'strict $.** ? (@ like_regex "^[a-z0-9_-]+$")') AS uid
+            WHERE length(uid #>> '{}') <= 64
+            UNION SELECT 'note/' || md5(jsonb_array_elements_text(payload #> '{config,proposal,context}')));
+    ELSIF kind = 'disclosed' THEN
+        refs := refs || ('room/' || (payload #>> '{record,room}'))
+                     || ARRAY(SELECT 'person/' || jsonb_array_elements_text(payload #> '{record,audience}'));
+    ELSIF kind IN ('verdict_remembered', 'time_booked') THEN
+        refs := refs || ('room/' || coalesce(payload ->> 'room', payload #>> '{booking,room}'));
+    ELSIF kind = 'choice_made' THEN
+        refs := refs || substring(payload #>> '{decision,subject}' FROM '^room/[^#]+');
+    ELSIF kind IN ('recommended', 'explained', 'values_written') THEN
+        refs := refs || ('reasoning/' || stream)
+                     || ('reasoning/project/' || coalesce(payload ->> 'project', payload #>> '{recommendation,request,project}'))
+                     || ARRAY(SELECT 'reasoning/twin/' || (jsonb_path_query(payload, '$.recommendation.request.members[*]') #>> '{}'));
+    ELSIF kind IN ('preference_stated', 'corrected') AND payload @? '$.**.supersedes[0]' THEN
+        refs := refs || ARRAY(
+            SELECT stream || '/' || md5(split_part(jsonb_path_query(payload, '$.**.supersedes[*]') #>> '{}', '|', 1)));
+    END IF;
+    RETURN nullif(array_remove(refs, NULL), '{}');
+END $$;
+
 CREATE TABLE event (
     stream         text NOT NULL REFERENCES stream (address),
     version        bigint NOT NULL,
@@ -55,6 +107,8 @@ CREATE TABLE event (
     recorded_at    timestamptz NOT NULL,
     transaction_id text NOT NULL,
     payload        jsonb NOT NULL,
+    -- Stored, so that rewriting the table does not compute them again.
+    refs           text[] GENERATED ALWAYS AS (list_refs(stream, kind, transaction_id, payload)) STORED,
     PRIMARY KEY (stream, version),
     UNIQUE (stream, key)
 );
@@ -214,6 +268,7 @@ CREATE TABLE upload (
     connection     text,
     transaction_id text NOT NULL
 );
+CREATE INDEX upload_person ON upload (person, uploaded_at);
 
 -- One uploaded file, processed in the order of `number`. `version` is its last event in the person's stream, once it
 -- has been read.
@@ -251,6 +306,7 @@ CREATE TABLE upload_file (
     transaction_id text NOT NULL,
     PRIMARY KEY (upload, place)
 );
+CREATE INDEX upload_file_sha256 ON upload_file (sha256);
 CREATE INDEX upload_file_open ON upload_file (number) WHERE state IN ('queued', 'reading');
 
 -- A stream's folded state up to `version`. A cache: without it, the stream is replayed.
@@ -371,6 +427,7 @@ CREATE TABLE webhook_delivery (
     transaction_id text NOT NULL,
     PRIMARY KEY (webhook, event)
 );
+CREATE INDEX webhook_delivery_event ON webhook_delivery (event);
 CREATE INDEX webhook_delivery_due ON webhook_delivery (next_at) WHERE next_at IS NOT NULL;
 
 -- Runs in the verdict's transaction, so no crash loses a delivery and no rebuild repeats one.
@@ -398,7 +455,7 @@ CREATE TABLE model_usage (
     over_budget    int NOT NULL,
     transaction_id text NOT NULL
 );
-CREATE INDEX ON model_usage (person, day);
+CREATE INDEX ON model_usage (person);
 CREATE INDEX ON model_usage (room);
 CREATE INDEX ON model_usage (transaction_id);
 
@@ -427,8 +484,8 @@ CREATE INDEX event_disclosure_room ON event (stream, (payload #>> '{record,room}
 
 -- Erasure receipts, pending work and tombstones.
 
--- `target` is a hash of the request. `pending` is written with the change to the journal, holds only IDs, and is null
--- once every store is erased.
+-- `target` is a hash of the request. `pending` is written with the change to the journal, and holds only IDs. It is empty
+-- once only the purge of the stores' files is left, and null after that.
 CREATE TABLE erasure (
     number         bigserial PRIMARY KEY,
     target         text NOT NULL,
@@ -439,7 +496,21 @@ CREATE TABLE erasure (
     transaction_id text NOT NULL
 );
 CREATE INDEX erasure_target ON erasure (target);
-CREATE INDEX erasure_pending ON erasure (number) WHERE pending IS NOT NULL;
+CREATE INDEX erasure_person ON erasure (person);
+CREATE INDEX erasure_pending ON erasure (number) WHERE pending <> '{}';
+CREATE INDEX erasure_unpurged ON erasure (begun_at) WHERE pending = '{}';
+CREATE INDEX chat_message_guest ON chat_message (sender) WHERE sender <> person AND role <> 'twin';
+CREATE INDEX event_hiding ON event (stream) WHERE kind = 'submission' AND payload #>> '{submission,kind}' IN ('withdrawal', 'guests');
+
+ALTER TABLE event ALTER refs SET STATISTICS 0;
+CREATE INDEX event_refs ON event USING gin (refs) WITH (fastupdate = off) WHERE refs IS NOT NULL;
+
+-- One look-up for each name, whatever the planner's statistics and the caller's conditions are.
+CREATE FUNCTION referring_to(VARIADIC names text[]) RETURNS SETOF event LANGUAGE sql STABLE ROWS 10
+SET enable_seqscan = off SET jit = off AS $$
+    SELECT DISTINCT ON (e.id) e.*
+    FROM unnest(names) AS name, LATERAL (SELECT * FROM event WHERE refs @> ARRAY[name] OFFSET 0) AS e
+$$;
 
 CREATE INDEX event_awaiting_erasure ON event (stream) WHERE payload -> 'awaits_erasure' = 'true';
 
@@ -758,9 +829,19 @@ CREATE TABLE account_policy (
 INSERT INTO account_policy DEFAULT VALUES;
 
 -- A file counts once for each person who has it, so that nobody can tell whether somebody else has it too.
-CREATE VIEW stored_file AS
-SELECT u.person, max(f.size + f.text_size) AS bytes, array_agg(u.id) AS uploads
-FROM upload u JOIN upload_file f ON f.upload = u.id GROUP BY u.person, f.sha256;
+CREATE FUNCTION count_stored_bytes() RETURNS trigger LANGUAGE plpgsql AS $$
+DECLARE
+    file upload_file := coalesce(NEW, OLD);
+    owner text := (SELECT uid FROM person WHERE uid = (SELECT person FROM upload WHERE id = file.upload) FOR NO KEY UPDATE);
+    extra bigint;
+BEGIN
+    SELECT greatest(0, file.size + file.text_size - coalesce(max(size + text_size), 0)) INTO extra FROM upload_file f
+    WHERE sha256 = file.sha256 AND number <> file.number AND (SELECT person FROM upload WHERE id = f.upload) = owner;
+    UPDATE person SET stored_bytes = stored_bytes + CASE TG_OP WHEN 'INSERT' THEN extra ELSE -extra END WHERE uid = owner;
+    RETURN file;
+END $$;
+CREATE TRIGGER add_stored_bytes AFTER INSERT ON upload_file FOR EACH ROW EXECUTE FUNCTION count_stored_bytes();
+CREATE TRIGGER subtract_stored_bytes BEFORE DELETE ON upload_file FOR EACH ROW EXECUTE FUNCTION count_stored_bytes();
 
 CREATE TABLE server_operator (
     person         text PRIMARY KEY REFERENCES person (uid) ON DELETE CASCADE,
@@ -791,6 +872,7 @@ CREATE TABLE link_seat (
     transaction_id text NOT NULL,
     PRIMARY KEY (person, stream)
 );
+CREATE INDEX link_seat_stream ON link_seat (stream);
 CREATE INDEX link_seat_project ON link_seat (project, stream);
 
 CREATE VIEW project_guest AS
@@ -1073,3 +1155,9 @@ CREATE TABLE used_session_id (
     id             text PRIMARY KEY,
     transaction_id text NOT NULL
 );
+
+-- Foreign keys that only the deletion of a person follows.
+CREATE INDEX ON person (invited_by);
+CREATE INDEX ON invitation_link (person);
+CREATE INDEX ON seat_request (person);
+CREATE INDEX ON evaluation (person);

@@ -10,12 +10,14 @@ ALTER TABLE model_usage
     ADD dollars        float,
     ADD reserved       int NOT NULL DEFAULT 0,
     ADD reserved_until timestamptz;
-CREATE INDEX ON model_usage (program, day) WHERE program IS NOT NULL;
 CREATE INDEX ON model_usage (reserved_until) WHERE reserved_until IS NOT NULL;
 
--- The whole server's usage. It names nobody, so no erasure refunds it.
+-- Each payer's usage by day. The payer '' is the whole server: it names nobody, so no erasure refunds it.
 CREATE TABLE model_usage_total (
-    day            date PRIMARY KEY,
+    payer          text NOT NULL,
+    person         text REFERENCES person (uid) ON DELETE CASCADE,
+    about_others   boolean NOT NULL,
+    day            date NOT NULL,
     calls          bigint NOT NULL,
     tokens_read    bigint NOT NULL,
     tokens_cached  bigint NOT NULL,
@@ -23,5 +25,7 @@ CREATE TABLE model_usage_total (
     cached         bigint NOT NULL,
     over_budget    bigint NOT NULL,
     dollars        float NOT NULL,
-    transaction_id text NOT NULL
+    transaction_id text NOT NULL,
+    PRIMARY KEY (payer, day, about_others)
 );
+CREATE INDEX ON model_usage_total (person);

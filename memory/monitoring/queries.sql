@@ -45,9 +45,9 @@ SELECT report FROM reconciliation ORDER BY person;
 -- A room that waits for people has released its lease, and is not counted.
 -- name: server_usage
 WITH open_room AS (
-    SELECT (SELECT max(e.recorded_at) FROM event e WHERE e.stream = s.address) AS active_at
-    FROM stream s LEFT JOIN lease l ON l.address = s.address
-    WHERE starts_with(s.address, 'room/') AND s.head > 0 AND l.released IS NOT TRUE
+    SELECT (SELECT max(e.recorded_at) FROM event e WHERE e.stream = address) AS active_at
+    FROM (SELECT address FROM lease WHERE NOT released AND address LIKE 'room/%%'
+          UNION SELECT stream FROM room WHERE input_version > handled_version) AS running
 )
 SELECT (SELECT count(*) FROM person),
        (SELECT count(*) FROM project),

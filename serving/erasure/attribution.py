@@ -8,20 +8,15 @@ from memory.files.originals import OriginalStore
 from memory.journal.speakers import SELF, UNNAMED, AnsweredFile, FileVoices
 from memory.postgres import parse_row
 from parley.events.imports import FilesLinked
-from parley.events.twin import Corrected, PreferenceStated, Retracted
+from parley.events.twin import PreferenceStated, Retracted
 from parley.identity import derive_id, twin_address
 from parley.journal import select
 
 
-async def reattribute_files(
-    rewrite: JournalRewrite, originals: OriginalStore, person: str, projects: list[str]
-) -> None:
+async def reattribute_files(rewrite: JournalRewrite, originals: OriginalStore, person: str) -> None:
     """Erase what was stored under the wrong author, and queue the affected files to be read again.
 
     The lines of all other authors stay, and so do the person's corrections of what was learned from them.
-
-    Args:
-        projects: The addresses of the projects that may have copies.
     """
     rows = await rewrite.fetch_all("take_files_to_check", person=person)
     files = [(sha256, FileVoices.model_validate(speakers)) for sha256, speakers in rows]
@@ -33,7 +28,7 @@ async def reattribute_files(
         if is_changed and await originals.has(sha256):
             outdated.add(sha256)
             changed_names |= (before.own_names ^ after.own_names) & before.lasting_names
-            wrong = await _list_wrong_events(rewrite, person, projects, sha256, before, after)
+            wrong = await _list_wrong_events(rewrite, person, sha256, before, after)
             await restore_replaced(rewrite, person, wrong)
             await rewrite.blank(wrong)
     for sha256, speakers in files:  # Another export of the same chat relies on the erased lines.
@@ -43,21 +38,20 @@ async def reattribute_files(
 
 
 async def _list_wrong_events(
-    rewrite: JournalRewrite, person: str, projects: list[str], sha256: str, before: FileVoices, after: FileVoices
+    rewrite: JournalRewrite, person: str, sha256: str, before: FileVoices, after: FileVoices
 ) -> list[str]:
     names = list(before.own_names ^ after.own_names)
-    owner = {"person": person, "projects": projects}
     has_items = any(voice.sample for voice in before.voices)
     if not names or (has_items and before.needs_answer):  # Nothing was learned or shared, so reading it is enough.
         return []
     if not has_items:
-        return await rewrite.fetch_ids("file_events", **owner, files=[sha256], kind=None, transactions=[])
+        return await rewrite.fetch_ids("file_events", person=person, files=[sha256], kind=None, transactions=[])
     if SELF in names or UNNAMED in names:
         names.append("")
-    ids = await rewrite.fetch_ids("events_of_speakers", **owner, file=sha256, names=names)
+    ids = await rewrite.fetch_ids("events_of_speakers", person=person, file=sha256, names=names)
     if not after.own_names:  # The fields of a profile go with its author.
         kind = PreferenceStated.get_kind()
-        ids += await rewrite.fetch_ids("file_events", **owner, files=[sha256], kind=kind, transactions=[])
+        ids += await rewrite.fetch_ids("file_events", person=person, files=[sha256], kind=kind, transactions=[])
     return ids
 
 
@@ -67,7 +61,7 @@ async def restore_replaced(rewrite: JournalRewrite, person: str, erased: Collect
     If a message was edited once more, the later edit takes over the retraction instead.
     """
     stream, erased = twin_address(person), set(erased)
-    rulings = await rewrite.fetch_events("file_rulings", stream=stream)
+    rulings = await rewrite.fetch_events("file_rulings", stream=stream, ids=list(erased))
     affected, inherited = set[str](), dict[str | None, set[str]]()
     for episode in select(rulings, Retracted):
         event = episode.event
@@ -76,7 +70,7 @@ async def restore_replaced(rewrite: JournalRewrite, person: str, erased: Collect
             inherited[event.item] = inherited.get(event.item, set()).union(event.ids).difference(event.restores)
         elif event.item and event.ids and event.item in inherited:
             await rewrite.replace(episode, event.replace(ids=sorted(inherited.pop(event.item).union(event.ids))))
-    corrections = [str(each.id) for each in select(rulings, Corrected) if not affected.isdisjoint(each.event.ids)]
+    corrections = await rewrite.fetch_ids("corrections_of", ids=list(affected))
     for episode in await rewrite.load_events([*affected, *corrections]):
         rewrite.restored[stream][str(episode.id)] = episode.event.kind
     for link in select(rulings, FilesLinked):

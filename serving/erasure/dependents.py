@@ -35,13 +35,7 @@ async def erase_dependents(rewrite: JournalRewrite) -> None:
     followed: set[str] = set()
     while pending := {*rewrite.blanked, *rewrite.replaced} - followed:
         followed |= pending
-        is_shared = any(not stream.startswith("twin/") for stream in rewrite.touched)
-        twins = await rewrite.fetch_ids("every_twin") if is_shared else []  # Includes former members.
-        for episode in await rewrite.fetch_events(
-            "citing",
-            ids=list(pending),
-            streams=[*twins, *(each for each in rewrite.touched if each.startswith("twin/"))],
-        ):
+        for episode in await rewrite.fetch_events("twin_events_citing", ids=list(pending)):
             stripped = _strip_erased(episode.event, rewrite)
             if stripped is None:
                 await rewrite.blank([str(episode.id)])
@@ -55,11 +49,12 @@ async def erase_reasoning(rewrite: JournalRewrite, person: str, projects: Collec
     That is advice, explanations and the person's account of values, because an LLM's sentence
     may use more than it cites. Cached responses go too, also those that were never journaled.
     """
-    found = await rewrite.fetch_all("reasoned_events", stream=twin_address(person), projects=list(projects))
+    twins = [twin_address(person), *await rewrite.fetch_ids("twins_in", projects=list(map(parse_owner, projects)))]
+    await rewrite.fence(twins)  # They may be writing more of it.
+    found = await rewrite.fetch_all("reasoned_events", addresses=[twin_address(person), *projects])
     await rewrite.blank([id for _, id in found])
-    members = await rewrite.fetch_ids("twins_in", projects=list(projects))
-    for stream in {stream for stream, _ in found}.union(members):
-        await rewrite.delete_personal_rows(parse_owner(stream), caches_only=True)
+    people = [parse_owner(stream) for stream in {stream for stream, _ in found}.union(twins)]
+    rewrite.removed["model_answer"] += await rewrite.run("drop_cached_responses", people=people)
 
 
 async def erase_answers(rewrite: JournalRewrite, cited: Sequence[str]) -> None:
@@ -71,7 +66,7 @@ async def erase_answers(rewrite: JournalRewrite, cited: Sequence[str]) -> None:
 async def remove_erased_keys(rewrite: JournalRewrite, person: str) -> None:
     """Remove keys such as "allergy:peanut" from `supersedes` once no statement has them: they reveal erased values."""
     stream = twin_address(person)
-    superseding = await rewrite.fetch_events("superseding", stream=stream)
+    superseding = await rewrite.fetch_events("superseding", stream=stream, keys=list(rewrite.blanked_keys))
     if not superseding:
         return
     stated = select_events(await rewrite.fetch_events("statements_of", stream=stream), PreferenceStated)

@@ -19,7 +19,7 @@ from functools import partial
 from itertools import chain
 from pathlib import Path
 from subprocess import DEVNULL
-from typing import NamedTuple
+from typing import Any
 
 from actors.profile.memories import build_memories, make_account_memory_id, make_style_memory_id
 from graph.projection import build_personal_facts
@@ -46,15 +46,7 @@ _RETRY_DELAY_S = 10.0
 _REBUILD_STEP_S = 2.0
 _ZERO_COUNTS = {"journal": 0, "mem0": 0, "graph": 0, "originals": 0}
 _KINDS_WITHOUT_FACTS = (ChunkImported.get_kind(), ItemImported.get_kind())
-_ONLY_COMPACTION = PendingErasure()
 _REMAINS_IN_NEO4J = "The graph's files, until it is emptied and rebuilt: see PARLEY_ERASURE__EMPTY_GRAPH."
-
-
-class _Unfinished(NamedTuple):
-    number: int
-    receipt: ErasureReceipt
-    pending: PendingErasure
-    age_s: float
 
 
 @dataclass
@@ -84,7 +76,7 @@ class Eraser:
         async with self._lock:
             await self._transact(partial(self._begin, target))
             failures = await self._finish()
-        for (receipt,) in await self._transact(lambda rewrite: rewrite.fetch_all("last_receipt", target=target.key)):
+        for (receipt,) in await self._fetch("last_receipt", target=target.key):
             if receipt["id"] in failures:
                 raise failures[receipt["id"]]
             return ErasureReceipt.model_validate(receipt)
@@ -99,11 +91,10 @@ class Eraser:
     async def catch_up(self) -> None:
         """Erase what is forgotten for good or was attributed wrongly, and finish interrupted or waiting erasures."""
         async with self._lock:
-            now = self.adapters.clock.now()
-            forgotten = await self._transact(lambda rewrite: rewrite.fetch_all("final_retractions", now=now))
-            answered = await self._transact(lambda rewrite: rewrite.fetch_ids("people_with_new_answers"))
+            forgotten = await self._fetch("final_retractions", now=self.adapters.clock.now())
+            answered = await self._fetch("people_with_new_answers")
             targets = [ErasureTarget(what="forgotten", of=parse_owner(stream), name=id) for stream, id in forgotten]
-            targets += [ErasureTarget(what="attribution", of=person) for person in answered]
+            targets += [ErasureTarget(what="attribution", of=person) for (person,) in answered]
             for target in targets:
                 try:
                     await self._transact(partial(self._begin, target))
@@ -142,29 +133,29 @@ class Eraser:
             parameters = {"receipt": receipt.model_dump_json(), "pending": pending.model_dump_json()}
             await rewrite.run("begin_erasure", target=target.key, person=pending.person, **parameters)
 
-    async def _list_pending(self) -> list[_Unfinished]:
-        rows = await self._transact(lambda rewrite: rewrite.fetch_all("pending_erasures"))
+    async def _fetch(self, statement: str, /, **parameters: object) -> list[tuple[Any, ...]]:
+        return await self._transact(lambda rewrite: rewrite.fetch_all(statement, **parameters))
+
+    async def _list_pending(self) -> list[tuple[int, ErasureReceipt, PendingErasure]]:
         return [
-            _Unfinished(number, ErasureReceipt.model_validate(receipt), PendingErasure.model_validate(pending), age_s)
-            for number, receipt, pending, age_s in rows
+            (number, ErasureReceipt.model_validate(receipt), PendingErasure.model_validate(pending))
+            for number, receipt, pending in await self._fetch("pending_erasures")
         ]
 
     async def _finish(self) -> dict[str, TwinError]:
         """Apply each pending erasure, then compact the stores once. Return failures by receipt ID."""
-        receipts, failures, oldest_s = dict[int, ErasureReceipt](), dict[str, TwinError](), -1.0
-        for number, receipt, pending, age_s in await self._list_pending():
+        failures: dict[str, TwinError] = {}
+        for number, receipt, pending in await self._list_pending():
             if pending.graph_reset is not None:
                 continue
             try:
-                if pending != _ONLY_COMPACTION:
-                    receipt.removed |= await self._erase_projections(pending)
-                    await self._erase_files(pending, receipt)
-                    await self._save_progress(number, receipt, _ONLY_COMPACTION)
-                receipts[number], oldest_s = receipt, max(oldest_s, age_s, 0.0)
+                receipt.removed |= await self._erase_projections(pending)
+                await self._erase_files(pending, receipt)
+                await self._save_progress(number, receipt, PendingErasure())
             except TwinError as error:
                 failures[receipt.id] = error
-        if oldest_s >= self.adapters.settings.erasure.rewrite_after_s:
-            await self._compact(receipts)
+        if due := await self._fetch("erasures_to_purge", after_s=self.adapters.settings.erasure.rewrite_after_s):
+            await self._compact({number: ErasureReceipt.model_validate(receipt) for number, receipt in due})
         return failures
 
     async def _compact(self, receipts: dict[int, ErasureReceipt]) -> None:
@@ -189,14 +180,10 @@ class Eraser:
         )
         await self._save_progress(number, receipt, pending)
 
-    async def _list_graph_resets(self) -> dict[int, GraphReset]:
-        pending = await self._list_pending()
-        return {each.number: each.pending.graph_reset for each in pending if each.pending.graph_reset}
-
     async def _advance_graph_reset(self) -> None:
         """Continue the rebuild of an emptied graph, or else empty it if that is due."""
         command, now = self.adapters.settings.erasure.empty_graph, self.adapters.clock.now()
-        resets = await self._list_graph_resets()
+        resets = {number: each.graph_reset for number, _, each in await self._list_pending() if each.graph_reset}
         if emptied := {number: reset for number, reset in resets.items() if reset.is_emptied}:
             if await self._continue_rebuild():
                 for number, reset in emptied.items():
@@ -232,29 +219,28 @@ class Eraser:
         return not self._unrestored
 
     async def _save_progress(self, number: int, receipt: ErasureReceipt, pending: PendingErasure | None) -> None:
-        remaining = pending.model_dump_json() if pending else None
+        remaining = pending.model_dump_json(exclude_defaults=True) if pending else None
         parameters = {"number": number, "receipt": receipt.model_dump_json(), "pending": remaining}
         await self._transact(lambda rewrite: rewrite.run("advance_erasure", **parameters))
 
     async def _erase_projections(self, pending: PendingErasure) -> Counter[str]:
         removed = Counter[str]()
         await self._unload_twins(pending.twins)
-        async with self.projector.pause([*pending.twins, *pending.rooms, *chain(*pending.rooms.values())]):
+        async with self.projector.pause([*pending.twins, *chain(*pending.projects.values())]):
             if pending.gone and pending.person:
                 removed["mem0"] += await self.recall.clear(pending.person)
                 removed["graph"] += await self.graph.clear(person_group(pending.person))
-                await self._reproject(twin_address(pending.person), None)  # the uid may be in use again by now
+                stream = twin_address(pending.person)  # The uid may be in use again by now.
+                await self._reproject(stream, [str(id) for (id,) in await self._fetch("stream_events", stream=stream)])
             for stream, kinds in pending.streams.items():
-                person, with_facts = (
-                    parse_owner(stream),
-                    [id for id, kind in kinds.items() if kind not in _KINDS_WITHOUT_FACTS],
-                )
-                voice = [make_style_memory_id(person)] if person == pending.person else []
-                removed["mem0"] += await self.recall.forget(person, [*kinds, *voice, make_account_memory_id(person)])
-                removed["graph"] += await self.graph.retract(person_group(person), with_facts)
+                owner = parse_owner(stream)
+                with_facts = [id for id, kind in kinds.items() if kind not in _KINDS_WITHOUT_FACTS]
+                voice = [make_style_memory_id(owner)] if owner == pending.person else []
+                removed["mem0"] += await self.recall.forget(owner, [*kinds, *voice, make_account_memory_id(owner)])
+                removed["graph"] += await self.graph.retract(person_group(owner), with_facts)
                 await self._reproject(stream, list(kinds))
-            for project in pending.rooms:
-                await self.projector.rebuild_project(parse_owner(project))
+            for project, changed in pending.projects.items():
+                await self.projector.repair_project(parse_owner(project), changed)
             await self._unload_twins(pending.twins)  # A twin loaded meanwhile has read stale projections.
         await self.clear_vectors()
         clear_caches()
@@ -266,10 +252,11 @@ class Eraser:
     async def _unload_twins(self, twins: list[str]) -> None:
         await asyncio.gather(*(self.sleep(parse_owner(twin)) for twin in twins))
 
-    async def _reproject(self, stream: str, ids: list[str] | None) -> None:
-        """Write the current form of these events (None for all) to the memory store and the graph."""
-        parameters = {"stream": stream, "ids": ids or [], "all": ids is None}
-        episodes = await self._transact(lambda rewrite: rewrite.fetch_events("unretracted_events", **parameters))
+    async def _reproject(self, stream: str, ids: list[str]) -> None:
+        """Write the current form of these events to the memory store and the graph."""
+        episodes = await self._transact(
+            lambda rewrite: rewrite.fetch_events("unretracted_events", stream=stream, ids=ids)
+        )
         for person in await self.adapters.registry.list_people([parse_owner(stream)]) if episodes else ():
             await self.recall.write(person.uid, build_memories(person.uid, episodes))
             await self.graph.put_facts(

@@ -18,8 +18,10 @@ from parley.events.project import MessagePosted, NoteAdded, PassageShared
 from parley.events.room import ResultReached
 from parley.events.twin import (
     Corrected,
+    Explained,
     Forgotten,
     PreferenceStated,
+    Recommended,
     Retracted,
     TimeBooked,
     VerdictRemembered,
@@ -48,6 +50,8 @@ _HAS_SEVERAL_SENTENCES = (
 )
 _WRITTEN_BY_ROOMS = VerdictRemembered | TimeBooked
 _CITED_KINDS = (NoteAdded.get_kind(), PassageShared.get_kind(), ResultReached.get_kind())
+_KINDS_NOT_IN_SNAPSHOTS = {each.get_kind() for each in (MessageAnswered, VerdictRemembered, Recommended, Explained)}
+"""A twin's snapshot has at most the IDs of these events."""
 _ADOPTED = "The wording and values of each decision that a room adopted. DELETE /rooms/{id} erases a room."
 _KEPT_IN_ROOMS = (
     "In earlier rooms: sealed scores and vetoes, and the messages and notes that people typed themselves, even if "
@@ -82,7 +86,7 @@ class JournalErasure:
         rewrite = self._rewrite
         if target.what == "room":
             await self._erase_target(target)
-            return await self._propagate([]) if self._projects else None
+            return await self._propagate() if self._projects else None
         if target.what == "context":
             self._projects = [project_address(target.of)]
         else:
@@ -90,10 +94,10 @@ class JournalErasure:
             if not await rewrite.run("lock_person", person=self._person):
                 return None
             self._projects = await rewrite.fetch_ids("projects_of", person=self._person)
-        rooms = await rewrite.fetch_ids("rooms_of", person=self._person, projects=self._projects)
+        rooms = await rewrite.fetch_ids("running_rooms", person=self._person, projects=self._projects)
         await rewrite.lock([twin_address(self._person), *self._projects, *rooms])
         await self._erase_target(target)
-        return await self._propagate(rooms) if rewrite.removed.total() else None
+        return await self._propagate() if rewrite.removed.total() else None
 
     async def _erase_target(self, target: ErasureTarget) -> None:
         match target.what:
@@ -108,52 +112,56 @@ class JournalErasure:
             case "forgotten":
                 await self._erase_forgotten(target.name)
             case "attribution":
-                await reattribute_files(self._rewrite, self._originals, self._person, self._projects)
+                await reattribute_files(self._rewrite, self._originals, self._person)
             case "room":
                 await self._erase_room(target.name)
             case "context":
                 await self._erase_notes(target.of, target.name or None)
 
-    async def _propagate(self, rooms: list[str]) -> PendingErasure:
+    async def _propagate(self) -> PendingErasure:
         rewrite, pending = self._rewrite, self._pending
         await erase_dependents(rewrite)  # such as the entries of an erased message, which rooms may have used
-        erased = set(self._forgotten_ids).union(*rewrite.touched.values())
-        await erase_notes(rewrite, rooms, self._notes)
-        for person in {self._person, *self._authors} - {""}:
-            for room in await rewrite.fetch_ids("rooms_naming", rooms=rooms, person=person):
-                if pending.gone and person == self._person:
-                    await erase_participant(rewrite, room, person)
-                else:
-                    await erase_sources(rewrite, room, person, erased)
-        redacted = [room for room in rooms if room in rewrite.touched]
-        changed = (id for ids in rewrite.touched.values() for id, kind in ids.items() if kind in _CITED_KINDS)
-        await erase_citations(rewrite, self._projects, set(changed))
-        if redacted and self._person:
-            self.remains += [_KEPT_OF_PERSON if pending.gone else _KEPT_IN_ROOMS, _DELIVERED]
-        if any(room in rewrite.touched for room in rooms):
-            self.remains.append(_ADOPTED)
-        projects = {project for project in self._projects if project in rewrite.touched}
-        projects.update(await rewrite.fetch_ids("projects_of_rooms", rooms=redacted))
-        await rewrite.fence([twin_address(self._person), *await rewrite.fetch_ids("twins_in", projects=list(projects))])
-        await erase_reasoning(rewrite, self._person, projects)
+        await self._erase_from_rooms()
+        for stream in (*self._list_touched("project/"), *self._list_touched("room/")):
+            [project] = await rewrite.fetch_ids("projects_of_rooms", rooms=[stream]) or [stream]
+            pending.projects.setdefault(project, {})[stream] = [*rewrite.touched[stream], *rewrite.restored[stream]]
+        await erase_reasoning(rewrite, self._person, pending.projects)
         await erase_dependents(rewrite)
         await remove_erased_keys(rewrite, self._person)
         await rewrite.fence(rewrite.touched)
-        if pending.gone:
-            await rewrite.run("wake_rooms", rooms=redacted)
-        await rewrite.delete_personal_rows(self._person, caches_only=True)
-        rewrite.removed["snapshot"] += await rewrite.run("drop_snapshots", addresses=list(rewrite.touched))
-        rewrite.removed["rooms_redacted"] += len(redacted)
-        for project in projects:
-            pending.rooms[project] = await rewrite.fetch_ids("rooms_of", person="", projects=[project])
+        for stream in self._list_touched("twin/"):
+            kinds = rewrite.touched[stream]
+            pending.streams[stream] = rewrite.restored[stream] | kinds
+            if folded := [rewrite.versions[id] for id, kind in kinds.items() if kind not in _KINDS_NOT_IN_SNAPSHOTS]:
+                rewrite.removed["snapshot"] += await rewrite.run("drop_snapshot", address=stream, since=min(folded))
         pending.person = self._person or None
         pending.twins = sorted(each for each in rewrite.fenced if each.startswith("twin/") and each != "twin/")
-        pending.streams = {
-            stream: rewrite.restored[stream] | ids
-            for stream, ids in rewrite.touched.items()
-            if stream.startswith("twin/")
-        }
         return pending
+
+    async def _erase_from_rooms(self) -> None:
+        rewrite, is_gone = self._rewrite, self._pending.gone
+        erased = set(self._forgotten_ids).union(*rewrite.touched.values())
+        projects = [*self._projects, *self._list_touched("project/")]
+        await erase_notes(rewrite, projects, self._notes)
+        for person in {self._person, *self._authors} - {""}:
+            if is_gone and person == self._person:
+                for room in await rewrite.fetch_ids("rooms_of", person=person, projects=projects):
+                    await erase_participant(rewrite, room, person)
+                await rewrite.run("wake_rooms", rooms=self._list_touched("room/"))
+            else:
+                running = await rewrite.fetch_ids("running_rooms", person=person, projects=[])
+                for room in {*running, *await rewrite.fetch_ids("rooms_citing", ids=list(erased))}:
+                    await erase_sources(rewrite, room, person, erased)
+        if self._person and self._list_touched("room/"):
+            self.remains += [_KEPT_OF_PERSON if is_gone else _KEPT_IN_ROOMS, _DELIVERED]
+        changed = {id for ids in rewrite.touched.values() for id, kind in ids.items() if kind in _CITED_KINDS}
+        await erase_citations(rewrite, changed)
+        if redacted := self._list_touched("room/"):
+            rewrite.removed["rooms_redacted"] = len(redacted)
+            self.remains.append(_ADOPTED)
+
+    def _list_touched(self, prefix: str) -> list[str]:
+        return [stream for stream in self._rewrite.touched if stream.startswith(prefix)]
 
     async def _erase_room(self, room: str) -> None:
         """Delete the room's stream and each twin's memory and booking of its result, even if it cannot be read."""
@@ -165,17 +173,17 @@ class JournalErasure:
         twins = await rewrite.fetch_ids("twins_of_room", stream=stream)
         await rewrite.lock([*twins, stream])
         await rewrite.run("add_tombstones", names=[stream])
-        twin_events = await rewrite.fetch_events("twin_events_of_room", room=room, twins=twins)
+        twin_events = await rewrite.fetch_events("twin_events_of_room", stream=stream, twins=twins)
         await rewrite.blank([str(each.id) for each in twin_events if isinstance(each.event, _WRITTEN_BY_ROOMS)])
         await erase_answers(rewrite, ids)
-        await rewrite.blank(await rewrite.fetch_ids("links_to_room", projects=self._projects, room=room))
+        await rewrite.blank(await rewrite.fetch_ids("links_to_room", project=self._projects[0], room=room))
         rewrite.removed["journal"] += await rewrite.run("drop_room", stream=stream)
         await rewrite.run("drop_stream", stream=stream)
         if any(not isinstance(each.event, _WRITTEN_BY_ROOMS) for each in twin_events):
             self.remains.append(_KEPT_BY_TWINS)
         self.remains.append(_DELIVERED)
-        await erase_citations(rewrite, self._projects, set(ids))
-        rewrite.touched.setdefault(self._projects[0], {})  # so that its part of the graph is rebuilt
+        await erase_citations(rewrite, set(ids))
+        self._pending.projects[self._projects[0]] = {stream: ids}
 
     async def _erase_person(self) -> None:
         rewrite, person = self._rewrite, self._person
@@ -184,8 +192,8 @@ class JournalErasure:
         for project in await rewrite.fetch_ids("abandon_projects", person=person):
             await self._erase_notes(project)
             await rewrite.blank(await rewrite.fetch_ids("conversation_of_project", project=project))
-        shared = await rewrite.fetch_ids("project_contributions", person=person, projects=self._projects)
-        notes = await rewrite.fetch_events("notes_by", person=person, projects=self._projects)
+        shared = await rewrite.fetch_ids("project_contributions", person=person)
+        notes = await rewrite.fetch_events("notes_by", person=person)
         self._notes |= {note.text for note in select_events(notes, NoteAdded)}
         await rewrite.blank([*shared, *await rewrite.fetch_ids("messages_to_other_twins", person=person)])
         await rewrite.run("add_tombstones", names=[twin_address(person)])
@@ -211,7 +219,7 @@ class JournalErasure:
         await rewrite.run("keep_speaker_answers", person=person, uploads=uploads)
         files = await rewrite.fetch_ids("files_of", uploads=uploads)
         overlapping = await rewrite.fetch_ids("overlapping", person=person, uploads=uploads, files=files)
-        inherited = await rewrite.fetch_ids("hand_over_files", person=person, uploads=uploads, projects=self._projects)
+        inherited = await rewrite.fetch_ids("hand_over_files", person=person, uploads=uploads)
         transactions = await self._drop_files(uploads)
         if await rewrite.run("update_held_documents", person=person, files=files):
             self.remains.append(_KEPT_IN_OTHER_UPLOADS)
@@ -226,6 +234,8 @@ class JournalErasure:
         """Delete the uploads' files. Return their transaction IDs, which are blocked from further writes."""
         rewrite = self._rewrite
         self._pending.files = await rewrite.fetch_ids("files_of", uploads=uploads)
+        for sharing in await rewrite.fetch_events("sharings_of_files", files=self._pending.files):
+            rewrite.restored[sharing.stream][str(sharing.id)] = sharing.event.kind  # The graph gets a name that stays.
         dropped = await rewrite.fetch_ids("drop_files", uploads=uploads)
         transactions = await rewrite.fetch_ids("drop_uploads", uploads=uploads)
         await rewrite.run("drop_unheld_documents", person=self._person, files=self._pending.files)
@@ -236,9 +246,8 @@ class JournalErasure:
     async def _list_file_events(
         self, files: list[str], kind: str | None = None, transactions: Iterable[str] = ()
     ) -> list[str]:
-        owner = {"person": self._person, "projects": self._projects}
         return await self._rewrite.fetch_ids(
-            "file_events", **owner, files=files, kind=kind, transactions=list(transactions)
+            "file_events", person=self._person, files=files, kind=kind, transactions=list(transactions)
         )
 
     async def _load_own_events(self, ids: Iterable[str]) -> list[Episode]:
@@ -265,8 +274,8 @@ class JournalErasure:
             is_part_of_turn = isinstance(event, ChatTurn) and part
             if not (is_part_of_turn or isinstance(event, _HAS_SEVERAL_SENTENCES)):
                 await self._rewrite.blank([str(origin.id)])
-            owner = {"person": self._person, "projects": self._projects}
-            for episode in await self._rewrite.fetch_events("containing", **owner, words=sentences.words):
+            found = await self._rewrite.fetch_events("containing", person=self._person, patterns=sentences.filters)
+            for episode in found:
                 await self._redact_event(episode, sentences, near=_is_near(episode, origin))
             await self._redact_files(sentences, get_file_hash(event))
             if self._pending.holes:

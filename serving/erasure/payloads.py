@@ -105,13 +105,13 @@ class SentenceRedactor:
     ignored, and "I like tea" does not match "I like tea cakes".
 
     Attributes:
-        words: The longest word of each sentence, for cheap pre-filtering.
+        filters: For each sentence, an SQL `LIKE` pattern of its words, which any JSON with the sentence matches.
     """
 
     def __init__(self, texts: Iterable[str]) -> None:
         sentences = {part.strip() for text in texts for part in split_quotable(text) if re.search(r"\w", part)}
-        longest: set[str] = {max(PIECE.findall(sentence), key=len) for sentence in sentences}
-        self.words = sorted(longest)
+        self.filters = ["%".join(["", *PIECE.findall(sentence), ""]) for sentence in sentences]
+        self._longest_words: set[str] = {max(PIECE.findall(sentence), key=len) for sentence in sentences}
         escaped = {each: r"\s+".join(map(re.escape, each.split())) for each in sorted(sentences, key=len, reverse=True)}
         near = [pattern + r"(?!\w)" * each[-1].isalnum() for each, pattern in escaped.items()]
         far = [
@@ -144,7 +144,7 @@ class SentenceRedactor:
 
         Set `near` for the message or file that the sentences came from, where matching is less strict.
         """
-        if not any(word.encode() in data for word in self.words):
+        if not any(word.encode() in data for word in self._longest_words):
             return []
         text = data.decode(errors="surrogateescape")
 

@@ -54,7 +54,7 @@ class PendingErasure(BaseModel):
         gone: Whether `person` is erased entirely.
         streams: For each twin stream, the kind of each changed event by ID.
         twins: Addresses of the twins to unload.
-        rooms: For each affected project, the addresses of all its rooms.
+        projects: The IDs of the other changed or deleted events, by their project's address and their stream.
         files: SHA-256 hashes of the files to delete.
         holes: Byte ranges to blank, by file hash.
         graph_reset: Set once nothing else is left.
@@ -64,7 +64,7 @@ class PendingErasure(BaseModel):
     gone: bool = False
     streams: dict[str, dict[str, str]] = {}
     twins: list[str] = []
-    rooms: dict[str, list[str]] = {}
+    projects: dict[str, dict[str, list[str]]] = {}
     files: list[str] = []
     holes: dict[str, list[tuple[int, int]]] = {}
     graph_reset: GraphReset | None = None

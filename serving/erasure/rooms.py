@@ -1,13 +1,12 @@
 """Carry an erasure into the rooms that used what is erased: withdraw it there, and delete the words that this hides."""
 
-import json
 from collections.abc import Collection, Sequence
 
 from memory.erasure.rewrite import JournalRewrite
 from negotiation.state import RoomHistory
 from parley.events import JournalEvent
 from parley.events.room import BallotCast, RoomOpened, Submitted
-from parley.identity import new_pseudonym, parse_owner
+from parley.identity import new_pseudonym
 from parley.journal import Draft, Episode, select, select_events
 from parley.messages import Withdrawal
 from serving.erasure.dependents import erase_answers
@@ -17,7 +16,7 @@ from serving.erasure.redaction import ERASED, HiddenWords, Pseudonym, remove_lim
 
 async def erase_sources(rewrite: JournalRewrite, stream: str, person: str, erased: Collection[str]) -> None:
     """Erase what a person's twin gave the room `stream` from the events with these IDs."""
-    room = await rewrite.fetch_events("stream_events", stream=stream)
+    room = await _load_room(rewrite, stream)
     history = RoomHistory(room)
     if not history.is_settled:  # The twin's answer may be on its way.
         await rewrite.fence([stream])
@@ -34,17 +33,18 @@ async def erase_sources(rewrite: JournalRewrite, stream: str, person: str, erase
 
 async def erase_participant(rewrite: JournalRewrite, stream: str, person: str) -> None:
     """Erase all words of a person and their twin in the room `stream`, and replace their identity."""
-    history = RoomHistory(await rewrite.fetch_events("stream_events", stream=stream))
+    history = RoomHistory(await _load_room(rewrite, stream))
     pseudonym = Pseudonym(history, person, new_pseudonym())
     withdrawal = Withdrawal(person=person, sources=tuple(sorted(_collect_ids(history, person))))
     await _withdraw(rewrite, stream, withdrawal, erased=person)
-    for episode in (*await rewrite.fetch_events("stream_events", stream=stream), *await _load_copies(rewrite, stream)):
+    for episode in (*await _load_room(rewrite, stream), *await _load_copies(rewrite, stream)):
         await _replace(rewrite, episode, pseudonym.apply(episode.event))
 
 
-async def erase_notes(rewrite: JournalRewrite, rooms: list[str], notes: Collection[str]) -> None:
-    """Erase project notes, given by their text, from the configurations of these rooms."""
-    for episode in select(await rewrite.fetch_events("openings_quoting", rooms=rooms, notes=list(notes)), RoomOpened):
+async def erase_notes(rewrite: JournalRewrite, projects: list[str], notes: Collection[str]) -> None:
+    """Erase project notes, given by their text, from the configurations of the rooms of these projects."""
+    openings = await rewrite.fetch_events("openings_quoting", projects=projects, notes=list(notes))
+    for episode in select(openings, RoomOpened):
         config = episode.event.config
         context = [text for text in config.proposal.context if text not in notes]
         description = "" if config.proposal.description in notes else config.proposal.description
@@ -53,19 +53,10 @@ async def erase_notes(rewrite: JournalRewrite, rooms: list[str], notes: Collecti
         await _erase_prose(rewrite, episode)
 
 
-async def erase_citations(rewrite: JournalRewrite, projects: list[str], sources: Collection[str]) -> None:
-    """Erase every quote of these entries, passages and results. Options that were voted on remain.
-
-    Args:
-        projects: The addresses of the projects that the sources belong to.
-        sources: The journal IDs of erased or redacted events.
-    """
-    if not sources:
-        return
-    rooms = await rewrite.fetch_ids("rooms_of", person="", projects=projects)
-    citing = await rewrite.fetch_events("citing", ids=list(sources), streams=rooms)
-    for room in {each.stream for each in citing if _uses(each.event, sources)}:
-        events = await rewrite.fetch_events("stream_events", stream=room)
+async def erase_citations(rewrite: JournalRewrite, sources: Collection[str]) -> None:
+    """Erase rooms' quotes of the entries, passages and results with these IDs. Options that were voted on remain."""
+    for room in await rewrite.fetch_ids("rooms_citing", ids=list(sources)):
+        events = await _load_room(rewrite, room)
         for episode, redacted in zip(events, _redact(events, sources), strict=True):
             await _replace(rewrite, episode, redacted)
         await erase_answers(rewrite, [str(each.id) for each in events])  # A twin's report on a room has its quotes.
@@ -80,7 +71,7 @@ async def _erase_prose(rewrite: JournalRewrite, opening: Episode[RoomOpened]) ->
 
 async def _withdraw(rewrite: JournalRewrite, stream: str, withdrawal: Withdrawal, erased: str | None = None) -> None:
     """Append a withdrawal, and delete all hidden words from the room and from twins' events about it."""
-    room = await rewrite.fetch_events("stream_events", stream=stream)
+    room = await _load_room(rewrite, stream)
     key, event = f"submission:erasure:{room[-1].version}", Submitted(submission=withdrawal)
     room.append(await rewrite.append(Draft(stream=stream, key=key, occurred_at=room[-1].occurred_at, event=event)))
     hidden = HiddenWords(RoomHistory(room), erased)
@@ -96,9 +87,14 @@ def _collect_ids(history: RoomHistory, person: str) -> set[str]:
     return {id for each in history.debate.contributions if each.person == person for id in each.ids}
 
 
+async def _load_room(rewrite: JournalRewrite, stream: str) -> list[Episode]:
+    await rewrite.lock([stream])
+    return await rewrite.fetch_events("stream_events", stream=stream)
+
+
 async def _load_copies(rewrite: JournalRewrite, stream: str) -> list[Episode]:
     twins = await rewrite.fetch_ids("twins_of_room", stream=stream)
-    return await rewrite.fetch_events("twin_events_of_room", room=parse_owner(stream), twins=twins)
+    return await rewrite.fetch_events("twin_events_of_room", stream=stream, twins=twins)
 
 
 async def _replace(rewrite: JournalRewrite, episode: Episode, event: JournalEvent) -> None:
@@ -107,16 +103,6 @@ async def _replace(rewrite: JournalRewrite, episode: Episode, event: JournalEven
         original = episode.narrow(RoomOpened).event.config
         event = RoomOpened(config=event.config.replace(redacted_from=original.hash))
     await rewrite.replace(episode, event)
-
-
-def _uses(event: JournalEvent, sources: Collection[str]) -> bool:
-    """A room that was only checked against a decision has nothing of it, and keeps its prose."""
-    payload = dump_event(event)
-    for part in walk_objects(payload):
-        if "digest" in part:
-            part["checked"] = []
-    text = json.dumps(payload)
-    return any(id in text for id in sources)
 
 
 def _redact(events: Sequence[Episode], sources: Collection[str]) -> list[JournalEvent]:

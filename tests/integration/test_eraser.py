@@ -12,15 +12,17 @@ import pytest
 from graph import local_neo4j
 from memory.erasure.inventory import IMPERSONAL_TABLES, INDIRECTLY_ERASED_TABLES, PERSONAL_TABLES
 from memory.erasure.rewrite import JournalRewrite
+from memory.postgres import Connection
 from parley.clock import FixedClock
 from parley.errors import RequestError, SyncError
-from parley.identity import person_group, twin_address
+from parley.identity import person_group, project_group, twin_address
 from parley.journal import Draft
 from parley.ports import FactGraph
 from parley.profile.facts import PersonalFact
 from parley.profile.food import Allergy
 from parley.settings import ErasureSettings
 from serving.erasure.eraser import Eraser
+from serving.erasure.journal import JournalErasure
 from serving.erasure.receipts import ErasureTarget
 from tests.fakes.events import make_stated
 from tests.integration.twin_fixtures import TwinHarness, open_harness
@@ -101,6 +103,60 @@ async def test_a_later_statement_does_not_keep_the_key_of_an_erased_one(harness:
 
     events = await harness.adapters.journal.read(stream)
     assert "quinzel" not in str(events) and events[2].event.statement.supersedes == (kept.key,)
+
+
+async def state_facts(harness: TwinHarness, uid: str, texts: list[str]) -> list[ErasureTarget]:
+    events = {text: make_stated(make_entry(PersonalFact(text=text), quote=text)) for text in texts}
+    drafts = [Draft(stream=twin_address(uid), key=text, occurred_at=NOW, event=each) for text, each in events.items()]
+    await harness.adapters.journal.append(drafts, texts[0])
+    return [ErasureTarget(what="memory", of=uid, name=str(each.id)) for each in drafts]
+
+
+async def test_a_snapshot_is_deleted_only_if_it_has_read_what_is_erased(harness: TwinHarness) -> None:
+    uid, eraser = await harness.person("snap"), make_eraser(harness, rewrite_after_s=3600)
+    [old] = await state_facts(harness, uid, ["I keep axolotls"])
+    await harness.activate(uid)
+    with patch("actors.twin_memory._SNAPSHOT_INTERVAL", 1):
+        await harness.project_everything()
+    [new] = await state_facts(harness, uid, ["I breed newts"])
+
+    assert "snapshot" not in (await eraser.erase(new)).removed
+    assert [each.quote for each in (await (await harness.activate(uid)).memory.profile()).entries] == [
+        "I keep axolotls"
+    ]
+    assert (await eraser.erase(old)).removed["snapshot"] == 1
+    assert not (await (await harness.activate(uid)).memory.profile()).entries
+
+
+async def test_a_shared_file_loses_the_name_that_an_erased_person_gave_it(harness: TwinHarness) -> None:
+    project = await harness.project("names", await harness.person("stays"), await harness.person("goes"))
+    for uid, name in (("stays", "plain.md"), ("goes", "telltale.md")):
+        await harness.upload(uid, name, "The hall is booked.", project)
+        await harness.activate(uid)
+        await harness.project_everything()
+    await make_eraser(harness, rewrite_after_s=3600).erase(ErasureTarget(what="person", of="goes"))
+
+    nodes = await harness.graph.cypher(project_group(project), "MATCH (n:Entity {group_id: $group}) RETURN n.name AS x")
+    assert {each["x"] for each in nodes} == {"Stays", "plain.md"}
+
+
+async def test_a_file_takes_up_storage_once_and_until_its_last_upload_is_erased(harness: TwinHarness) -> None:
+    uid, postgres = await harness.person("hoarder"), harness.adapters.postgres
+    for name in ("first.md", "second.md"):
+        await harness.upload(uid, name, "Ten bytes.")
+
+    async def erase_each(connection: Connection) -> list[int]:
+        sizes = []
+        for upload in await JournalRewrite(connection).fetch_ids("uploads_of", person=uid):
+            erasure = JournalErasure(JournalRewrite(connection), harness.adapters.originals, NOW)
+            await erasure.erase(ErasureTarget(what="upload", name=upload))
+            sizes += await (
+                await connection.execute("SELECT stored_bytes FROM person WHERE uid = %s", [uid])
+            ).fetchone()
+        return sizes
+
+    assert await postgres.run(erase_each) == [10, 0]
+    await harness.activate(uid)
 
 
 @pytest.mark.parametrize("step", ["_erase_projections", "_erase_files", "_compact"])

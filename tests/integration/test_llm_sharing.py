@@ -68,6 +68,6 @@ async def test_a_response_is_not_cached_after_an_erasure(postgres: Postgres, is_
     await ledger.expect_response("ana", request)
     assert await ledger.load_response("ana", request) == ""
     if is_erased:
-        await postgres.run(lambda connection: JournalRewrite(connection).delete_personal_rows("ana", caches_only=True))
+        await postgres.run(lambda connection: JournalRewrite(connection).run("drop_cached_responses", people=["ana"]))
     await ledger.save_response("ana", request, "answer")
     assert await ledger.load_response("ana", request) == (None if is_erased else "answer")
