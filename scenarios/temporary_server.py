@@ -134,9 +134,11 @@ class TemporaryServer:
         Raises:
             ValueError: A file was dead-lettered.
         """
-        for file in self.api.wait_for_upload(upload).files:
-            if file.state != "ingested":
-                raise ValueError(f"{file.name} was dead-lettered: {file.reason}")
+        path = f"/uploads/{upload}"  # The client would reject the status that an older version gives.
+        wait_until(lambda: self.call("GET", path)["done"], "the upload is ingested", 0.1)
+        for file in self.call("GET", path)["files"]:
+            if file["state"] != "ingested":
+                raise ValueError(f"{file['name']} was dead-lettered: {file['reason']}")
 
     def wait_for_projections(self) -> None:
         """Wait until the projections have caught up with the journal."""
