@@ -3,6 +3,7 @@
 import re
 from bisect import bisect_left
 from collections.abc import Iterable, Sequence
+from functools import lru_cache
 
 type CharSpan = tuple[int, int]
 """The characters [start, end) of a text."""
@@ -11,6 +12,7 @@ _TYPOGRAPHY = str.maketrans("\u2019\u2018\u201c\u201d\u201e\u00ab\u00bb\u2011\u2
 _MARKUP = re.compile(r"[*`]+|(?<!\w)_+|(?<!_)_+(?!\w)|</?[a-zA-Z]+(?: [^<>\n]{0,80})?/?>")
 
 
+@lru_cache(maxsize=8)  # Several readers take each text in turn.
 def flatten(text: str) -> str:
     """Replace typographic marks with ASCII and markup with spaces, preserving the length."""
     return _MARKUP.sub(lambda mark: " " * len(mark[0]), text.translate(_TYPOGRAPHY))

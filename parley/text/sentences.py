@@ -5,8 +5,9 @@ All results are character offsets into the unchanged text.
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from enum import StrEnum
+from functools import lru_cache
 from itertools import accumulate
 
 from parley.records import Value
@@ -79,7 +80,8 @@ def _is_log(text: str) -> bool:
     return dated >= 2 and dated * 2 >= len(lines)
 
 
-def split_blocks(text: str) -> list[Block]:
+@lru_cache(maxsize=8)  # Several readers take each text in turn.
+def split_blocks(text: str) -> Sequence[Block]:
     """Split plain text or Markdown into blocks, in order. Hard-wrapped lines are joined."""
     found: list[Block] = []
     fenced = False

@@ -5,7 +5,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, lru_cache
 from itertools import dropwhile, takewhile
 from typing import NamedTuple
 
@@ -67,8 +67,9 @@ _PHRASES = {
     "not always": "seldom", "have only got": "only have",
     "any day but": "any day except", "anything but": "anything except", "everything but": "everything except",
 }  # fmt: skip
+_PHRASE_OPENINGS = {tuple(phrase.split()[:2]) for phrase in _PHRASES}
 _NOT_IN_NAMES = AUXILIARIES | PRONOUNS | _SUBORDINATORS | _CONJUNCTIONS | _VAGUE | {"no", "never", "until"}
-_MAX_ITEM_WORDS = 5
+_MAX_ITEM_WORDS = _MAX_PHRASE_WORDS = 5
 
 
 class ClauseToken(NamedTuple):
@@ -128,21 +129,30 @@ class Clause:
         return Clause(self.sentence, (*(ClauseToken(word, start, start) for word in prefix.split()), *self.tokens))
 
 
-def tokenize(sentence: str) -> list[ClauseToken]:
+@lru_cache(maxsize=64)  # Several readers try each sentence.
+def tokenize(sentence: str) -> tuple[ClauseToken, ...]:
     """Split a sentence into words and punctuation, with contractions and fixed phrases normalised."""
     tokens = [
         ClauseToken(word, *match.span()) for match in TOKEN.finditer(sentence) for word in _expand(match[0].lower())
     ]
-    result: list[ClauseToken] = []
-    while tokens:
-        phrases = (" ".join(token.word for token in tokens[:size]) for size in range(5, 1, -1))
-        phrase = next((phrase for phrase in phrases if phrase in _PHRASES), tokens[0].word)
-        size = phrase.count(" ") + 1
-        result += [
-            ClauseToken(word, tokens[0].start, tokens[size - 1].end) for word in _PHRASES.get(phrase, phrase).split()
-        ]
-        del tokens[:size]
-    return result
+    words, result, position = tuple(token.word for token in tokens), list[ClauseToken](), 0
+    while position < len(tokens):
+        if phrase := _match_phrase(words[position : position + _MAX_PHRASE_WORDS]):
+            replaced = tokens[position : position + len(phrase.split())]
+            result += [ClauseToken(word, replaced[0].start, replaced[-1].end) for word in _PHRASES[phrase].split()]
+            position += len(replaced)
+        else:
+            result.append(tokens[position])
+            position += 1
+    return tuple(result)
+
+
+def _match_phrase(words: tuple[str, ...]) -> str | None:
+    """Return the longest fixed phrase with which the words begin."""
+    if words[:2] not in _PHRASE_OPENINGS:
+        return None
+    openings = (" ".join(words[:size]) for size in range(len(words), 1, -1))
+    return next((each for each in openings if each in _PHRASES), None)
 
 
 def split_clauses(sentence: str) -> list[Clause]:
@@ -150,7 +160,7 @@ def split_clauses(sentence: str) -> list[Clause]:
     tokens = tokenize(sentence)
     runs: list[list[ClauseToken]] = [[]]
     for index, token in enumerate(tokens):
-        following = [each.word for each in tokens[index + 1 : index + 6] if each.word not in _ADVERBS | {"and"}]
+        following = tokens[index + 1 : index + 6]
         if token.word in _CONJUNCTIONS or (runs[-1] and _starts_clause(runs[-1], token.word, following)):
             runs.append([])
         else:
@@ -160,7 +170,7 @@ def split_clauses(sentence: str) -> list[Clause]:
 
 def make_clause(text: str) -> Clause:
     """Take a text as one clause."""
-    return Clause(text, tuple(tokenize(text)))
+    return Clause(text, tokenize(text))
 
 
 def split_items(text: str) -> list[str]:
@@ -194,14 +204,18 @@ def is_fragment(text: str) -> bool:
     )
 
 
-def _expand(word: str) -> list[str]:
-    if word in _CONTRACTIONS:
-        return _CONTRACTIONS[word].split()
-    suffix = next((suffix for suffix in _SUFFIXES if word.endswith(suffix) and word != suffix), None)
-    return [word.removesuffix(suffix), _SUFFIXES[suffix]] if suffix else [word]
+@lru_cache(maxsize=20_000)
+def _expand(word: str) -> Sequence[str]:
+    for suffix, full in _SUFFIXES.items():
+        if word.endswith(suffix) and word != suffix and word not in _CONTRACTIONS:
+            return word.removesuffix(suffix), full
+    return _CONTRACTIONS.get(word, word).split()
 
 
-def _starts_clause(before: Sequence[ClauseToken], word: str, following: Sequence[str]) -> bool:
+def _starts_clause(before: Sequence[ClauseToken], word: str, after: Sequence[ClauseToken]) -> bool:
+    if word not in (",", "and", "-", "as", "since", "("):
+        return False
+    following = [each.word for each in after if each.word not in _ADVERBS and each.word != "and"]
     if not following or (before[-1].word in _SPEECH and all(token.word != "i" for token in before)):
         return False
     if word == "," and before[0].word in ("for", "on", "in") and all(token.word != "i" for token in before):
@@ -215,7 +229,7 @@ def _starts_clause(before: Sequence[ClauseToken], word: str, following: Sequence
     if word in (",", "and") and parse_bare_price(" ".join(following[:2])):  # "€15 on lunch and €60 on dinner"
         return any(token.word in ("on", "for") for token in before)
     openers = {"i", "my", "it", "that", "we", "he", "she", "they", "what", "where", "is", "could", "keep"}
-    return word in (",", "and", "-") and following[0] in openers | _LEADING_VERBS
+    return following[0] in openers | _LEADING_VERBS
 
 
 def _trim(run: Sequence[ClauseToken]) -> tuple[ClauseToken, ...]:
