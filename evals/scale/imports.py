@@ -12,6 +12,7 @@ from evals.scale.chat_export import FILE_NAME, OWNER, RECENT_CONSTRAINT, generat
 from evals.scale.load import TIMEOUT_S, ServerStopwatch, fetch_status, print_progress, wait_until_idle
 from evals.scale.rooms import hold_room
 from memory.encoders.bpe import count_tokens
+from memory.encoders.embedding import LocalEmbedder
 from parley.clock import SystemClock
 from scenarios.temporary_server import Installation, TemporaryServer, temporary_server
 
@@ -40,9 +41,20 @@ def measure_import(server: TemporaryServer, messages: int, seed: int) -> Iterato
                 yield dict(zip(("constraint_s", "constraint_cpu_s"), stopwatch.read(), strict=True))
         yield dict(zip(("ingested_s", "ingested_cpu_s"), stopwatch.read(), strict=True))
         wait_until_idle(server, people)
-        yield dict(zip(("import_s", "import_cpu_s"), stopwatch.read(), strict=True))
+        total = stopwatch.read()
+    embedder_s = _measure_embedder(export)
+    yield {"import_s": total.wall, "import_cpu_s": total.cpu, "embedder_cpu_s": embedder_s}
+    yield {"times_embedder": total.cpu / embedder_s}
     if not counts:
         raise ValueError("the recent constraint did not count in a room, even after the import")
+
+
+def _measure_embedder(export: bytes) -> float:
+    """Return the CPU seconds in which this version's embedder encodes each message: the yardstick for any version."""
+    embedder, texts = LocalEmbedder(), [line.partition(": ")[2] for line in export.decode().splitlines()]
+    started = time.process_time()
+    embedder.embed_sync(texts)
+    return time.process_time() - started
 
 
 class CountingEndpoint(LocalEndpoint):

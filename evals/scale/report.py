@@ -38,6 +38,7 @@ ROWS = (
     ScaleRow("import", "constraint_cpu_s", "  CPU s"),
     ScaleRow("import", "import_s", "{messages:,} messages: completely imported, s"),
     ScaleRow("import", "import_cpu_s", "  CPU s"),
+    ScaleRow("import", "times_embedder", "  relative to only embedding each message"),
     ScaleRow("locomo", "recall_percent", "LoCoMo R@5, %", higher_is_better=True),
     ScaleRow("tokens", "tokens", "{messages:,} messages: tokens sent to a scripted LLM"),
     *(
