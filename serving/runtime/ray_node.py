@@ -30,6 +30,8 @@ _SOCKET_PATH_LENGTH = 70  # "/ray/session_<time>_<pid>/sockets/plasma_store"
 LOCAL_DEFAULTS = {
     "RAY_memory_monitor_refresh_ms": "1000",  # instead of four times a second
     "RAY_worker_niceness": "0",  # Ray's default of 15 leaves no lower priority for background work
+    "RAY_num_workers_soft_limit": "1",  # an idle worker holds 250 MB, and by default Ray keeps one per CPU
+    "RAY_idle_worker_killing_time_threshold_ms": "20000",  # the others outlast the pauses of an import
     # Only the dashboard reads these, and every actor call would pay for them.
     "RAY_task_events_report_interval_ms": "0",
     "RAY_enable_metrics_collection": "0",
