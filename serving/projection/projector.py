@@ -177,7 +177,7 @@ class Projector:
         try:
             kind = batch.stream.split("/", 1)[0]
             if kind == "twin":
-                await self._deps.observer(parse_owner(batch.stream)).observe(batch.episodes)
+                await self._deps.observer(parse_owner(batch.stream)).observe(batch.episodes[-1:])
             elif kind == "project":
                 await self._write_shared_facts(parse_owner(batch.stream), list(batch.episodes))
                 if select(batch.episodes, NoteAdded):
