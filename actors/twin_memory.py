@@ -27,7 +27,7 @@ from parley.journal import Draft, Episode
 from parley.llm.cause import Cause, Priority, bind_cause
 from parley.llm.deadline import wait_for_llm
 from parley.profile.account import describe_account
-from parley.profile.entries import Profile
+from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.withheld import remove_withheld
 from parley.records import Evidence, Fence, Memory, Value
 from parley.style import StyleTally, describe_style
@@ -360,6 +360,11 @@ class TwinMemory:
         """Return the profile as if the entries with these IDs had never been stated."""
         await self.catch_up()
         return self.fold.build_profile_without(entries)
+
+    async def list_current_entries(self, without: Collection[str]) -> Sequence[ProfileEntry]:
+        """Return the entries that would hold if those with the IDs `without` had never been stated."""
+        await self.catch_up()
+        return (self.fold.build_profile_without(without) if without else self.fold.profile).current
 
     async def search_memories(self, query: str, limit: int) -> list[Memory]:
         """Return the memories closest to a query, including messages that are not embedded yet."""

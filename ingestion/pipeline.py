@@ -17,14 +17,14 @@ from zoneinfo import ZoneInfo
 
 from ingestion.events.authorship import adapt_upload, build_item_id
 from ingestion.events.chunking import ChunkBoundaries, Wordpieces
-from ingestion.events.claims import PROFILE_KINDS, ClaimHistory
+from ingestion.events.claims import ClaimHistory
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems, build_appointment_drafts, build_fact_versions, list_item_ids
 from ingestion.events.normalise import build_document_drafts, mark_private, summarize_contents
+from ingestion.events.offline_reading import FoldEntries, read_offline
 from ingestion.events.shared_context import build_shared_drafts
 from ingestion.events.statements import build_statement_drafts, collect_sources
 from ingestion.events.versions import ItemVersion, find_private_items, find_settled, reconcile_versions
-from ingestion.extraction.job import build_extractor
 from ingestion.extraction.llm import measure_source, trim_context
 from ingestion.parsers.base import (
     DEFAULT_OCR_LANGUAGES,
@@ -38,7 +38,8 @@ from ingestion.replacements.store import ReplacementStore
 from memory.encoders.bpe import count_tokens
 from memory.files.originals import OriginalStore
 from memory.journal.documents import DocumentStore
-from memory.journal.events import AfterAppend, PostgresJournal
+from memory.journal.events import AfterAppend, EventQuery, PostgresJournal
+from memory.journal.file_queries import FileQueries
 from memory.journal.registry import Person, Registry
 from memory.journal.speakers import AnsweredFile
 from memory.journal.uploads import FileContents, FileJob, FileKey
@@ -47,13 +48,12 @@ from memory.text_queue.store import TextQueue, add_texts
 from parley.errors import IngestionError, RequestError, SyncError
 from parley.events.base import ByteRange
 from parley.events.imports import ChunkImported, DocumentImported, ItemImported
-from parley.events.twin import Forgotten, PreferenceStated
+from parley.events.twin import PreferenceStated
 from parley.extraction import Author, ExtractedStatement, SourceText
 from parley.identity import twin_address
 from parley.journal import Draft, Episode, select, select_events
 from parley.log import bind_scope
 from parley.ports import Clock
-from parley.profile.entries import ProfileEntry
 from parley.records import Value
 from parley.resilience import Backoff
 
@@ -87,11 +87,7 @@ DONE = JobOutcome()
 
 @dataclass(frozen=True)
 class IngestionStores:
-    """The stores, models and limits that the pipeline depends on.
-
-    Attributes:
-        fold_entries: Folds a person's events into their current entries, which new statements may supersede.
-    """
+    """The stores, models and limits that the pipeline depends on."""
 
     documents: DocumentStore
     originals: OriginalStore
@@ -102,7 +98,7 @@ class IngestionStores:
     wordpieces: Wordpieces
     limit_bytes: int
     has_llm: bool
-    fold_entries: Callable[[Author, Sequence[Episode]], Sequence[ProfileEntry]]
+    fold_entries: FoldEntries
     tokens: Callable[[str], int] = count_tokens
     tries: int = MAX_ATTEMPTS
     retry_s: float = 1.0
@@ -205,6 +201,10 @@ class _FileImport:
     def _queue(self) -> TextQueue:
         return self.stores.open_queue(self.job.person)
 
+    @property
+    def _history(self) -> FileQueries:
+        return FileQueries(self.stores.journal.query_events, self.job.person)
+
     async def run(self) -> None:
         """Parse the file, and journal it in batches."""
         document = await self._load_and_parse()
@@ -230,7 +230,10 @@ class _FileImport:
                 self._track_version(await self.stores.journal.append(batch, self.job.transaction_id))
             await self._report_progress(len(document.events))
         texts = [*(sources if is_new else ()), *own.values()]
-        await self._find_statements(texts, upload.writer, is_deferred=is_bulk or self.stores.has_llm)
+        texts = sorted(dict.fromkeys(texts), key=lambda source: source.written_at)
+        if texts and not (is_bulk or self.stores.has_llm):
+            await self._extract(texts, upload.writer)
+        await self._apply_corrections(texts, document, upload)
         imported = await self._append_document(head, sources, document, upload)
         for batch in batched(chunks, _CHUNKS_PER_COMMIT):
             await self._append_chunks(batch, imported, is_own=bool(sources))
@@ -247,24 +250,28 @@ class _FileImport:
         self._track_version(each for each in linked if each.stream == twin_address(self.job.person))
         await self.stores.documents.mark_read(self.job, self.last_version)
 
-    async def _find_statements(self, sources: Sequence[SourceText], author: Author, *, is_deferred: bool) -> None:
-        """If extraction `is_deferred` to the queue, only the entries of corrected sentences are known now."""
-        kinds = (Forgotten,) if self.source == "calendar" and not sources else PROFILE_KINDS
-        events = await self.stores.journal.read_kinds(twin_address(author.uid), kinds)
-        self.claims = ClaimHistory(author, events, self.job.uploaded_at)
-        distinct = sorted(dict.fromkeys(sources), key=lambda source: source.written_at)
-        if distinct and not is_deferred:
-            is_ahead, texts = await self._queue.has_waiting(), list[SourceText]()
-            for source in distinct:
-                text = self.claims.blank_text(source.text, source.written_at, source.dated_by)
-                texts.append(source.replace(text=text, ahead_of_history=is_ahead, project=self.job.project))
-            projects = await self.stores.registry.list_person_projects(author.uid)
-            author = author.replace(projects=[(each.id, each.title) for each in projects])
-            extraction = await build_extractor(None).extract(texts, author, self.stores.fold_entries(author, events))
-            await self.stores.documents.report_cautions(self.job, extraction.cautions)
-            for each in extraction.statements:
-                self.statements.setdefault(distinct[each.source], []).append(each)
-        self.statements = {each: self.claims.settle(each, self.statements.get(each, ())) for each in distinct}
+    async def _extract(self, sources: Sequence[SourceText], author: Author) -> None:
+        claims = ClaimHistory(author, await self._history.read_claims(), self.job.uploaded_at)
+        is_ahead, texts = await self._queue.has_waiting(), list[SourceText]()
+        for source in sources:
+            text = claims.blank_text(source.text, source.written_at, source.dated_by)
+            texts.append(source.replace(text=text, ahead_of_history=is_ahead, project=self.job.project))
+        projects = await self.stores.registry.list_person_projects(author.uid)
+        author = author.replace(projects=[(each.id, each.title) for each in projects])
+        extraction = await read_offline(texts, author, self._history, self.stores.fold_entries)
+        await self.stores.documents.report_cautions(self.job, extraction.cautions)
+        for each in extraction.statements:
+            self.statements.setdefault(sources[each.source], []).append(each)
+
+    async def _apply_corrections(
+        self, sources: Sequence[SourceText], document: ParsedDocument, upload: UploadContext
+    ) -> None:
+        """If extraction is left to the queue, only the entries of corrected sentences are known now."""
+        found = [each.statement for statements in self.statements.values() for each in statements]
+        for version in build_fact_versions(document, upload):
+            found += [each.statement for each in select_events(version.drafts, PreferenceStated)]
+        self.claims = ClaimHistory(upload.writer, await self._history.read_claims(found, sources), self.job.uploaded_at)
+        self.statements = {each: self.claims.settle(each, self.statements.get(each, ())) for each in sources}
 
     async def _load_chunk_ends(self) -> list[int]:
         """Return the end offsets of the chunks journaled by an earlier import of this file."""
@@ -306,8 +313,8 @@ class _FileImport:
         chunks = [chunk.replace(event=chunk.event.replace(deferred=is_held_back)) for chunk in chunks]
         earlier: list[Episode] = []
 
-        def decide(stored: Sequence[Episode]) -> Sequence[Draft]:
-            earlier[:] = stored
+        async def decide(query: EventQuery) -> Sequence[Draft]:
+            earlier[:] = await FileQueries(query, self.job.person).read_keys([chunk.key for chunk in chunks])
             return chunks
 
         async def queue(connection: Connection, events: Sequence[Episode]) -> None:
@@ -317,7 +324,7 @@ class _FileImport:
                 sizes = {str(each.id): size for each in new if (size := _measure_chunk(each.event))}
                 await add_texts(connection, self.job.person, sizes, "waiting" if imported.deferred else "offline")
 
-        await journal.revise(stream, (), [chunk.key for chunk in chunks], decide, self.job.transaction_id, queue)
+        await journal.transact(stream, decide, self.job.transaction_id, queue)
         if self.job.project:
             await self._share(await self._select_read_chunks(earlier) if is_held_back else chunks)
         await self._report_progress(len(batch))
@@ -325,7 +332,7 @@ class _FileImport:
     async def _select_read_chunks(self, stored: Sequence[Episode]) -> list[Draft[ChunkImported]]:
         """Return the chunks that the queue has read, with the private quotes that it found."""
         unread, quotes = await self._find_unread(stored), list[ByteRange]()
-        for each in await self.stores.journal.read_kinds(twin_address(self.job.person), [PreferenceStated]):
+        for each in select(await self._history.read_claims(files=[self.job.sha256]), PreferenceStated):
             span = each.event.statement.span
             if each.event.statement.private and span and span.document == self.job.sha256:
                 quotes.append((span.start, span.end))

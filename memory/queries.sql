@@ -247,8 +247,8 @@ SELECT session_id, opening, ts FROM chat_message latest, LATERAL (
 WHERE person = %(person)s AND is_latest ORDER BY version DESC LIMIT %(limit)s OFFSET %(offset)s;
 
 -- name: list_uploads
-SELECT u.id FROM upload u JOIN upload_file f ON f.upload = u.id WHERE u.person = %(person)s
-GROUP BY u.id ORDER BY max(f.number) DESC LIMIT %(limit)s OFFSET %(offset)s;
+SELECT u.id FROM upload u, LATERAL (SELECT number FROM upload_file WHERE upload = u.id LIMIT 1) f WHERE u.person = %(person)s
+ORDER BY u.uploaded_at DESC, f.number DESC LIMIT %(limit)s OFFSET %(offset)s;
 
 -- name: list_invited
 SELECT person FROM invitation WHERE project = %(project)s ORDER BY person;
@@ -626,14 +626,6 @@ WHERE f.upload = %(upload)s AND f.place = %(place)s AND u.id = f.upload
 RETURNING f.upload, f.place, u.person, u.project, f.name, f.sha256, f.media_type, f.size, f.own, f.attempts,
           u.uploaded_at, f.transaction_id;
 
--- Unread files without a job, as left by versions that had no queue.
--- name: files_without_job
-SELECT f.upload, f.place FROM upload_file f
-WHERE f.state IN ('queued', 'reading') AND f.version IS NULL AND NOT EXISTS (
-    SELECT FROM procrastinate_jobs j
-    WHERE j.args = jsonb_build_object('upload', f.upload, 'place', f.place) AND j.status IN ('todo', 'doing'))
-ORDER BY f.number;
-
 -- name: count_unread_files
 SELECT count(*) FROM upload_file f JOIN upload u ON u.id = f.upload
 WHERE u.person = %(person)s AND f.state IN ('queued', 'reading') AND f.version IS NULL;
@@ -744,8 +736,9 @@ CROSS JOIN LATERAL (
     ORDER BY e.version LIMIT 1) first_event
 WHERE u.id = %(id)s
 UNION
-SELECT file_of(e.payload) FROM upload u
-JOIN event e ON e.stream = 'twin/' || u.person AND e.kind = 'appointment_imported' AND e.transaction_id = u.transaction_id
+SELECT f.sha256 FROM upload u JOIN upload_file f ON f.upload = u.id
+JOIN event e ON e.stream = 'twin/' || u.person AND e.kind = 'appointment_imported' AND file_of(e.payload) = f.sha256
+            AND e.transaction_id = u.transaction_id
 WHERE u.id = %(id)s;
 
 -- name: files_held
@@ -768,10 +761,16 @@ ON CONFLICT (person) DO UPDATE SET version = excluded.version, transaction_id = 
 WHERE names_found.version = %(before)s
 RETURNING version;
 
+-- name: texts_after
+SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
+FROM event e WHERE e.stream = %(stream)s AND e.kind IN ('chunk_imported', 'item_imported') AND e.version > %(after)s
+ORDER BY e.version LIMIT %(limit)s;
+
 -- name: names_waiting
 SELECT count(*) FROM event e
 WHERE e.stream = 'twin/' || %(person)s AND e.kind IN ('chunk_imported', 'item_imported')
-  AND e.version > coalesce((SELECT n.version FROM names_found n WHERE n.person = %(person)s), 0);
+  AND e.version > coalesce((SELECT n.version FROM names_found n WHERE n.person = %(person)s), 0)
+  AND e.version <= (SELECT head FROM stream WHERE address = 'twin/' || %(person)s);  -- A range makes it use the index.
 
 -- name: people_with_names_waiting
 SELECT p.uid FROM person p LEFT JOIN names_found n ON n.person = p.uid
@@ -858,11 +857,29 @@ FROM event e
 WHERE e.stream = %(stream)s AND e.kind = ANY(%(kinds)s::text[])
 ORDER BY e.version;
 
--- name: events_of_kinds_or_keys
--- The subquery is hashed. With `= ANY`, a prepared plan compares every event with every key.
+-- See `FileQueries.read_claims`.
+-- name: claims
+WITH topics AS (
+    SELECT unnest(%(topics)s::text[]) AS topic
+    UNION SELECT payload ->> 'topic'
+    FROM with_marks(ARRAY(SELECT %(stream)s || '/sentence/' || unnest(%(sentences)s::text[])))
+), related AS (
+    SELECT id, payload FROM with_marks(ARRAY(
+        SELECT %(stream)s || '/topic/' || md5(split_part(topic, '|', 1)) FROM topics
+        UNION SELECT %(stream)s || '/correction'))
+), wanted AS (
+    SELECT id FROM related
+    UNION SELECT (SELECT id FROM event WHERE id = named::uuid AND kind = 'preference_stated')
+          FROM related, jsonb_array_elements_text(payload -> 'ids') AS named
+    UNION SELECT id FROM event WHERE %(all_topics)s AND stream = %(stream)s AND kind = 'preference_stated'
+    UNION SELECT id FROM event
+          WHERE stream = %(stream)s AND kind = 'preference_stated' AND file_of(payload) = ANY(%(files)s::text[])
+    UNION SELECT (SELECT id FROM event WHERE stream = %(stream)s AND key = given) FROM unnest(%(keys)s::text[]) AS given)
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e
-WHERE e.stream = %(stream)s AND (e.kind = ANY(%(kinds)s::text[]) OR e.key IN (SELECT unnest(%(keys)s::text[])))
+WHERE e.id = ANY(ARRAY(
+    SELECT id FROM wanted
+    UNION SELECT id FROM with_marks(ARRAY(SELECT 'ruling/' || id FROM wanted WHERE id IS NOT NULL))))
 ORDER BY e.version;
 
 -- The events of calendars and notes, with the appointments and items that they list but another file brought first.
@@ -883,53 +900,49 @@ WHERE e.stream = %(stream)s
       AND item_of(payload) = ANY(ARRAY(SELECT jsonb_array_elements_text(payload -> 'items') FROM own))))
 ORDER BY e.version;
 
--- Of the retractions of single items, which can be many, only those of one file.
--- name: rulings_on_files
+-- name: links_of_files
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM event e
-WHERE e.stream = %(stream)s AND e.kind = ANY(%(kinds)s::text[])
-  AND (item_of(e.payload) IS NULL OR file_of(e.payload) = ANY(%(files)s::text[]))
-ORDER BY e.version;
+FROM with_marks(ARRAY(SELECT %(stream)s || '/link/' || unnest(%(files)s::text[] || ARRAY['answered']))) e;
 
--- Also replaced calendars with statements, which last only while a current one repeats them.
+-- name: rulings_on_events
+SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
+FROM with_marks(ARRAY(SELECT 'ruling/' || unnest(%(ids)s::text[]))) e;
+
 -- name: current_calendars
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM event c JOIN event e ON e.stream = c.stream AND e.key = replace(c.key, 'calendar:', 'document:')
-WHERE c.stream = %(stream)s AND c.kind = 'calendar_covered' AND e.kind = 'document_imported'
-  AND (e.id NOT IN (SELECT retracted_ids(%(stream)s))
-       OR file_of(e.payload) IN (SELECT file_of(payload) FROM event WHERE stream = %(stream)s AND kind = 'preference_stated'));
+FROM event e WHERE e.id = ANY(ARRAY(SELECT document FROM calendar_file WHERE stream = %(stream)s AND is_current));
 
 -- name: similar_notes
 WITH note AS (
-    SELECT file_of(payload) AS sha256,
-           bool_or(payload ->> 'name' = %(stem)s OR payload ->> 'name' ^@ ANY(ARRAY[%(stem)s || '.', %(stem)s || ' (', %(stem)s || '('])) AS is_namesake,
-           sum((SELECT count(*) FROM unnest(%(samples)s::text[]) AS sample WHERE strpos(payload ->> 'text', sample) > 0)) AS hits
-    FROM event
-    WHERE stream = %(stream)s AND kind = 'chunk_imported' AND id NOT IN (SELECT retracted_ids(%(stream)s))
-      AND payload -> 'is_calendar' IS DISTINCT FROM 'true' AND file_of(payload) <> %(other_than)s
+    SELECT file_of(payload) AS sha256, bool_or(is_namesake) AS is_namesake, sum(hits) AS hits
+    FROM event, LATERAL (
+        SELECT payload ->> 'name' || '.' ^@ ANY(ARRAY[%(stem)s || '.', %(stem)s || ' (', %(stem)s || '(']) AS is_namesake,
+               payload ->> 'text' AS words OFFSET 0) chunk,
+         LATERAL (SELECT count(*) AS hits FROM unnest(%(samples)s::text[]) AS sample WHERE strpos(words, sample) > 0) found
+    WHERE stream = %(stream)s AND kind = 'chunk_imported' AND payload -> 'is_calendar' = 'false'
+      AND CASE WHEN is_namesake OR hits > 0 THEN file_of(payload) <> %(other_than)s AND NOT is_retracted(id) END
     GROUP BY 1)
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM note JOIN event e ON e.stream = %(stream)s AND e.key = 'document:' || note.sha256
-WHERE is_namesake OR hits > 0
+FROM note, LATERAL (SELECT * FROM event WHERE stream = %(stream)s AND key = 'document:' || note.sha256 LIMIT 1) e
 ORDER BY is_namesake DESC, hits DESC, e.version DESC
 LIMIT (SELECT least(greatest(count(*), 1), 5) FROM note WHERE is_namesake);
 
 -- name: files_with_items
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM event e JOIN (
-    SELECT id, count(*) AS shared FROM event, jsonb_array_elements_text(payload -> 'items') AS item
-    WHERE stream = %(stream)s AND kind = 'document_imported' AND item IN (SELECT unnest(%(items)s::text[]))
-    GROUP BY id) holder USING (id)
-WHERE id NOT IN (SELECT retracted_ids(%(stream)s))
+FROM with_marks(ARRAY(SELECT %(stream)s || '/item/' || md5(unnest(%(items)s::text[])))) e,
+     LATERAL (SELECT count(*) AS shared FROM jsonb_array_elements_text(e.payload -> 'items') AS item
+              WHERE item IN (SELECT unnest(%(items)s::text[]))) holder
+WHERE NOT is_retracted(e.id)
 ORDER BY shared DESC, e.version DESC
 LIMIT %(limit)s;
 
 -- The passages that a person has shared under these keys. A text's further passages add a number to its key.
 -- name: shared_copies
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM event e
-WHERE e.kind = 'passage_shared' AND e.stream IN (SELECT 'project/' || project FROM upload WHERE person = %(person)s)
-  AND (e.key IN (SELECT unnest(%(keys)s::text[])) OR regexp_replace(e.key, ':\d+$', '') IN (SELECT unnest(%(keys)s::text[])));
+FROM unnest(%(keys)s::text[]) AS given, LATERAL (
+    SELECT * FROM event
+    WHERE kind = 'passage_shared' AND key COLLATE "C" >= given AND key COLLATE "C" < given || ';' OFFSET 0) e
+WHERE given IN (e.key, regexp_replace(e.key, ':\d+$', ''));
 
 -- The sessions with turns since their last summary.
 -- name: sessions_to_summarise

@@ -33,7 +33,7 @@ def build_ingestion_stores(adapters: Adapters, *, has_llm: bool = False) -> Inge
         wordpieces=_wordpieces().offsets,
         limit_bytes=limit,
         has_llm=has_llm,
-        fold_entries=_fold_entries,
+        fold_entries=fold_entries,
         tokens=partial(count_tokens, cache=adapters.settings.tiktoken_cache_dir),
         tries=adapters.settings.ingestion.tries,
         retry_s=adapters.settings.ingestion.retry_s,
@@ -42,7 +42,7 @@ def build_ingestion_stores(adapters: Adapters, *, has_llm: bool = False) -> Inge
     )
 
 
-def _fold_entries(author: Author, events: Sequence[Episode]) -> Sequence[ProfileEntry]:
+def fold_entries(author: Author, events: Sequence[Episode]) -> Sequence[ProfileEntry]:
     """Fold the entries from the journal. The twin's own profile may lag behind a file that was just imported."""
     fold = ProfileFold(author.uid, author.name, author.timezone)
     fold.read(events)

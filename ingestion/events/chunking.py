@@ -89,7 +89,7 @@ def split_chunks(
 def split_passages(text: str, wordpieces: Wordpieces, offset: int = 0) -> tuple[EmbeddedPassage, ...]:
     """Split an item's text, which starts at byte `offset` of its document, into passages to embed."""
     fits = text.isprintable() and len(text.encode()) <= PASSAGE_WORDPIECES  # A wordpiece has at least one byte.
-    split = (lambda unit: [(0, len(unit))]) if fits else wordpieces
+    split: Wordpieces = (lambda unit: [(0, len(unit))]) if fits else wordpieces
     passages = _pack_passages(text, list(_iter_units(text)), split, ByteOffsets(text))
     return tuple(
         EmbeddedPassage(text=passage.text, start=passage.start + offset, end=passage.end + offset)

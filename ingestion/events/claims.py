@@ -20,12 +20,11 @@ from parley.profile.entries import Correction, DatedBy, Statement
 from parley.profile.unread import Unread
 from parley.profile.withheld import LocatedSentence, fingerprint_sentence, fingerprint_statements, locate_sentences
 
-PROFILE_KINDS = (PreferenceStated, Corrected, Retracted, Forgotten)
 _MIN_WORDS = 3  # A shorter line, such as "Thai food", means something else under another heading.
 
 
 class ClaimHistory:
-    """What a person has stated and corrected, from their `events` of the `PROFILE_KINDS`, oldest first."""
+    """What a person has stated and corrected, from the `events` of `FileQueries.read_claims`."""
 
     def __init__(self, author: Author, events: Sequence[Episode], now: datetime) -> None:
         self._author, self._now = author, now

@@ -20,7 +20,7 @@ from parley.log import bind_scope
 from parley.text.sentences import ByteOffsets
 
 TEXTS_PER_JOB = 60  # Keeps jobs short, so that other work can run in between.
-_EVENTS_PER_READ = 2000
+_TEXTS_PER_READ = 2000
 _WORD = re.compile(r"[^\W\d_]{2,}")
 
 
@@ -55,7 +55,7 @@ class MentionTagger:
         """
         stream = twin_address(person)
         position = await self._names.get_position(person)
-        episodes = await self._journal.read(stream, after=position, limit=_EVENTS_PER_READ)
+        episodes = await self._journal.query_events("texts_after", stream=stream, after=position, limit=_TEXTS_PER_READ)
         if not episodes:
             return False
         texts, last = _take_batch(episodes)

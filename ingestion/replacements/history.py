@@ -11,19 +11,17 @@ from zoneinfo import ZoneInfo
 from ingestion.events.versions import collect_retracted_ids
 from ingestion.replacements.files import CalendarPair, FileComparison, ImportedFile, compare_notes, group_by_file
 from parley.events.imports import FilesLinked
-from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
+from parley.events.twin import Corrected, PreferenceStated, Retracted
 from parley.journal import Episode, select, select_events
 from parley.profile.claims import identify_claim
-
-RULING_KINDS = (FilesLinked, Retracted, Forgotten, Corrected)
 
 
 class FileHistory:
     """Some of a person's files, and what has become of them.
 
     Args:
-        rulings: The person's events of the `RULING_KINDS`, oldest first.
-        zone: Their time zone.
+        reviewed: The files whose edits of single items matter.
+        zone: The person's time zone.
 
     Attributes:
         files: The files that were added, by SHA-256.
@@ -33,15 +31,25 @@ class FileHistory:
         gone: The IDs of events that were removed in another way. They are never restored.
     """
 
-    def __init__(self, rulings: Sequence[Episode], zone: ZoneInfo) -> None:
-        self._zone = zone
+    def __init__(self, reviewed: Set[str], zone: ZoneInfo) -> None:
+        self._reviewed, self._zone, self._rulings = reviewed, zone, dict[int, Episode]()
         self.files: dict[str, ImportedFile] = {}
-        self.answers = {(each.sha256, each.earlier): each.replaces for each in select_events(rulings, FilesLinked)}
+        self.answers: dict[tuple[str, str], bool | None] = {}
+        self.add_rulings([])
+
+    def add_rulings(self, stored: Sequence[Episode]) -> None:
+        """Take in all links of some files, or all retractions and corrections of some events."""
+        self._rulings |= {each.version: each for each in stored}
+        rulings = [self._rulings[version] for version in sorted(self._rulings)]
+        linked = {(each.sha256, each.earlier): each.replaces for each in select_events(rulings, FilesLinked)}
+        self.answers = linked | self.answers
         self.edits: list[Retracted] = []
         self.hidden: dict[str, str] = {}
         self._confirmed, others = set[str](), list[Episode]()
         for episode in rulings:
             match event := episode.event:
+                case Retracted(item=str()) if event.sha256 not in self._reviewed:
+                    continue
                 case Retracted(sha256=str(cause)):
                     if event.item:
                         self.edits.append(event)

@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 from ingestion.events.shared_context import build_passage_key
 from ingestion.events.versions import collect_retracted_ids, get_file_hash, get_item_id
 from ingestion.replacements.files import normalize_file_name
-from ingestion.replacements.history import RULING_KINDS, FileHistory
+from ingestion.replacements.history import FileHistory
 from memory.journal.events import EventQuery, PostgresJournal
 from memory.journal.file_queries import FileQueries
 from parley.errors import RequestError
@@ -53,9 +53,10 @@ class ReplacementStore:
     async def load(self, files: Set[str]) -> tuple[FileHistory, Edits]:
         """Return the history of some files' relatives, and the messages and fields that those files edit."""
         query = FileQueries(self.journal.query_events, self.person)
-        history = FileHistory(await query.read_rulings(RULING_KINDS, files), self.zone)
+        history = FileHistory(files, self.zone)
+        history.add_rulings(await query.read_links(files))
         linked = {sha256 for pair in history.answers if not files.isdisjoint(pair) for sha256 in pair}
-        history.add_files(await query.read_files(history.list_versions(linked)))
+        await _load_files(query, history, history.list_versions(linked))
         return history, _group_edits(history, await _read_edited_items(query, history))
 
     async def _transact(
@@ -63,7 +64,8 @@ class ReplacementStore:
     ) -> list[Episode]:
         async def decide(run: EventQuery) -> list[Draft]:
             query = FileQueries(run, self.person)
-            history = FileHistory(await query.read_rulings(RULING_KINDS, {sha256}), self.zone)
+            history = FileHistory({sha256}, self.zone)
+            history.add_rulings(await query.read_links({sha256}))
             update = _FileUpdate(self.person, sha256, self.now, query, history)
             await change(update)
             return update.drafts
@@ -84,7 +86,7 @@ class _FileUpdate:
 
     async def link(self) -> None:
         history, sha256 = self.history, self.sha256
-        await self._load_files(history.list_relatives({sha256}))
+        await _load_files(self.query, self.history, history.list_relatives({sha256}))
         if sha256 not in history.files:  # It was erased meanwhile.
             return
         edited = await _read_edited_items(self.query, history)
@@ -102,16 +104,14 @@ class _FileUpdate:
             await self._answer_edits(edits, replaces=replaces)
             if (newer, earlier) not in history.answers:
                 return
-        await self._load_files(history.list_relatives({newer, earlier}))
+        history.add_rulings(await self.query.read_links({earlier}))
+        await _load_files(self.query, self.history, history.list_relatives({newer, earlier}))
         _check_pair(history, newer, earlier)
         await self._load_similar_files()
         self._record_link(newer, earlier, replaces)
         if replaces and (earlier, newer) in history.answers:
             self._record_link(earlier, newer, False)
         await self._settle({newer, earlier})
-
-    async def _load_files(self, files: set[str]) -> None:
-        self.history.add_files(await self.query.read_files(files.difference(self.history.files)))
 
     async def _load_similar_files(self) -> None:
         file = self.history.files[self.sha256]
@@ -123,7 +123,7 @@ class _FileUpdate:
         elif file.sentences:
             samples = sorted(file.sentences, key=lambda each: (len(each), each))[-_SAMPLE_SENTENCES:]
             similar = await self.query.find_notes(self.sha256, normalize_file_name(file.name), samples)
-        await self._load_files(self.history.list_versions(similar))
+        await _load_files(self.query, self.history, self.history.list_versions(similar))
 
     def _record_link(self, newer: str, earlier: str, replaces: bool | None) -> None:
         answers = self.history.answers
@@ -136,7 +136,7 @@ class _FileUpdate:
         history = self.history
         replaced = history.files.keys() & {earlier for (_, earlier), answer in history.answers.items() if answer}
         if items := {item for each in replaced for item in history.files[each].document.event.items}:
-            await self._load_files(await self.query.find_holders(items))
+            await _load_files(self.query, self.history, await self.query.find_holders(items))
         retracted, restored = await asyncio.to_thread(history.find_changes, reviewed, self.now)
         stored = {id: each for file in history.files.values() for id, each in file.events.items()}
         for replacer in sorted({self.sha256, *retracted.values()}):
@@ -173,8 +173,17 @@ class _FileUpdate:
         self.drafts.append(Draft(stream=stream, key=key, occurred_at=self.now, event=event))
 
 
+async def _load_files(query: FileQueries, history: FileHistory, files: set[str]) -> None:
+    if missing := files.difference(history.files):
+        stored = await query.read_files(missing)
+        history.add_files(stored)
+        history.add_rulings([*await query.read_links(missing), *await query.read_rulings(stored)])
+
+
 async def _read_edited_items(query: FileQueries, history: FileHistory) -> list[Episode]:
-    return await query.read_items({each.item for each in history.edits if each.item})
+    if items := await query.read_items({each.item for each in history.edits if each.item}):
+        history.add_rulings(await query.read_rulings(items))
+    return items
 
 
 def _group_edits(history: FileHistory, items: list[Episode]) -> Edits:

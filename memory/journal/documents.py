@@ -109,12 +109,6 @@ class DocumentStore:
         """Mark a file as being read and count the attempt. Return None if it needs no reading any more."""
         return await self._postgres.fetch_record(FileJob, "start_file", upload=place.upload, place=place.place)
 
-    async def enqueue_orphaned_files(self) -> int:
-        """Enqueue a job for every unread file that has none, and return their number."""
-        places = await self._postgres.fetch_records(FileKey, "files_without_job")
-        await self._postgres.enqueue([place.job for place in places])
-        return len(places)
-
     async def report_progress(self, file: FileKey, source: str, items: int, done: int) -> None:
         """Record a file's source type, and that `done` of its `items` are in the journal.
 

@@ -17,7 +17,6 @@ from memory.postgres import SQL, Connection, Postgres
 from parley.batching import Batcher
 from parley.errors import Fenced, RequestError
 from parley.events import JournalEvent
-from parley.events.base import Event
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.project import PassagesReplaced, ProjectEvent, ProjectText, QuestionRaised, SentencesWithheld
 from parley.events.room import BallotCast, BallotCounted, ResultReached, RoomOpened, Submitted, SupersessionConfirmed
@@ -175,38 +174,6 @@ class PostgresJournal:
             return events
 
         return await self._postgres.run(work)
-
-    async def revise(
-        self,
-        stream: str,
-        kinds: Sequence[type[Event]],
-        keys: Sequence[str],
-        decide: Callable[[Sequence[Episode]], Sequence[Draft]],
-        transaction_id: str,
-        after: AfterAppend | None = None,
-    ) -> None:
-        """Read some of a stream's events and append updates, with the stream locked in between.
-
-        Args:
-            stream: The address of a journal stream, such as "twin/ana".
-            kinds: Read the events of these kinds.
-            keys: Also read the events with these natural keys.
-            decide: Takes those events, oldest first, and returns the events to append.
-            after: A further write that takes the appended events and commits with them.
-        """
-
-        async def read_and_decide(query: EventQuery) -> Sequence[Draft]:
-            return decide(await _fetch_selection(query, stream, kinds, keys))
-
-        await self.transact(stream, read_and_decide, transaction_id, after)
-
-    async def read_selection(self, stream: str, kinds: Sequence[type[Event]], keys: Sequence[str]) -> list[Episode]:
-        """Return the events that have one of these kinds or keys, oldest first.
-
-        Args:
-            stream: The address of a journal stream, such as "twin/ana".
-        """
-        return await _fetch_selection(self.query_events, stream, kinds, keys)
 
     async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[Episode]:
         """Return up to `limit` events with a version above `after`, oldest first.
@@ -412,13 +379,6 @@ async def _check_fences(connection: Connection, fences: Sequence[Fence]) -> None
 async def _lock_streams(connection: Connection, addresses: list[str], transaction_id: str) -> None:
     """Block other appends to these streams until the transaction ends."""
     await connection.execute(SQL["lock_streams"], {"addresses": addresses, "transaction_id": transaction_id})
-
-
-async def _fetch_selection(
-    query: EventQuery, stream: str, kinds: Sequence[type[Event]], keys: Sequence[str]
-) -> list[Episode]:
-    tags = [kind.get_kind() for kind in kinds]
-    return await query("events_of_kinds_or_keys", stream=stream, kinds=tags, keys=list(keys))
 
 
 async def _fetch_by_key(connection: Connection, names: list[_EventKey]) -> dict[_EventKey, Episode]:

@@ -1,28 +1,63 @@
 """Reads what the journal holds of a person's files."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 
 from memory.journal.events import EventQuery
-from parley.events.base import Event
 from parley.events.imports import DocumentImported
+from parley.extraction import SourceText
 from parley.identity import twin_address
 from parley.journal import Episode, select_events
+from parley.profile.entries import Statement
+from parley.profile.withheld import fingerprint_texts
 
 
 class FileQueries:
     """Queries on the files of the person with this ID, within a transaction or not. Files are named by SHA-256."""
 
     def __init__(self, query: EventQuery, person: str) -> None:
-        self._query, self._person, self._stream = query, person, twin_address(person)
+        self._query, self._stream = query, twin_address(person)
 
-    async def read_rulings(self, kinds: Collection[type[Event]], files: Collection[str]) -> list[Episode]:
-        """Return the events of these kinds, without other files' retractions of single items."""
-        tags = [kind.get_kind() for kind in kinds]
-        return await self._query("rulings_on_files", stream=self._stream, kinds=tags, files=list(files))
+    async def read_claims(
+        self,
+        found: Collection[Statement] = (),
+        texts: Iterable[SourceText] = (),
+        files: Collection[str] = (),
+        keys: Collection[str] = (),
+    ) -> list[Episode]:
+        """Return the person's corrections and what bears on a new reading, with its retractions, oldest first.
+
+        Args:
+            found: Earlier statements on their topics are included. A secret with an end can concern any topic.
+            texts: So are the statements on whatever their sentences stated before.
+            files: So are the statements of these files.
+            keys: So are the events with these keys.
+        """
+        return await self._query(
+            "claims",
+            stream=self._stream,
+            topics=list({each.value.key for each in found}),
+            all_topics=any(each.private and each.valid_until for each in found),
+            sentences=list(fingerprint_texts(each.own_text for each in texts)),
+            files=list(files),
+            keys=list(keys),
+        )
+
+    async def read_keys(self, keys: Collection[str]) -> list[Episode]:
+        """Return the events with these keys, oldest first."""
+        found = await self._query("events_by_key", streams=[self._stream] * len(keys), keys=list(keys))
+        return sorted(found, key=lambda each: each.version)
+
+    async def read_links(self, files: Collection[str]) -> list[Episode]:
+        """Return the links of these files, those that the person has answered, and these files' edits of items."""
+        return await self._query("links_of_files", stream=self._stream, files=list(files))
+
+    async def read_rulings(self, events: Iterable[Episode]) -> list[Episode]:
+        """Return what retracts, restores, forgets or corrects these events."""
+        return await self._query("rulings_on_events", ids=[str(each.id) for each in events])
 
     async def read_files(self, files: Collection[str]) -> list[Episode]:
         """Return the events of calendars and notes."""
-        return await self._query("events_of_files", stream=self._stream, files=list(files)) if files else []
+        return await self._query("events_of_files", stream=self._stream, files=list(files))
 
     async def read_items(self, items: Collection[str]) -> list[Episode]:
         """Return the events of all versions of the items with these IDs."""
@@ -46,4 +81,4 @@ class FileQueries:
 
     async def find_shared_copies(self, keys: Collection[str]) -> list[Episode]:
         """Return the passages of the texts that were shared under these keys, in any project."""
-        return await self._query("shared_copies", person=self._person, keys=list(keys)) if keys else []
+        return await self._query("shared_copies", keys=list(keys)) if keys else []

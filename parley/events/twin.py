@@ -22,6 +22,7 @@ class PreferenceStated(ProjectScoped):
     """The person stated something about themselves. The event's ID is that of the profile entry or unread sentence.
 
     Attributes:
+        topic: The key of its value, by which an import finds what was said about the same thing.
         revision: The imported item that states it. A new revision retracts the statement.
         choice: The choice whose reason states it. It is erased with that choice.
         post: The `WordsPosted` that state it. It is forgotten and erased with them.
@@ -30,6 +31,7 @@ class PreferenceStated(ProjectScoped):
 
     kind: Literal["preference_stated"] = "preference_stated"
     statement: Statement
+    topic: str = Field(default_factory=lambda fields: fields["statement"].value.key if "statement" in fields else "")
     revision: Revision | None = None
     choice: EventId | None = None
     post: EventId | None = None

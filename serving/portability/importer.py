@@ -22,6 +22,7 @@ from actors.profile.fold import ProfileFold
 from actors.profile.memories import build_memories
 from graph.projection import build_personal_facts
 from memory.erasure.rewrite import JournalRewrite
+from memory.journal.file_queries import FileQueries
 from memory.journal.uploads import NewFile, NewUpload
 from memory.postgres import Connection
 from memory.text_queue.store import TextQueue, TextState, add_texts
@@ -129,7 +130,8 @@ class ExportImporter:
         if not texts:
             await journal.append(events, transaction)
             return
-        known = {each.key for each in await journal.read_selection(stream, (), [each.key for each in texts])}
+        stored = await FileQueries(journal.query_events, self._uid).read_keys([each.key for each in texts])
+        known = {each.key for each in stored}
         for text in texts:
             state = self.manifest.text_queue.get(text.version)
             if self.manifest.format in OLDER_FORMATS:
@@ -141,7 +143,7 @@ class ExportImporter:
             for state, chars in sizes.items():
                 await add_texts(connection, self._uid, chars, state)
 
-        await journal.revise(stream, (), (), lambda _: events, transaction, queue)
+        await journal.reconcile(stream, (), lambda _: events, transaction, queue)
 
     async def _import_upload(self, upload: ExportedUpload) -> None:
         documents, stored = self._adapters.documents, list[NewFile]()

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from memory.accounts.seats import SeatRequest
+from memory.journal.events import EventQuery
 from negotiation.config import distinguish_names, sanitize_name
 from negotiation.journal import build_submission_drafts
 from negotiation.people.participation import apply_submissions, check_can_join, has_expected_size
@@ -10,7 +11,7 @@ from negotiation.state import RoomHistory
 from parley.errors import ClosingConflict, RequestError
 from parley.events.room import RoomOpened, Submitted
 from parley.identity import derive_id, new_transaction, room_address
-from parley.journal import Draft, Episode, select_events
+from parley.journal import Draft, select_events
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import GroupSizeChanged, Joined
 from serving.replica import Replica
@@ -41,7 +42,9 @@ async def append_join(
         RequestError: The room is full or cancelled, or the person was removed from it (409).
     """
 
-    def decide(episodes: Sequence[Episode]) -> list[Draft]:
+    async def decide(query: EventQuery) -> list[Draft]:
+        kinds = [RoomOpened.get_kind(), Submitted.get_kind()]
+        episodes = await query("events_of_kinds", stream=room_address(room), kinds=kinds)
         submissions = [each.submission for each in select_events(episodes, Submitted)]
         config = apply_submissions(episodes[0].narrow(RoomOpened).event.config, submissions)
         if join.person in config.proposal.participants:
@@ -65,7 +68,7 @@ async def append_join(
         return [*drafts, *related]
 
     room = history.get_config().proposal.room
-    await replica.adapters.journal.revise(room_address(room), [RoomOpened, Submitted], [], decide, new_transaction())
+    await replica.adapters.journal.transact(room_address(room), decide, new_transaction())
     await replica.hosts.start_room(room)
 
 

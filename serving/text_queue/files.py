@@ -10,19 +10,24 @@ from datetime import datetime
 from functools import partial
 from zoneinfo import ZoneInfo
 
+from actors.directory import TwinHandle
 from actors.profile.fold import ProfileFold
 from actors.profile.merging import hide_successors, merge_readings
-from ingestion.events.claims import PROFILE_KINDS, ClaimHistory
+from actors.twin_memory import TwinMemory
+from ingestion.events.claims import ClaimHistory
 from ingestion.events.drafts import UploadContext, build_draft, build_preference_draft
+from ingestion.events.offline_reading import read_offline
 from ingestion.events.versions import hash_parts
 from ingestion.extraction.job import build_extractor
 from ingestion.extraction.llm import trim_context
 from ingestion.replacements.store import ReplacementStore
+from memory.journal.events import EventQuery
+from memory.journal.file_queries import FileQueries
 from memory.journal.registry import Person
 from memory.text_queue.store import QueuedFile, QueuedText, TextQueue, TextState
 from parley.errors import SyncError
 from parley.events.project import SentencesWithheld
-from parley.events.twin import PreferenceStated, Retracted
+from parley.events.twin import Corrected, Forgotten, PreferenceStated, Retracted
 from parley.extraction import Author, ExtractedStatement, Extraction, SourceText
 from parley.identity import project_address, twin_address
 from parley.journal import Draft, Episode, select
@@ -31,6 +36,7 @@ from parley.ports import ChatModel
 from parley.profile.entries import Statement
 from parley.profile.withheld import fingerprint_statements
 from serving.composition import Adapters
+from serving.ingestion_composition import fold_entries
 from serving.text_queue.texts import StatementIndex, StoredText, rebuild_texts
 
 
@@ -49,25 +55,29 @@ class FileReader:
         self._adapters, self._has_llm, self._extractor = adapters, model is not None, build_extractor(model)
         self._author = Author.model_validate(dict(person), extra="ignore")
         self._queue, self._stream = TextQueue(adapters.postgres, person.uid), twin_address(person.uid)
+        self._history = FileQueries(adapters.journal.query_events, person.uid)
 
-    async def read(self, batch: Sequence[QueuedText]) -> None:
+    async def read(self, twin: TwinHandle | None, batch: Sequence[QueuedText]) -> None:
         """Extract texts together. The upload of the newest shows the cost and any caution. Raises LlmError."""
         fold, texts = await self._load(batch)
         if not texts:
             return
         is_bulk = any(text.is_bulk for text in texts)
-        if is_bulk:  # It takes long, and another worker can find its named entities meanwhile.
+        if is_bulk and self._has_llm:  # It takes long, and a worker can find its named entities meanwhile.
             await self._adapters.names.schedule(self._author.uid)
         newest = max(text.source.written_at for text in texts)
         is_ahead = is_bulk or await self._queue.has_older([each.id for each in batch], newest)
         sources = [source.replace(ahead_of_history=is_ahead) for source in self._list_sources(texts)]
         index = StatementIndex(fold.statements)
         read_before = {id for text in texts for id in text.select_own(index)}
-        known = fold.build_profile_without(read_before).current
         projects = await self._adapters.registry.list_person_projects(self._author.uid)
         author = self._author.replace(projects=[(each.id, each.title) for each in projects])
         with bind_scope(transaction=texts[-1].episode.transaction_id):
-            extraction = await self._extractor.extract(sources, author, known)
+            if twin:
+                known = await twin.call(TwinMemory.list_current_entries, read_before)
+                extraction = await self._extractor.extract(sources, author, known)
+            else:
+                extraction = await read_offline(sources, author, self._history, fold_entries)
         if extraction.cautions and (file := await self._queue.find_file(texts[-1].id)):
             await self._adapters.documents.report_cautions(file, extraction.cautions)
         for queued in group_by_file(batch):
@@ -81,9 +91,8 @@ class FileReader:
 
     async def _load(self, batch: Sequence[QueuedText]) -> tuple[ProfileFold, list[StoredText]]:
         ids = {each.id for each in batch}
-        events = await self._adapters.journal.read_selection(
-            self._stream, PROFILE_KINDS, await self._queue.list_keys(ids)
-        )
+        files = {each.sha256 for each in batch if each.sha256}
+        events = await self._history.read_claims(files=files, keys=await self._queue.list_keys(ids))
         fold = self._fold(events)
         texts = rebuild_texts(events, ids, ClaimHistory(self._author, events, self._adapters.clock.now()))
         if gone := ids.difference(text.id for text in texts):
@@ -98,7 +107,7 @@ class FileReader:
 
     def _fold(self, events: Sequence[Episode]) -> ProfileFold:
         fold = ProfileFold(self._author.uid, self._author.name, self._author.timezone)
-        fold.read(select(events, *PROFILE_KINDS))
+        fold.read(select(events, PreferenceStated, Corrected, Retracted, Forgotten))
         return fold
 
     async def _commit(
@@ -118,7 +127,9 @@ class FileReader:
         fields = {"person": self._author, "size": 0, "project": file.project if may_share else None}
         upload = UploadContext.model_validate(dict(file) | fields, extra="ignore")
 
-        def plan(events: Sequence[Episode]) -> list[Draft]:
+        async def plan(query: EventQuery) -> list[Draft]:
+            statements, sources = [each.statement for each in extraction.statements], [text.source for text in found]
+            events = await FileQueries(query, uid).read_claims(statements, sources, [file.sha256], keys)
             claims = ClaimHistory(self._author, events, now)
             current = rebuild_texts(events, ids, claims)
             if [text.source.own_text for text in current] != [text.source.own_text for text in found]:
@@ -130,7 +141,7 @@ class FileReader:
             return [*update.merge(stated, is_rereading=queued[0].state == "again"), *claims.build_silencing_drafts()]
 
         keys, finish = await self._queue.list_keys(ids), partial(self._queue.finish, file, ids, state)
-        await adapters.journal.revise(self._stream, PROFILE_KINDS, keys, plan, file.transaction_id, finish)
+        await adapters.journal.transact(self._stream, plan, file.transaction_id, finish)
         if any(text.is_calendar_note for text in found):  # An earlier export keeps the entries that this one repeats.
             replacements = ReplacementStore(adapters.journal, uid, ZoneInfo(upload.timezone), now)
             await replacements.link_file(file.sha256, file.transaction_id)

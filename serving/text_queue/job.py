@@ -8,6 +8,7 @@ import logging
 import time
 from collections import deque
 from collections.abc import Awaitable, Callable, Sequence
+from functools import partial
 
 from actors.directory import TwinHandle
 from actors.twin_memory import TwinMemory
@@ -60,8 +61,8 @@ class QueueReader:
             await self._read_batch(batch, read, set_aside)
         return bool(batch)
 
-    async def read_files(self) -> bool:
-        """Read a batch of imported text. Return whether there was one."""
+    async def read_files(self, twin: TwinHandle | None = None) -> bool:
+        """Read a batch of imported text. An LLM needs the `twin`, for its entries. Return whether there was one."""
         if self._model:
             await self._wait_for_further_files()
             batch = await self._queue.list_file_texts(MAX_BATCH_CHARS, MAX_HISTORY_BATCH_CHARS)
@@ -72,7 +73,7 @@ class QueueReader:
             await self._queue.requeue_files_to_share()
             return False
         files = FileReader(self._adapters, await self._adapters.registry.get_person(self._person), self._model)
-        await self._read_batch(batch, files.read, files.set_aside)
+        await self._read_batch(batch, partial(files.read, twin), files.set_aside)
         return True
 
     async def _wait_for_further_files(self) -> None:

@@ -67,7 +67,6 @@ class Scheduler:
             await asyncio.sleep(_RESTART_DELAY_S)
 
     async def _work(self, held: Callable[[], Awaitable[bool]]) -> None:
-        await self._adapters.documents.enqueue_orphaned_files()
         handlers: dict[str, JobHandler] = dict.fromkeys(
             (READ_FILE_TASK, READ_TEXT_TASK, RECOUNT_TASK, VALUES_TASK, *PERIODIC_TASKS), self._handle
         )

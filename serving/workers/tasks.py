@@ -107,10 +107,10 @@ class Dispatcher:
         return await _MAINTENANCE[task](self._adapters)
 
     async def _read_text(self, person: str, model: ChatModel | None) -> bool:
-        reader = QueueReader(self._adapters, person, model)
-        if await reader.read_messages(self._twins.twin(person)):
+        reader, twin = QueueReader(self._adapters, person, model), self._twins.twin(person)
+        if await reader.read_messages(twin):
             return True
-        return await reader.read_files() if model else await self._pool.run(_read_files_offline, person)
+        return await reader.read_files(twin) if model else await self._pool.run(_read_files_offline, person)
 
     async def _find_names(self, person: str | None, model: ChatModel | None) -> JobOutcome:
         adapters = self._adapters

@@ -14,9 +14,10 @@ from actors.chat.project_context import search_shared_documents
 from actors.profile.corrections import plan_correction
 from actors.profile.forms import Form
 from actors.twin import Twin
+from ingestion.connectors.calendars.ical import build_snapshot
 from ingestion.pipeline import IngestionPipeline
+from memory.journal.rows import parse_episode
 from memory.journal.uploads import NewFile
-from parley.events.twin import PreferenceStated
 from parley.identity import new_transaction, person_group, twin_address
 from parley.ports import ChatMessage
 from parley.profile.entries import Change, ProfileEntry, Statement
@@ -324,9 +325,19 @@ async def test_offline_extraction_is_told_the_project_of_an_upload(ana: Member) 
     assert (await ana.find("hours")).scope.project == project
 
 
-async def test_a_calendar_without_notes_loads_no_statements(ana: Member) -> None:
-    event = ["BEGIN:VEVENT", "UID:a", f"DTSTART:{ana.wait():%Y%m%d}T100000Z", "DURATION:PT1H", "END:VEVENT"]
-    journal = ana.harness.adapters.journal
-    with patch.object(journal, "read_kinds", wraps=journal.read_kinds) as read:
-        await ana.upload("a.ics", "BEGIN:VCALENDAR", "VERSION:2.0", *event, "END:VCALENDAR")
-    assert read.called and not [call for call in read.call_args_list if PreferenceStated in call.args[1]]
+@pytest.mark.parametrize("form", ["message", "live.ics"])
+async def test_an_import_reads_no_more_events_after_many_others(ana: Member, form: str) -> None:
+    counts = []
+    for number, hobby in enumerate(["golf", "jazz", "opera", "tennis", "pottery", "hiking", "rowing"], 1):
+        text = f"I love {hobby}."
+        if form == "live.ics":
+            start = ana.wait() + timedelta(days=30)
+            event = f"BEGIN:VEVENT\nUID:{number}\nDTSTART:{start:%Y%m%d}T100000Z\nDURATION:PT1H\nEND:VEVENT"
+            snapshot = build_snapshot("ical", "Work", f"BEGIN:VCALENDAR\n{event}\nEND:VCALENDAR", {}, ana.wait())
+            text = snapshot.files[0].data.decode()
+        with patch("memory.journal.events.parse_episode", wraps=parse_episode) as parse:
+            await ana.upload(form, text)
+        counts.append(parse.call_count)
+    assert counts[-1] == counts[3]
+    profile = await ana.twin.memory.profile()
+    assert (len(profile.current), len(profile.busy)) == ((7, 0) if form == "message" else (0, 1))

@@ -131,18 +131,6 @@ async def test_requeued_file_keeps_its_error(documents: DocumentStore) -> None:
     assert (status.state, status.code, status.reason) == ("queued", "INGESTION_ERROR", "the disk is full")
 
 
-async def test_orphaned_file_gets_one_job(documents: DocumentStore, postgres: Postgres) -> None:
-    id = await documents.create_upload(upload([note("from before the queue")]))
-
-    async def forget(connection: Connection) -> None:
-        await connection.execute("DELETE FROM procrastinate_jobs WHERE args ->> 'upload' = %s", [id])
-
-    await postgres.run(forget)
-    await documents.enqueue_orphaned_files()
-    await documents.enqueue_orphaned_files()
-    assert await list_queued_jobs(postgres, id) == [{"upload": id, "place": 0}]
-
-
 async def test_dead_letter_can_be_redriven(documents: DocumentStore, postgres: Postgres) -> None:
     id = await documents.create_upload(upload([note("scanned", "scan.pdf")], person="otis"))
     job = await start_file(documents, id)

@@ -28,7 +28,6 @@ from serving.erasure.receipts import ErasureTarget
 from serving.ingestion_composition import build_ingestion_stores
 from serving.portability.export import write_export
 from serving.portability.importer import ExportImporter
-from serving.text_queue.job import QueueReader
 from serving.text_queue.progress import estimate_progress
 from serving.workers.pool import WorkerPool
 from serving.workers.tasks import Dispatcher
@@ -36,7 +35,7 @@ from tests.fakes.extraction import ScriptedExtraction, claim
 from tests.fakes.twin_handle import make_handle
 from tests.integration.test_eraser import make_eraser
 from tests.integration.test_items import events, message, telegram
-from tests.integration.test_llm_import import drain, receive
+from tests.integration.test_llm_import import drain, read_batch, receive
 from tests.integration.test_rereading import Owner
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
@@ -74,7 +73,7 @@ class Uploader(Owner):
         return place
 
     async def step(self, model: ScriptedExtraction | None = None) -> None:
-        await QueueReader(self.harness.adapters, self.uid, model).read_files()
+        await read_batch(self.harness, self.uid, model)
 
     async def finish(self, model: ScriptedExtraction | None = None) -> None:
         await drain(self.harness, self.uid, model)
@@ -287,11 +286,11 @@ async def test_an_offline_job_runs_step_after_step_until_its_time_is_up(
     assert await owner.queue.has_waiting() != is_finished
 
 
-async def test_entities_do_not_wait_for_the_extraction_of_older_messages(owner: Uploader) -> None:
+async def test_entities_do_not_wait_for_an_llm_to_read_older_messages(owner: Uploader) -> None:
     async def list_tasks(connection: Connection) -> set[str]:
         query = "SELECT task_name FROM procrastinate_jobs WHERE args ->> 'person' = %s"
         return {task async for (task,) in await connection.execute(query, [owner.uid])}
 
-    await owner.upload(HISTORY)
-    await owner.step()
+    await owner.upload(HISTORY, model := ScriptedExtraction([FINDS_SUSHI]))
+    await owner.step(model)
     assert EXTRACT_ENTITIES_TASK in await owner.harness.adapters.postgres.run(list_tasks)

@@ -5,6 +5,8 @@ from collections.abc import AsyncIterator
 import pytest
 import pytest_asyncio
 
+from actors.dependencies import Principal
+from actors.twin import Twin
 from ingestion.extraction.job import build_extractor
 from ingestion.parsers.documents import table
 from ingestion.pipeline import IngestionPipeline
@@ -19,6 +21,7 @@ from parley.profile.entries import Statement
 from serving.ingestion_composition import build_ingestion_stores
 from serving.text_queue.job import QueueReader
 from tests.fakes.extraction import ScriptedExtraction, claim
+from tests.fakes.twin_handle import make_handle
 from tests.integration.test_items import events, message, telegram
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
@@ -47,8 +50,13 @@ async def receive(harness: TwinHarness, uid: str, file: NewFile, project: str | 
     return FileKey(upload=upload, place=0)
 
 
+async def read_batch(harness: TwinHarness, uid: str, model: ScriptedExtraction | None) -> bool:
+    twin = Twin(Principal(uid, uid.title(), (), "UTC"), harness.build_dependencies())  # It only reads: no lease.
+    return await QueueReader(harness.adapters, uid, model).read_files(make_handle(twin) if model else None)
+
+
 async def drain(harness: TwinHarness, uid: str, model: ScriptedExtraction | None) -> None:
-    while await QueueReader(harness.adapters, uid, model).read_files():
+    while await read_batch(harness, uid, model):
         pass
 
 

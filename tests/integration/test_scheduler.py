@@ -253,7 +253,7 @@ async def test_scheduler_restarts_only_after_running_jobs_end(
 ) -> None:
     begun, lost, again = asyncio.Event(), asyncio.Event(), asyncio.Event()
     steps: list[str] = []
-    adopt = adapters.documents.enqueue_orphaned_files
+    resolve = scheduler.resolve_conninfo
 
     async def dispatch(task: str, args: dict[str, Any]) -> JobOutcome:
         steps.append("job begins")
@@ -270,16 +270,16 @@ async def test_scheduler_restarts_only_after_running_jobs_end(
             raise SyncError("the database is gone", retryable=True)
         return 0
 
-    async def adopting() -> int:
+    async def begin(settings: Any) -> str:
         steps.append("scheduler begins")
         if lost.is_set():
             again.set()
-        return await adopt()
+        return await resolve(settings)
 
     monkeypatch.setattr(scheduler, "_RESTART_DELAY_S", 0.0)
     monkeypatch.setattr(scheduler, "_TICK_S", 0.05)
     monkeypatch.setattr(adapters.connections, "enqueue_due", due)
-    monkeypatch.setattr(adapters.documents, "enqueue_orphaned_files", adopting)
+    monkeypatch.setattr(scheduler, "resolve_conninfo", begin)
     await run_scheduler(adapters, dispatch, again)
     assert steps == ["scheduler begins", "job begins", "job ends", "scheduler begins"]
 

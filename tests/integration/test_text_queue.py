@@ -115,7 +115,8 @@ class Writer(Owner):
 
     async def drain(self, *, has_llm: bool = True) -> None:
         reader = QueueReader(self.harness.adapters, self.uid, self.model if has_llm else None)
-        while await reader.read_messages(make_handle(self.twin)) or await reader.read_files():
+        twin = make_handle(self.twin)
+        while await reader.read_messages(twin) or await reader.read_files(twin if has_llm else None):
             pass
         await self.harness.project_everything()
         await self.harness.projector().step()

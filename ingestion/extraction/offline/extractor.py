@@ -27,7 +27,6 @@ from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.food import Allergy, Diet
 from parley.profile.tastes import Preference
 from parley.profile.time import Availability
-from parley.profile.values import ProfileValue
 from parley.text.quotation import FIRST_PERSON
 from parley.text.sentences import ByteOffsets
 from parley.text.words import split_words
@@ -92,24 +91,22 @@ def _read_allergies(segment: LayoutSegment, context: ExtractionContext) -> list[
 def _extract(
     texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry], read: _SegmentReader
 ) -> Extraction:
-    earlier: list[Statement] = [*known]
     extracted: list[ExtractedStatement] = []
     cautions = set[Caution]()
     for index, source in enumerate(texts):
         unclear_start = _find_unclear_start(source, author)
         privacy, offsets = PrivacyFilter(source.text), ByteOffsets(source.text)
-        for start, end, statement in _read_text(source, author, read, earlier, cautions):
+        for start, end, statement in _read_text(source, author, read, cautions):
             if start >= unclear_start:
                 cautions.add("unclear_author")
                 continue
             marked = privacy.apply(statement, start, end)
             extracted.append(ExtractedStatement(statement=marked, source=index, start=offsets[start], end=offsets[end]))
-            earlier.append(marked)
-    return Extraction(statements=tuple(extracted), cautions=frozenset(cautions))
+    return Extraction(statements=link_endings(extracted, texts, known), cautions=frozenset(cautions))
 
 
 def _read_text(
-    source: SourceText, author: Author, read: _SegmentReader, earlier: Sequence[Statement], cautions: set[Caution]
+    source: SourceText, author: Author, read: _SegmentReader, cautions: set[Caution]
 ) -> Iterator[tuple[int, int, Statement]]:
     """Yield each statement with the characters [start, end) of its quote."""
     dates = [] if source.dated_by == "message" else find_entry_dates(source.text, source.written_at, author.timezone)
@@ -127,16 +124,14 @@ def _read_text(
             findings = []
         state = partial(Statement, origin="offline", stated_at=stated_at, dated_by=dated_by, valid_from=stated_at)
         for finding in dict.fromkeys(findings):
-            if finding.denied and not (source.ahead_of_history or _ends_something(finding.value, segment, earlier)):
-                continue
             statement = state(
                 value=finding.value,
                 quote=source.text[segment.start : segment.end],
                 valid_until=stated_at if finding.denied else finding.until,
-                supersedes=_list_replaced(finding, earlier),
+                supersedes=_list_replaced(finding),
             )
             statement = source.assign_scope(statement, finding.scope, everywhere=finding.everywhere)
-            yield segment.start, segment.end, _inherit_privacy(statement, earlier)
+            yield segment.start, segment.end, statement
         if passage := unread.check(segment, findings):
             start, value = passage
             yield start, segment.end, state(value=value, quote=source.text[start : segment.end])
@@ -151,25 +146,33 @@ def _restate_third_person(sentence: str, author: Author) -> str | None:
     return None
 
 
-def _list_replaced(finding: Finding, earlier: Sequence[Statement]) -> tuple[str, ...]:
-    """A denial also ends its value in narrower scopes. Giving up a food for good ends an earlier taste for it."""
-    if finding.denied:
-        return tuple(each.key for each in earlier if each.value == finding.value and each.scope.conditions)
-    if not isinstance(finding.value, Diet) or finding.until:
+def _list_replaced(finding: Finding) -> tuple[str, ...]:
+    """Giving up a food for good ends an earlier taste for it."""
+    if not isinstance(finding.value, Diet) or finding.until or finding.denied:
         return ()
     return tuple(Preference(subject=food, score=0).key for food in finding.value.excludes)
 
 
-def _ends_something(value: ProfileValue, segment: LayoutSegment, earlier: Sequence[Statement]) -> bool:
-    """A denial is recorded if it ends a known value, or announces a change: older files may be imported later."""
-    return not _CHANGE_WORDS.isdisjoint(split_words(segment.text)) or any(each.value == value for each in earlier)
+def link_endings(
+    found: Sequence[ExtractedStatement], texts: Sequence[SourceText], known: Sequence[Statement]
+) -> list[ExtractedStatement]:
+    """Make each ending that was `found` in the texts as private as the earlier or `known` value that it ends.
 
-
-def _inherit_privacy(statement: Statement, earlier: Sequence[Statement]) -> Statement:
-    """An ending repeats the value that it ends, so it is as private as that value."""
-    if not statement.is_ending:
-        return statement
-    return statement.inherit_privacy(each for each in earlier if each.value == statement.value)
+    A denial also ends its value in narrower scopes. It is dropped if it ends nothing and announces no change, unless
+    older texts are still to be read.
+    """
+    earlier, linked = list(known), list[ExtractedStatement]()
+    for each in found:
+        statement = each.statement
+        ended = [other for other in earlier if other.value == statement.value] if statement.is_ending else []
+        if statement.valid_until == statement.stated_at:
+            announces_change = not _CHANGE_WORDS.isdisjoint(split_words(statement.quote))
+            if not (ended or announces_change or texts[each.source].ahead_of_history):
+                continue
+            statement = statement.replace(supersedes=[other.key for other in ended if other.scope.conditions])
+        earlier.append(statement.inherit_privacy(ended))
+        linked.append(each.replace(statement=earlier[-1]))
+    return linked
 
 
 def _read_undated(

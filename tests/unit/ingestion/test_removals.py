@@ -15,7 +15,7 @@ from ingestion.events.items import build_appointment_drafts
 from ingestion.events.normalise import build_document_drafts
 from ingestion.parsers.calendars.ics import LIVE_HEADER
 from ingestion.parsers.registry import parse_file
-from ingestion.replacements.history import RULING_KINDS, FileHistory
+from ingestion.replacements.history import FileHistory
 from parley.events.imports import FilesLinked
 from parley.events.twin import Retracted
 from parley.extraction import Author
@@ -59,7 +59,8 @@ class Stream:
 
     @property
     def history(self) -> FileHistory:
-        history = FileHistory(select(self.stored, *RULING_KINDS), ZoneInfo(ANA.timezone))
+        history = FileHistory(set(), ZoneInfo(ANA.timezone))
+        history.add_rulings(self.stored)
         history.add_files(self.stored)
         return history
 
