@@ -16,7 +16,7 @@ from itertools import batched
 from zoneinfo import ZoneInfo
 
 from ingestion.events.authorship import adapt_upload, build_item_id
-from ingestion.events.chunking import ChunkBoundaries, Wordpieces
+from ingestion.events.chunking import Wordpieces
 from ingestion.events.claims import ClaimHistory
 from ingestion.events.drafts import UploadContext
 from ingestion.events.items import DocumentItems, build_appointment_drafts, build_fact_versions, list_item_ids
@@ -35,7 +35,6 @@ from ingestion.parsers.base import (
     RejectedInputError,
 )
 from ingestion.replacements.store import ReplacementStore
-from memory.encoders.bpe import count_tokens
 from memory.files.originals import OriginalStore
 from memory.journal.documents import DocumentStore
 from memory.journal.events import AfterAppend, EventQuery, PostgresJournal
@@ -99,7 +98,6 @@ class IngestionStores:
     limit_bytes: int
     has_llm: bool
     fold_entries: FoldEntries
-    tokens: Callable[[str], int] = count_tokens
     tries: int = MAX_ATTEMPTS
     retry_s: float = 1.0
     ocr_languages: str = DEFAULT_OCR_LANGUAGES
@@ -179,7 +177,7 @@ def preview_file(
         uploaded_at=now,
         answers=answers,
     )
-    drafts = build_document_drafts(document, upload, stores.wordpieces, ChunkBoundaries(stores.tokens))
+    drafts = build_document_drafts(document, upload, stores.wordpieces)
     items = DocumentItems(document, upload, stores.wordpieces)
     return document.source, summarize_contents(document, upload, items, drafts)
 
@@ -212,7 +210,7 @@ class _FileImport:
         items = DocumentItems(document, upload, self.stores.wordpieces)
         await self.stores.documents.report_speakers(self.job, items.authorship.speakers)
         self.job = self.job.replace(project=upload.project)
-        borders = ChunkBoundaries(self.stores.tokens, await self._load_chunk_ends())
+        borders = await self._load_chunk_ends()
         drafts = await asyncio.to_thread(build_document_drafts, document, upload, self.stores.wordpieces, borders)
         await self.stores.documents.report_contents(self.job, summarize_contents(document, upload, items, drafts))
         chunks = select(drafts, ChunkImported)

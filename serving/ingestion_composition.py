@@ -7,7 +7,6 @@ from actors.profile.fold import ProfileFold
 from ingestion.connectors.base import Connector
 from ingestion.connectors.kinds import CONNECTOR_KINDS, MissingConnector
 from ingestion.pipeline import IngestionStores
-from memory.encoders.bpe import count_tokens
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.text_queue.store import TextQueue
 from parley.extraction import Author
@@ -34,7 +33,6 @@ def build_ingestion_stores(adapters: Adapters, *, has_llm: bool = False) -> Inge
         limit_bytes=limit,
         has_llm=has_llm,
         fold_entries=fold_entries,
-        tokens=partial(count_tokens, cache=adapters.settings.tiktoken_cache_dir),
         tries=adapters.settings.ingestion.tries,
         retry_s=adapters.settings.ingestion.retry_s,
         ocr_languages=adapters.settings.ingestion.ocr_languages,

@@ -3,7 +3,6 @@
 from bisect import bisect_left
 from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby, pairwise
-from typing import NamedTuple
 
 from pydantic import Field
 
@@ -44,34 +43,20 @@ Unit = tuple[int, int, int]
 """Character start and end, and the boundary strength: 3 heading, 2 block, 1 sentence, 0 mid-sentence."""
 
 
-class ChunkBoundaries(NamedTuple):
-    """How to choose chunk ends: reuse `previous_ends` (bytes), then count `tokens`.
-
-    Chunks are keyed by number, so re-importing with different boundaries would duplicate or lose text.
-    """
-
-    tokens: Callable[[str], int] = count_tokens
-    previous_ends: Sequence[int] = ()
-
-
-DEFAULT_BOUNDARIES = ChunkBoundaries()
-
-
 def split_chunks(
-    text: str,
-    wordpieces: Wordpieces,
-    pages: Sequence[tuple[int, int]] = (),
-    boundaries: ChunkBoundaries = DEFAULT_BOUNDARIES,
+    text: str, wordpieces: Wordpieces, pages: Sequence[tuple[int, int]] = (), previous_ends: Sequence[int] = ()
 ) -> list[Chunk]:
     """Split text deterministically into chunks, preferring headings, then blocks, then sentences.
 
     Args:
         wordpieces: The embedder's tokenizer, for splitting each chunk into passages.
         pages: Byte range of each PDF page.
+        previous_ends: The bytes at which an earlier import has ended its chunks. Those are keyed by number, so other
+            ends would duplicate or lose text.
     """
     offsets = ByteOffsets(text)
     result: list[Chunk] = []
-    for number, units in _group_units(text, offsets, boundaries):
+    for number, units in _group_units(text, offsets, previous_ends):
         start, end = units[0][0], units[-1][1]
         result.append(
             Chunk(
@@ -103,16 +88,12 @@ def find_page(start: int, pages: Sequence[tuple[int, int]]) -> int | None:
     return earlier[-1] if earlier else None
 
 
-def _group_units(text: str, offsets: ByteOffsets, boundaries: ChunkBoundaries) -> Iterator[tuple[int, list[Unit]]]:
-    for number, units in groupby(
-        _iter_units(text), key=lambda unit: bisect_left(boundaries.previous_ends, offsets[unit[1]])
-    ):
-        if (
-            number < len(boundaries.previous_ends) or offsets[len(text)] <= CHUNK_TOKENS
-        ):  # a short text needs no tokenizer
+def _group_units(text: str, offsets: ByteOffsets, previous_ends: Sequence[int]) -> Iterator[tuple[int, list[Unit]]]:
+    for number, units in groupby(_iter_units(text), key=lambda unit: bisect_left(previous_ends, offsets[unit[1]])):
+        if number < len(previous_ends) or offsets[len(text)] <= CHUNK_TOKENS:  # a short text needs no tokenizer
             yield number, list(units)
         else:
-            yield from enumerate(_pack_units(list(units), lambda a, b: boundaries.tokens(text[a:b])), number)
+            yield from enumerate(_pack_units(text, list(units)), number)
 
 
 def _iter_units(text: str) -> Iterator[Unit]:
@@ -149,7 +130,7 @@ def _snap_to_spaces(text: str, cuts: list[int]) -> list[int]:
     return [*moved, cuts[-1]]
 
 
-def _pack_units(units: list[Unit], size: Callable[[int, int], int]) -> Iterator[list[Unit]]:
+def _pack_units(text: str, units: list[Unit]) -> Iterator[list[Unit]]:
     """Group units up to `CHUNK_TOKENS`, cutting at the strongest boundary in a group's second half.
 
     Summing the units' sizes, gaps included, can only overestimate the group's token count.
@@ -157,7 +138,7 @@ def _pack_units(units: list[Unit], size: Callable[[int, int], int]) -> Iterator[
     group: list[Unit] = []
     sizes: list[int] = []
     for after, unit in zip([units[0][0], *(end for _, end, _ in units)], units, strict=False):
-        tokens = size(after, unit[1]) + 1
+        tokens = count_tokens(text[after : unit[1]]) + 1
         while group and sum(sizes) + tokens > CHUNK_TOKENS:
             cut = _choose_cut(group, unit)
             yield group[:cut]

@@ -12,7 +12,7 @@ from pydantic import AwareDatetime
 
 from ingestion.events.attribution import attribute_passages, find_provenance
 from ingestion.events.authorship import find_document_provenance
-from ingestion.events.chunking import DEFAULT_BOUNDARIES, ChunkBoundaries, Wordpieces, split_chunks
+from ingestion.events.chunking import Wordpieces, split_chunks
 from ingestion.events.drafts import UploadContext, build_draft
 from ingestion.events.items import DocumentItems, build_appointment_drafts, list_replaceable_items
 from ingestion.events.statements import build_document_source, locate_notes
@@ -63,10 +63,7 @@ class ChatTurnInput(Value):
 
 
 def build_document_drafts(
-    document: ParsedDocument,
-    upload: UploadContext,
-    wordpieces: Wordpieces,
-    boundaries: ChunkBoundaries = DEFAULT_BOUNDARIES,
+    document: ParsedDocument, upload: UploadContext, wordpieces: Wordpieces, previous_ends: Sequence[int] = ()
 ) -> list[Draft]:
     """Build the document event, followed by its chunks (unless it has items) and any calendar window.
 
@@ -74,7 +71,7 @@ def build_document_drafts(
 
     Args:
         wordpieces: Returns the character ranges of the embedder's tokens in a text.
-        boundaries: How to choose where chunks end. It holds the ends from an earlier import, if any.
+        previous_ends: The bytes at which an earlier import has ended its chunks.
     """
     source = build_document_source(document, upload)
     imported = DocumentImported(
@@ -91,7 +88,7 @@ def build_document_drafts(
         return drafts
     private, origin = _PrivateSpans(document), find_document_provenance(document, upload, source)
     calendar, notes = document.calendar, locate_notes(document, upload)
-    for chunk in split_chunks(document.text, wordpieces, document.pages, boundaries):
+    for chunk in split_chunks(document.text, wordpieces, document.pages, previous_ends):
         event = ChunkImported(
             project=upload.project,
             sha256=upload.sha256,

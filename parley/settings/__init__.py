@@ -119,11 +119,6 @@ class Settings(BaseSettings):
     models_dir: Path | None = Field(
         None, description="Folder with the Hugging Face models as OWNER/MODEL, for offline use; empty: download them"
     )
-    tiktoken_cache_dir: Path | None = Field(
-        None,
-        validation_alias=AliasChoices("TIKTOKEN_CACHE_DIR"),
-        description="Folder with tiktoken's table o200k_base, to count tokens with; else GPT-2's",
-    )
     stores: StoreSettings = StoreSettings.model_validate({})
     s3: S3Settings = S3Settings.model_validate({})
     model: ModelSettings = ModelSettings.model_validate({})

@@ -1,13 +1,11 @@
 """Size limits and byte offsets of chunks and passages."""
 
-import base64
-from functools import partial
-from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
-from ingestion.events.chunking import CHUNK_TOKENS, PASSAGE_WORDPIECES, ChunkBoundaries, find_page, split_chunks
-from memory.encoders.bpe import O200K_FILE, count_tokens
+from ingestion.events.chunking import CHUNK_TOKENS, PASSAGE_WORDPIECES, find_page, split_chunks
+from memory.encoders.bpe import count_tokens
 from tests.unit.parsers.builders import four_letter_pieces
 
 TEXTS = {
@@ -55,25 +53,11 @@ def test_tokens_are_counted_as_gpt2_counts_them() -> None:
     assert [count_tokens(each) for each in ("hello world", "tiktoken is great!", "<|endoftext|>")] == [2, 6, 7]
 
 
-def test_cached_tiktoken_table_is_used(tmp_path: Path) -> None:
-    assert count_tokens("sea seas", tmp_path / "empty") == 2
-    table = [bytes([byte]) for byte in range(256)] + [b"se", b"sea"]
-    lines = (b"%s %d\n" % (base64.b64encode(token), rank) for rank, token in enumerate(table))
-    (tmp_path / O200K_FILE).write_bytes(b"".join(lines))
-    tokens = partial(count_tokens, cache=tmp_path)
-    assert tokens("sea seas") == 4
-    text = "sea sea sea. " * 1_000
-    found = split_chunks(text, four_letter_pieces, boundaries=ChunkBoundaries(tokens))
-    assert max(tokens(chunk.text) for chunk in found) <= CHUNK_TOKENS
-    assert found != split_chunks(text, four_letter_pieces)
-
-
 @pytest.mark.parametrize("kept", [1, 2, 99])
 def test_previous_chunk_boundaries_are_reused(kept: int) -> None:
-    before = split_chunks(TEXTS["prose"], four_letter_pieces, boundaries=ChunkBoundaries(len))[:kept]
-    again = split_chunks(
-        TEXTS["prose"], four_letter_pieces, boundaries=ChunkBoundaries(previous_ends=[chunk.end for chunk in before])
-    )
+    with patch("ingestion.events.chunking.count_tokens", len):
+        before = split_chunks(TEXTS["prose"], four_letter_pieces)[:kept]
+    again = split_chunks(TEXTS["prose"], four_letter_pieces, previous_ends=[chunk.end for chunk in before])
     assert again[:kept] == before
     assert [chunk.number for chunk in again] == [*range(len(again))]
     assert "".join(chunk.text for chunk in again).replace(" ", "").split() == TEXTS["prose"].replace(" ", "").split()
