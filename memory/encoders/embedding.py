@@ -10,7 +10,7 @@ from tokenizers import Tokenizer
 
 from memory.encoders.priority import run_in_thread
 from memory.encoders.tokenizer import load_tokenizer, replace_surrogates
-from parley.inference.loader import ENGLISH_ENCODER, HubModel, find_encoder, open_onnx_session
+from parley.inference.loader import ENGLISH_ENCODER, HubModel, find_encoder, open_onnx_session, release_freed_memory
 from parley.llm.limiter import TrafficStore
 from parley.ports import Embedder
 from parley.settings import Settings
@@ -116,6 +116,8 @@ def _encode_and_pool(
     else:
         with ThreadPoolExecutor(threads, "embedder") as pool:
             list(pool.map(encode, batches))
+    if sum(map(len, rows)) > _MAX_BATCH_TOKENS:
+        release_freed_memory()
     matrix = np.stack([vectors[index] for index in range(len(rows))])
     return matrix / np.linalg.norm(matrix, axis=1, keepdims=True)
 

@@ -122,11 +122,11 @@ def open_onnx_session(path: Path) -> "InferenceSession":
         session = onnxruntime.InferenceSession(
             path, options, ["CPUExecutionProvider"], disabled_optimizers=_SLOW_OPTIMISERS
         )
-    _release_freed_memory()
+    release_freed_memory()
     return session
 
 
-def _release_freed_memory() -> None:
-    """Loading a model leaves up to 100 MB of freed buffers, which glibc keeps unless it is asked to return them."""
+def release_freed_memory() -> None:
+    """Return freed buffers to the system. After loading a model or a long batch, glibc would keep 100 MB or more."""
     if trim := getattr(ctypes.CDLL(None), "malloc_trim", None):
         trim(0)

@@ -19,6 +19,7 @@ type WorkerStep[T] = Callable[..., Awaitable[T]]
 """A module-level function that takes the worker's `Adapters` first. Its arguments and result are pickled."""
 
 _RECOUNT_S = 2.0
+_HANDOVER_S = 0.5
 _THREADS = ThreadPoolExecutor(thread_name_prefix="job")
 _LOW_PRIORITY_THREAD = ThreadPoolExecutor(1, "job", os.nice, (10 if sys.platform == "linux" else 0,))
 """Gives chats priority over jobs. Only a thread is niced, because Ray may reuse the worker for an actor."""
@@ -38,6 +39,8 @@ class WorkerPool:
         Args:
             can_wait: Only one such step stands in line at a time, so that many of them do not delay the others.
         """
+        if self._running and self._settings.on_ray:  # A job is often queued by one that is about to free its worker.
+            await asyncio.wait(self._running, timeout=_HANDOVER_S, return_when=asyncio.FIRST_COMPLETED)
         async with self._slow_line if can_wait else nullcontext(), self._line:
             slots = await self._count_slots()
             while len(self._running) >= slots:
