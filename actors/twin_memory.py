@@ -356,10 +356,10 @@ class TwinMemory:
             await self._dependencies.queue_messages(self.principal.uid, self.fold.state.unextracted)
         return self.fold.profile
 
-    async def build_profile_without(self, entries: Collection[str]) -> Profile:
-        """Return the profile as if the entries with these IDs had never been stated."""
-        await self.catch_up()
-        return self.fold.build_profile_without(entries)
+    async def compare_files(self, files: Collection[str], new: Collection[str]) -> tuple[Profile, Profile]:
+        """Return the part of the profile that files touch, without and with the `new` ones. Both are SHA-256 hashes."""
+        await self.refresh()
+        return self.fold.build_file_profile(files, without=new), self.fold.build_file_profile(files)
 
     async def list_current_entries(self, without: Collection[str]) -> Sequence[ProfileEntry]:
         """Return the entries that would hold if those with the IDs `without` had never been stated."""

@@ -190,6 +190,22 @@ class ProfileFold:
         """Return the profile as if these entries had never been stated. It has no account."""
         return self._build_profile(lambda entry_id: entry_id not in entry_ids)
 
+    def build_file_profile(self, files: Collection[str], without: Collection[str] = ()) -> Profile:
+        """Return the part of the profile that some files touch, as if those `without` had stated nothing.
+
+        It has their appointments and unread sentences, and all statements on their subjects. Files are SHA-256 hashes.
+        """
+        keys, shown = set[str](), set[str]()
+        for each in self.statements.values():
+            if each.span and each.span.document in files:
+                keys.update([each.key, *each.supersedes])
+        for id, each in self.statements.items():
+            if keys.intersection([each.key, *each.supersedes]) and not (each.span and each.span.document in without):
+                shown.add(id)
+        shown.update(id for id, each in self.state.busy.items() if each.busy.span and each.busy.span.document in files)
+        unread = [each for each in self.profile.unread if each.span and each.span.document in files]
+        return self._build_profile(lambda id: id in shown).replace(unread=unread, titles=self._titles)
+
     def build_shared_profile(self, projects: frozenset[str]) -> Profile:
         """Return a guest's view: the entries shared with these projects, without private ones or any reason."""
         hidden = {entry_id for entry_id, each in self.statements.items() if each.private}

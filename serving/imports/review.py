@@ -50,9 +50,8 @@ async def build_review(replica: Replica, upload: UploadStatus) -> UploadReview:
     others = [file for file in files.values() if file.sha256 not in replacing]
 
     new = files.keys() & await replica.adapters.documents.list_contributing_files(upload.id)
-    profile = await twin.call(TwinMemory.profile)
+    before, profile = await twin.call(TwinMemory.compare_files, set(files), new)
     entries = _list_file_entries(profile, new)
-    before = await twin.call(TwinMemory.build_profile_without, {entry.id for entry in entries})
     difference = compare_profiles(before, profile, new)
     spans = [*(entry.span for entry in entries), *(each.busy.span for each in profile.busy)]
     is_offline = replica.adapters.llm.model is None
@@ -68,7 +67,7 @@ async def build_review(replica: Replica, upload: UploadStatus) -> UploadReview:
         group=_list_wordings(entry for entry in standing if entry.audience == "group"),
         mediator=_list_wordings(entry for entry in standing if entry.audience == "mediator"),
         releasable=_list_wordings(filter(is_releasable, standing)),
-        unread=[each for each in profile.unread if each.span and each.span.document in files],
+        unread=list(profile.unread),
         notice=_READ_OFFLINE if is_offline and files else "",
         totals=difference.totals + merge_notes(_explain_no_effect(others, new, quoted)),
         ended=[present_entry(entry, profile) for entry in difference.ended],
