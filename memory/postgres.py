@@ -13,8 +13,10 @@ from typing import Any
 import psycopg
 from psycopg import AsyncConnection, sql
 from psycopg.conninfo import conninfo_to_dict, make_conninfo
+from psycopg.types.json import set_json_loads
 from psycopg_pool import AsyncConnectionPool, PoolTimeout
 from pydantic import BaseModel
+from pydantic_core import from_json
 
 from memory.jobs import NewJob, enqueue, migrate_queue
 from memory.stored_format import require_database_format
@@ -347,6 +349,7 @@ class PostgresStore:
 
 async def _configure_connection(connection: Connection) -> None:
     await connection.set_autocommit(True)
+    set_json_loads(from_json, connection)
     await connection.execute("SET TIME ZONE 'UTC'")
 
 

@@ -55,7 +55,8 @@ def find_turns(text: str, own_names: Sequence[str] = ()) -> list[TextTurn]:
     Args:
         own_names: The uploader's names, which are known to be a person's in any language.
     """
-    labels = find_labels(text)
+    if not (labels := find_labels(text)):
+        return []
     speakers = _select_speakers(text, labels) or _select_peers(text, labels, own_names)
     return _split_turns(text, labels, speakers) if speakers else []
 
