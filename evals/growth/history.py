@@ -11,6 +11,7 @@ from evals.scale.load import print_progress
 from parley.clock import SystemClock
 
 _MESSAGES_PER_CHAT_TURN = 40
+_CONTEXT_TURNS = 12  # as many as an answer looks back
 
 
 def found_project(team: Team) -> None:
@@ -22,6 +23,8 @@ def found_project(team: Team) -> None:
         if team.state and uid != ANA:
             team.call("join_project", by=uid)
         team.call("chat", by=uid, message=f"I love pizza. {team.prose.make_tastes()}")
+    for _ in range(_CONTEXT_TURNS):
+        team.send("chat", message=team.prose.make_question())
     for number in range(PAGE + 1):
         team.call("open_room", **team.write_room())
         team.send("post_message", person=ANA, text=team.prose.make_sentence())
@@ -54,7 +57,8 @@ def age_project(team: Team, rooms: int, messages: int, memories: int, at_once: i
         print_progress(f"posting {messages:,} messages")
         list(pool.map(post, cycle(PEOPLE), [team.prose.make_sentence() for _ in range(messages)]))
     for number in range(messages // _MESSAGES_PER_CHAT_TURN):
-        team.send("chat", session_id=f"day{number // 5}", message=team.prose.make_question())
+        session = {"session_id": f"day{number // 10}"} if number % 2 else {}
+        team.send("chat", message=team.prose.make_question(), **session)
     if memories:
         print_progress(f"importing {memories:,} messages")
         export = generate_export(memories, SystemClock().now() - timedelta(days=1))

@@ -1,9 +1,11 @@
 """Measures what a server's processes and embedded stores use, from outside."""
 
+import re
 import time
 from collections import defaultdict
 from collections.abc import Callable
 from contextlib import suppress
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -12,7 +14,9 @@ import redis
 
 from graph import embedded_falkordb
 from memory import embedded_postgres
+from memory.postgres import parse_statements
 from parley.processes import list_process_tree
+from parley.settings import REPOSITORY
 from scenarios.temporary_server import wait_until
 
 type Usage = defaultdict[tuple[str, str], float]
@@ -30,7 +34,26 @@ UNION SELECT 'projections' WHERE EXISTS (SELECT FROM outbox) OR EXISTS (SELECT F
 UNION SELECT 'erasures' FROM erasure WHERE pending ->> 'person' IS NOT NULL
 UNION SELECT 'notifications' FROM notification_outbox WHERE next_at <= now()
 """
+_SEARCH = re.compile(r"(<=>|ts_rank).*LIMIT", re.DOTALL)  # A fresh project has fewer `hits` than a search asks for.
 _IDLE_S = 10
+
+
+def name_statement(query: str) -> str:
+    """Return the name that a statement has in an SQL file, or else its text without constants."""
+    text = _remove_constants(query)
+    return _load_statement_names().get(text, text)
+
+
+@cache
+def _load_statement_names() -> dict[str, str]:
+    files = [parse_statements(file.read_text()) for file in (REPOSITORY / "memory").rglob("*.sql")]
+    return {_remove_constants(text.decode()): name for file in files for name, text in file.items()}
+
+
+@cache
+def _remove_constants(query: str) -> str:
+    text = re.sub(r"%\(\w+\)s|'[^']*'|\$?\b\d+\b|\b(true|false|NULL)\b", "?", " ".join(query.split()))
+    return re.sub(r", \?| /\*.*?\*/", "", text)  # Postgres shortens lists.
 
 
 def configure_postgres(state: Path, **settings: str) -> None:
@@ -111,9 +134,11 @@ class Meter:
 
     def _read_counts(self) -> Usage:
         usage: Usage = defaultdict(float)
-        for query, *amounts in self._sql.execute(_STATEMENTS):
-            for figure, amount in zip(("statements", "rows", "blocks"), amounts, strict=True):
-                usage[figure, query] += amount
+        for query, calls, rows, blocks in self._sql.execute(_STATEMENTS):
+            name = name_statement(query)
+            usage["statements", name] += calls
+            usage["hits" if _SEARCH.search(query) else "rows", name] += rows
+            usage["blocks", name] += blocks
         info: Any = self._graph.info("stats", "commandstats")
         usage["graph_queries", ""] = sum(each["calls"] for name, each in info.items() if "_graph." in name.lower())
         usage["graph_kb", ""] = info["total_net_output_bytes"] / 1000

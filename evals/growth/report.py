@@ -1,6 +1,5 @@
 """The tables of `evals growth`."""
 
-import re
 from collections.abc import Mapping, Sequence
 from statistics import median
 from typing import TextIO
@@ -11,10 +10,9 @@ from rich.table import Column, Table
 from evals.faithfulness.report import Result
 from evals.growth.meter import Usage
 from evals.growth.tours import SEARCHES, WHOLE_HISTORY
-from memory.postgres import SQL
 from scenarios.reporting import Figures
 
-_FIGURES = ("cpu_ms", "statements", "rows", "scanned", "blocks", "graph_queries", "graph_kb")
+_FIGURES = ("cpu_ms", "statements", "rows", "hits", "scanned", "blocks", "graph_queries", "graph_kb")
 _NOTABLE_GROWTH = 5  # calls or rows of one statement
 
 
@@ -33,17 +31,7 @@ def print_statements(visit: str, fresh: Usage, aged: Usage) -> None:
         keys = [(figure, query) for figure in ("statements", "rows", "scanned")]
         if grown := [key for key in keys if aged[key] >= fresh[key] + _NOTABLE_GROWTH]:
             changes = ", ".join(f"{key[0]} {fresh[key]:.0f} > {aged[key]:.0f}" for key in grown)
-            print(f"{visit} | {changes} | {_name_statement(query)}")
-
-
-def _name_statement(query: str) -> str:
-    """Return the name that a statement has in `queries.sql`, or else its beginning."""
-
-    def list_words(text: str) -> list[str]:
-        return re.findall(r"[a-z_]{2,}", re.sub(r"%\(\w+\)s|'[^']*'|\b(true|false)\b", "", text))
-
-    names = [name for name, text in SQL.items() if list_words(text.decode()) == list_words(query)]
-    return " or ".join(names) or " ".join(query.split())[:200]
+            print(f"{visit} | {changes} | {query[:200]}")
 
 
 def print_growth(title: str, result: Result, stream: TextIO) -> None:

@@ -5,6 +5,7 @@ afterwards, alone, if it has work. The stores, the API and the workers are the r
 """
 
 import asyncio
+import json
 import os
 import re
 import tempfile
@@ -20,7 +21,7 @@ from unittest.mock import AsyncMock, patch  # noqa: TID251  only Parley's own ti
 import uvicorn
 
 from actors.runtime import Actor, get_actor
-from evals.growth.meter import Meter, Usage, configure_postgres
+from evals.growth.meter import Meter, Usage, configure_postgres, name_statement
 from evals.scale.checkout import build_environment
 from graph import embedded_falkordb
 from memory import embedded_postgres
@@ -38,7 +39,7 @@ _POSTGRES = {
     "auto_explain.log_timing": "off",
     "auto_explain.log_nested_statements": "on",
     "auto_explain.log_parameter_max_length": "0",
-    "log_line_prefix": "query %Q ",
+    "auto_explain.log_format": "json",
     "enable_seqscan": "off",  # as if the tables were large
     "autovacuum": "off",
     "synchronous_commit": "off",
@@ -51,8 +52,7 @@ DELETE FROM procrastinate_jobs WHERE id = (
 _WORKERS = ("rooms", "sources", "jobs", "projections", "erasures", "notifications")
 _MAX_STEPS = 1_000
 # Timers send these: the check for a new LLM, and the set-up of a pool's next connection.
-_TIMED_STATEMENT = re.compile(r"FROM llm_connection|^SET TIME ZONE|^SELECT \$1$|^DEALLOCATE")
-_TABLE_SCAN = re.compile(r"(?:Seq|Heap|Index|Only) Scan .*rows=([\d.]+) loops=(\d+)")
+_TIMED_STATEMENT = re.compile(r"llm_connection|^SET TIME ZONE|^SELECT \?$|^DEALLOCATE")
 
 
 class SteppedHost(ProjectorHost):
@@ -97,9 +97,9 @@ class SteppedMeter(Meter):
     def measure(self, action: Callable[[], object]) -> Usage:
         self._plans.write_text("")
         usage = super().measure(action)
-        scanned = count_scanned_rows(self._plans.read_text())
-        for id, query in self._sql.execute("SELECT queryid, query FROM pg_stat_statements"):
-            usage["scanned", query] += scanned.get(id, 0)
+        for entry in self._plans.read_text().split(" plan:\n\t")[1:]:
+            explained, _ = json.JSONDecoder().raw_decode(entry)
+            usage["scanned", name_statement(explained.get("Query Text", ""))] += _count_scanned_rows(explained["Plan"])
         return defaultdict(float, {key: amount for key, amount in usage.items() if not _TIMED_STATEMENT.search(key[1])})
 
     @override
@@ -127,20 +127,12 @@ class SteppedMeter(Meter):
             asyncio.run(self._host.call(SteppedHost.run_job, job[0], job[1]))
 
 
-def count_scanned_rows(log: str) -> dict[int, float]:
-    """Add up the table rows that the plans of `auto_explain` have kept or filtered out, by the ID of their query."""
-    scanned, query, loops = defaultdict[int, float](float), 0, 0
-    for line in log.splitlines():
-        if line.startswith("query "):
-            query = int(line.split()[1])
-        elif "Bitmap Index" not in line and (scan := _TABLE_SCAN.search(line)):
-            loops = int(scan[2])
-            scanned[query] += float(scan[1]) * loops
-        elif "(actual " in line:
-            loops = 0
-        elif "Rows Removed by Filter" in line:
-            scanned[query] += float(line.split()[-1]) * loops
-    return scanned
+def _count_scanned_rows(plan: dict[str, Any]) -> float:
+    """Add up the table rows that an executed plan has kept or filtered out."""
+    rows = sum(map(_count_scanned_rows, plan.get("Plans", ())))
+    if "Relation Name" in plan and plan["Node Type"].endswith("Scan"):
+        rows += (plan["Actual Rows"] + plan.get("Rows Removed by Filter", 0)) * plan["Actual Loops"]
+    return rows
 
 
 @contextmanager
@@ -158,7 +150,13 @@ def stepped_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Me
         embedded_postgres.stop(state / "postgres")
         configure_postgres(state, **_POSTGRES)
         conninfo = embedded_postgres.start_or_join(state / "postgres")  # As a URL, so that no actor restarts it.
-        own = {**settings, "STATE": str(state), "RAY__ADDRESS": "none", "STORES__POSTGRES_URL": conninfo, "LOG_LEVEL": "WARNING"}
+        own = {
+            **settings,
+            "STATE": str(state),
+            "RAY__ADDRESS": "none",
+            "STORES__POSTGRES_URL": conninfo,
+            "LOG_LEVEL": "WARNING",
+        }
         environment = build_environment() | {f"PARLEY_{name}": value for name, value in own.items()}
         stack.enter_context(patch.dict("os.environ", environment, clear=True))
 

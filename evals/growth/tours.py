@@ -35,7 +35,8 @@ WHOLE_HISTORY = {
 
 def everyday(team: Team) -> None:
     """The most common actions. Version 0.2.0 has them too, and they need no sign-in."""
-    team.visit("chat: question", message=team.prose.make_question())
+    for _ in range(3):
+        team.visit("chat: question", message=team.prose.make_question())
     team.visit("chat: new liking", message=f"I love {team.prose.make_word()} chess.")
     room = team.visit("open_room", **team.write_room(*DISHES))["room_id"]
     team.visit("get_room", id=room)
@@ -83,7 +84,9 @@ def twin(team: Team) -> None:
     values = team.visit("add_value", text=f"Fairness matters more to me than {word}.")["values"]
     team.visit("refresh_values")
     team.visit("delete_value", id=values[-1]["id"])
-    [entry] = team.visit("add_entries", entries=[{"value": {"type": "allergy", "allergen": word}}])["entries"]
+    [entry] = team.visit("add_entries: a hard limit", entries=[{"value": {"type": "allergy", "allergen": word}}])[
+        "entries"
+    ]
     advice = team.visit("recommend", person=ANA, project=PROJECT, context="What shall I eat?", options=["Stew", "Pie"])
     team.visit("get_recommendation", id=advice["id"])
     team.visit("answer_recommendation", id=advice["id"], option="Stew", answer="yes")
@@ -93,7 +96,7 @@ def twin(team: Team) -> None:
     team.visit("answer_question", question=question["id"], answer=question["answers"][0])
     team.call("change_room", id=room, cancelled=True)
     team.visit("correct_entry", entry=entry["id"], change="not_any_more")
-    team.visit("change_disclosure", mode="only_vote")
+    team.visit("change_disclosure", mode="show_me_first")
     team.call("change_disclosure", mode="speak_for_me")
 
 
@@ -213,7 +216,7 @@ def erasure(team: Team) -> None:
     upload = team.call("upload", person=ANA, project=PROJECT, files={"files": ("tea.md", note)})
     team.visit("erase_upload", id=upload["upload_id"])
     liking = {"type": "preference", "subject": team.prose.make_word(), "score": 1}
-    [entry] = team.call("add_entries", entries=[{"value": liking}])["entries"]
+    [entry] = team.visit("add_entries", entries=[{"value": liking}])["entries"]
     team.visit("erase_memory", id=entry["id"])
     team.visit("chat: after an erasure", message=team.prose.make_question())
     team.visit("export_person")
