@@ -1,14 +1,26 @@
-"""Gives a project its history, through the API alone. All of it is of today, except for the imported messages."""
+"""Gives a project its history. All of it is of today, except for the imported messages.
 
+It comes through the API, with one shortcut: posts are appended to the journal in batches, as the events that the API
+would write. The server projects them as usual.
+"""
+
+import asyncio
+from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
-from itertools import cycle
+from itertools import batched, cycle
 from typing import Any
 
-from evals.growth.team import ANA, PAGE, PEOPLE, Team
+from evals.growth.team import ANA, PAGE, PEOPLE, PROJECT, Team
 from evals.scale.chat_export import FILE_NAME, OWNER, generate_export
 from evals.scale.load import print_progress
+from memory.journal.events import PostgresJournal
+from memory.postgres import Postgres
+from negotiation.messages import compose_message
 from parley.clock import SystemClock
+from parley.events.project import MessagePosted
+from parley.identity import new_transaction
+from parley.posts import CONTEXT_MESSAGES, build_message_drafts
 
 _MESSAGES_PER_CHAT_TURN = 40
 _CONTEXT_TURNS = 12  # as many as an answer looks back
@@ -33,14 +45,15 @@ def found_project(team: Team) -> None:
         team.call("upload", person=ANA, files={"files": (f"day{number}.md", team.prose.make_sentence().encode())})
 
 
-def age_project(team: Team, rooms: int, messages: int, memories: int, at_once: int) -> None:
+def age_project(team: Team, rooms: int, messages: int, memories: int, *, at_once: int, is_baseline: bool) -> None:
     """Add history. Ana, who makes most visits, has the most.
 
     Args:
         rooms: Rooms of five that the twins decide.
         messages: Posts in the project's conversation, by all in turn. For every 40, Ana also asks her twin a question.
         memories: Messages in a chat export of five years, which Ana imports.
-        at_once: The number of concurrent requests.
+        at_once: The number of concurrent rooms.
+        is_baseline: The server may have another stored format, so posts go through its API too.
     """
 
     def hold_room(request: dict[str, Any]) -> None:
@@ -48,14 +61,18 @@ def age_project(team: Team, rooms: int, messages: int, memories: int, at_once: i
         while not team.send("get_room", id=room, wait_s=50)["verdict"]:
             pass
 
-    def post(uid: str, text: str) -> None:
-        team.send("post_message", by=uid, person=uid, text=text)
-
+    print_progress(f"holding {rooms:,} rooms")
     with ThreadPoolExecutor(at_once) as pool:
-        print_progress(f"holding {rooms:,} rooms")
         list(pool.map(hold_room, [team.write_room() for _ in range(rooms)]))
-        print_progress(f"posting {messages:,} messages")
-        list(pool.map(post, cycle(PEOPLE), [team.prose.make_sentence() for _ in range(messages)]))
+    team.meter.settle()
+    print_progress(f"posting {messages:,} messages")
+    posts = zip(cycle(PEOPLE), [team.prose.make_sentence() for _ in range(messages)], strict=False)
+    if is_baseline:
+        for uid, text in posts:
+            team.send("post_message", by=uid, person=uid, text=text)
+    else:
+        asyncio.run(_append_posts(team.meter.conninfo, posts))
+    team.meter.settle()
     for number in range(messages // _MESSAGES_PER_CHAT_TURN):
         session = {"session_id": f"day{number // 10}"} if number % 2 else {}
         team.send("chat", message=team.prose.make_question(), **session)
@@ -64,3 +81,17 @@ def age_project(team: Team, rooms: int, messages: int, memories: int, at_once: i
         export = generate_export(memories, SystemClock().now() - timedelta(days=1))
         team.send("upload", person=ANA, files={"files": (FILE_NAME, export)})
     team.meter.settle()
+
+
+async def _append_posts(conninfo: str, posts: Iterable[tuple[str, str]]) -> None:
+    """Append each pair of a UID and a text to the project's stream, with the copy for its author's twin."""
+    clock, ids = SystemClock(), list[str]()
+    async with Postgres(conninfo) as postgres:
+        for batch in batched(posts, 100):
+            drafts = []
+            for uid, text in batch:
+                message = MessagePosted(message=compose_message(PROJECT, uid, text, None, str(len(ids)), None), by=uid)
+                posted, copy = build_message_drafts(PROJECT, message, clock.now(), ids[-CONTEXT_MESSAGES:])
+                drafts += [posted, copy]
+                ids.append(str(posted.id))
+            await PostgresJournal(postgres, clock).append(drafts, new_transaction())

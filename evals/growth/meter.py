@@ -11,6 +11,7 @@ from typing import Any
 
 import psycopg
 import redis
+from psycopg.conninfo import make_conninfo
 
 from graph import embedded_falkordb
 from memory import embedded_postgres
@@ -26,7 +27,8 @@ _STATEMENTS = "SELECT query, calls, rows, shared_blks_hit + shared_blks_read FRO
 _DUE_WORK = """
 SELECT 'rooms' FROM stream s LEFT JOIN lease l USING (address)
 WHERE address LIKE 'room/%' AND head > 0 AND CASE WHEN released IS NOT true THEN true WHEN head > position THEN
-    EXISTS (SELECT FROM event WHERE stream = address AND version > position AND kind = 'submission') END
+    EXISTS (SELECT FROM event WHERE stream = address AND version > position AND kind IN ('submission', 'supersession'))
+END
 UNION SELECT 'sources' FROM source_connection WHERE next_at <= now()
 UNION SELECT 'jobs' FROM procrastinate_jobs
 WHERE status = 'doing' OR status = 'todo' AND coalesce(scheduled_at <= now(), true)
@@ -72,9 +74,8 @@ class Meter:
 
     def __init__(self, state: Path, pid: int) -> None:
         sockets = (state / "postgres/data/postmaster.pid").read_text().splitlines()[4]
-        self._sql = psycopg.connect(
-            host=sockets, user=embedded_postgres.USER, dbname=embedded_postgres.DATABASE, autocommit=True
-        )
+        self.conninfo = make_conninfo(host=sockets, user=embedded_postgres.USER, dbname=embedded_postgres.DATABASE)
+        self._sql = psycopg.connect(self.conninfo, autocommit=True)
         self._sql.execute("CREATE EXTENSION pg_stat_statements; SET pg_stat_statements.track = none")
         self._graph = redis.Redis(unix_socket_path=embedded_falkordb.start_or_join(state / "graph"))
         stores = (file for name in ("postgres", "graph") for file in (state / name).glob("*.pid"))

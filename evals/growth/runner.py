@@ -81,7 +81,8 @@ def _measure_checkout(checkout: Installation, bench: Bench) -> dict[str, Figures
         )
         found_project(team)
         fresh, failed = _take_tours(team, tours, options["repeats"])
-        age_project(team, options["rooms"], options["messages"], options["memories"], 1 if is_stepped else 8)
+        sizes = options["rooms"], options["messages"], options["memories"]
+        age_project(team, *sizes, at_once=1 if is_stepped else 6, is_baseline=checkout != Installation())
         aged, failed_later = _take_tours(team, tours, options["repeats"])
     figures: dict[str, Figures] = {name: {"failed": 1} for name in failed + failed_later}
     for name in (each for each in fresh if each in aged):

@@ -14,6 +14,7 @@ import time
 from collections import defaultdict
 from collections.abc import Callable, Generator, Mapping
 from contextlib import ExitStack, contextmanager
+from functools import partial
 from pathlib import Path
 from typing import Any, override
 from unittest.mock import AsyncMock, patch  # noqa: TID251  only Parley's own timers
@@ -163,7 +164,7 @@ def stepped_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Me
         hosts = Hosts(load_settings())
         host = get_actor(hosts.settings, PROJECTOR, SteppedHost, hosts)
         replacements = {
-            "serving.workers.hosts.Hosts.start_room": lambda _, room: host.call(SteppedHost.run_room, room),
+            "serving.workers.hosts.Hosts.start_room": staticmethod(partial(host.call, SteppedHost.run_room)),
             "serving.monitoring.requests.RequestCounter.flush_periodically": AsyncMock(),
             "serving.services.portability._PROJECTION_WAIT_S": 0,
             "serving.projection.projector._CHAT_BUDGET_S": 3600,

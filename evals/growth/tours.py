@@ -232,6 +232,7 @@ def erasure(team: Team) -> None:
 
 def operator(team: Team) -> None:
     """Sign in with a set-up link, and run the server."""
+    assert team.state
     token = _get_secret(issue_sign_in_link(Settings(state=team.state), "", None))
     team.call("sign_in", by=BROWSER, token=token, person=ANA)
     token = _get_secret(team.visit("create_sign_in_link", by=BROWSER, uid=ANA)["url"])
