@@ -26,6 +26,7 @@ from evals.growth.meter import Meter, Usage, configure_postgres, name_statement
 from evals.scale.checkout import build_environment
 from graph import embedded_falkordb
 from memory import embedded_postgres
+from negotiation.journal import RoomJournal
 from parley.settings import load_settings
 from scenarios.temporary_server import wait_until
 from serving.app import create_app
@@ -167,7 +168,7 @@ def stepped_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Me
             "serving.workers.hosts.Hosts.start_room": staticmethod(partial(host.call, SteppedHost.run_room)),
             "serving.monitoring.requests.RequestCounter.flush_periodically": AsyncMock(),
             "serving.services.portability._PROJECTION_WAIT_S": 0,
-            "serving.projection.projector._CHAT_BUDGET_S": 3600,
+            "negotiation.journal.RoomJournal.write_answer": RoomJournal.write,
             "negotiation.journal.HEARTBEAT_INTERVAL_S": 3600,
             "parley.batching.BATCH_SIZE": 1,
         }

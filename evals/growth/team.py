@@ -1,6 +1,7 @@
 """Five people in one project, who use the API by the names of its operations."""
 
 from collections import defaultdict
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
@@ -58,10 +59,15 @@ class Team:
 
     def visit(self, name: str, /, **arguments: Any) -> Any:
         """Like `call`, but measured. After a colon, `name` may tell apart several uses of an operation."""
+        method, path, _ = list_operations()[name.partition(":")[0]]
+        times = self.reads if method == "get" and not path.endswith("/export") else 1
+        return self.visit_in_a_row(name, [arguments] * times)
+
+    def visit_in_a_row(self, name: str, calls: Sequence[dict[str, Any]]) -> Any:
+        """Measure the mean of several calls, which share their background work. Return the first response."""
         operation, responses = name.partition(":")[0], []
-        times = self.reads if list_operations()[operation][0] == "get" and operation != "export_person" else 1
-        usage = self.meter.measure(lambda: responses.extend(self.send(operation, **arguments) for _ in range(times)))
-        self.samples[name].append(defaultdict(float, {key: amount / times for key, amount in usage.items()}))
+        usage = self.meter.measure(lambda: responses.extend(self.send(operation, **each) for each in calls))
+        self.samples[name].append(defaultdict(float, {key: amount / len(calls) for key, amount in usage.items()}))
         self.meter.skip_purges()
         return responses[0]
 

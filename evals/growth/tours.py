@@ -23,6 +23,7 @@ EXEMPT = {
 SEARCHES = {
     "chat: question", "chat: a colleague", "chat: about a decision", "complete_chat", "list_memories: search",
     "list_decisions: search", "ask_twins", "get_brief: topic", "run_selftest", "chat: after an erasure",
+    "chat: questions in a row",
 }  # fmt: skip
 WHOLE_HISTORY = {
     "export_person": "returns all of a person's history",
@@ -35,8 +36,8 @@ WHOLE_HISTORY = {
 
 def everyday(team: Team) -> None:
     """The most common actions. Version 0.2.0 has them too, and they need no sign-in."""
-    for _ in range(3):
-        team.visit("chat: question", message=team.prose.make_question())
+    team.visit_in_a_row("chat: questions in a row", [{"message": team.prose.make_question()} for _ in range(8)])
+    team.visit("chat: question", message=team.prose.make_question())
     team.visit("chat: new liking", message=f"I love {team.prose.make_word()} chess.")
     room = team.visit("open_room", **team.write_room(*DISHES))["room_id"]
     team.visit("get_room", id=room)
