@@ -126,6 +126,7 @@ class RemoteGraph(_RemoteStore[FactGraph]):
     """A `FactGraph` that forwards to the twin hosts."""
 
     retract = Forwarded(FactGraph.retract)
+    delete_entity = Forwarded(FactGraph.delete_entity)
     cypher = Forwarded(FactGraph.cypher)
     list_facts = Forwarded(FactGraph.list_facts)
     search = Forwarded(FactGraph.search)

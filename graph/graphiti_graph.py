@@ -88,6 +88,11 @@ class GraphitiGraph:
         if entities:
             await self._run(lambda: self._put(validate_group(group), [], entities))
 
+    async def delete_entity(self, group: str, entity: Entity) -> None:
+        """Delete an entity of a graph partition, such as "project-trip", with its facts."""
+        params = {"id": rows.derive_entity_id(group, entity)}
+        await self._read(group, lambda _: self._database.write(group, queries.DELETE_ENTITY, params))
+
     async def retract(self, group: str, evidence_ids: Sequence[str]) -> int:
         """Delete the facts of these events and return their number. Facts they superseded hold again.
 
@@ -99,20 +104,18 @@ class GraphitiGraph:
             return 0
         return await self._run(lambda: self._retract(validate_group(group), list(evidence_ids)))
 
-    async def list_facts(
-        self, group: str, at: datetime, *, source: Entity | None = None, relation: str | None = None
-    ) -> list[Fact]:
+    async def list_facts(self, group: str, at: datetime, *, slot: tuple[Entity, str, str] | None = None) -> list[Fact]:
         """List the facts with `valid_at <= at < invalid_at`, ordered by `valid_at`, then ID.
 
         Args:
             group: The graph partition of a person or project, such as "person-ana".
-            source: Keep only the facts that start at this node.
-            relation: Keep only the facts with this relation, such as "MENTIONS".
+            slot: Read only the slot with this source, relation and name.
         """
-        query = queries.build_listing_query(by_source=source is not None, by_relation=relation is not None)
-        params: dict[str, Any] = {"at": at.astimezone(UTC), "relation": relation}
-        if source is not None:
-            params["source"] = rows.derive_entity_id(group, source)
+        query = queries.VALID_SLOT_FACTS if slot else queries.VALID_FACTS
+        params: dict[str, Any] = {"at": at.astimezone(UTC)}
+        if slot:
+            source, relation, name = slot
+            params["slot"] = rows.derive_slot_id(rows.derive_entity_id(group, source), relation, name)
         found = await self._read(group, lambda _: self._database.read(group, query, params))
         facts = [(rows.parse_fact(group, row), row["id"]) for row in found]
         return [fact for fact, _ in sorted(facts, key=lambda pair: (pair[0].valid_at, pair[1]))]
@@ -258,11 +261,7 @@ class GraphitiGraph:
             if nodes:
                 await graphiti.nodes.entity.save_bulk(nodes)
             if retargeted := rows.find_retargeted(changed_facts, stored):
-                ids = {
-                    "sources": [interval.source for interval in retargeted],
-                    "ids": [interval.id for interval in retargeted],
-                }
-                await self._database.write(group, queries.DELETE_FACTS, ids)
+                await self._database.write(group, queries.DELETE_FACTS, {"ids": retargeted})
             await self._write_typed_edges(group, changed_facts.values(), edges)
             if edges:
                 await graphiti.edges.entity.save_bulk(edges)
@@ -274,10 +273,10 @@ class GraphitiGraph:
                 return 0
             if NO_EVENT in evidence_ids:
                 await self._database.write(group, queries.DELETE_FOREIGN, {})
-            found = await self._database.read(group, queries.FACTS_BY_EVIDENCE, {"evidence": evidence_ids})
-            intervals = [rows.parse_interval(row) for row in found]
-            ids = {"sources": sorted({each.source for each in intervals}), "ids": [each.id for each in intervals]}
-            await self._database.write(group, queries.DELETE_FACTS, ids)
+            keys = [rows.derive_event_key(group, id) for id in evidence_ids]
+            found = await self._database.read(group, queries.FACTS_BY_EVIDENCE, {"keys": keys})
+            if intervals := [rows.parse_interval(row) for row in found]:
+                await self._database.write(group, queries.DELETE_FACTS, {"ids": [each.id for each in intervals]})
             await self._database.write(group, queries.DELETE_ORPHANS, {})
             await self._invalidate_superseded(group, intervals)
             return len(intervals)
@@ -290,19 +289,9 @@ class GraphitiGraph:
 
     async def _load_slots(self, group: str, intervals: Sequence[FactInterval]) -> dict[str, StoredFact]:
         """Return, by ID, the stored facts that share a slot with one of these."""
-        if not (slots := {interval.slot_key for interval in intervals}):
-            return {}
-        params = {
-            "since": min((each.valid_at for each in intervals if each.relation == Relation.CHATTED), default=None),
-            "sources": sorted({source for source, _, _ in slots}),
-            "relations": sorted({str(relation) for _, family, _ in slots for relation in family}),
-            "slots": sorted({slot for _, _, slot in slots}),
-        }
-        found = [
-            StoredFact(rows.parse_interval(row), row)
-            for row in await self._database.read(group, queries.SLOT_FACTS, params)
-        ]
-        return {stored.interval.id: stored for stored in found if stored.interval.slot_key in slots}
+        slots = sorted({rows.derive_slot_id(each.source, each.relation, each.slot) for each in intervals})
+        found = await self._database.read(group, queries.SLOT_FACTS, {"slots": slots}) if slots else []
+        return {row["id"]: StoredFact(rows.parse_interval(row), row) for row in found}
 
     async def _build_changed_nodes(self, group: str, incoming: Iterable[Entity]) -> list[EntityNode]:
         by_id: dict[str, Entity] = {}
@@ -322,7 +311,7 @@ class GraphitiGraph:
                 group_id=group,
                 labels=[str(entity.label)],
                 created_at=self._clock.now(),
-                attributes=rows.build_node_properties(entity),
+                attributes=rows.build_node_properties(entity) | {"loose_in": group},
             )
             for node, entity in changed.items()
         ]
@@ -378,7 +367,7 @@ class GraphitiGraph:
         while changed := rows.correct_end_times((await self._load_slots(group, intervals)).values()):
             by_relation: dict[Relation, list[dict[str, Any]]] = {}
             for interval in changed:
-                row = {"id": interval.id, "source": interval.source, "invalid_at": interval.invalid_at}
+                row = {"id": interval.id, "invalid_at": interval.invalid_at}
                 row["expired_at"] = self._clock.now() if interval.invalid_at else None
                 by_relation.setdefault(Relation(interval.relation), []).append(row)
             for relation, batch in by_relation.items():

@@ -20,7 +20,7 @@ class Label(StrEnum):
     PROJECT = "Project"
     DECISION = "Decision"
     ITEM = "Item"
-    LOG_PAGE = "LogPage"
+    MESSAGE = "Message"
 
 
 class Relation(StrEnum):
@@ -58,7 +58,7 @@ ALLOWED_ENDPOINTS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] 
     Relation.HAS_TWIN: (frozenset({Label.USER}), _TWIN),
     Relation.VOTED: (_TWIN, frozenset({Label.VOTE})),
     Relation.ON: (frozenset({Label.VOTE}), frozenset({Label.PROPOSAL})),
-    Relation.SAID: (_TWIN, frozenset({Label.PROJECT})),
+    Relation.SAID: (_TWIN, frozenset({Label.MESSAGE})),
     Relation.AUTHORED: (frozenset({Label.USER, Label.DIGITAL_TWIN}), frozenset({Label.DOCUMENT, Label.PROPOSAL})),
     Relation.MENTIONS: (frozenset({Label.DOCUMENT, Label.PROPOSAL}), _ANY_TOPIC),
     Relation.REVISES: (frozenset({Label.PROPOSAL}), frozenset({Label.PROPOSAL})),
@@ -101,19 +101,11 @@ ENTITY_DESCRIPTIONS = {
 
 
 def describe_entity(entity: Entity) -> str:
-    """Return the text that is embedded for a node: its name, and for a named entity its type.
+    """Return the text that is embedded for a node: its name and type.
 
-    Twins, votes, proposals and the decision log's nodes are never searched by meaning, so their text is empty.
+    Only named entities are searched by meaning, so the text of any other node is empty.
     """
-    if entity.label in (
-        Label.DIGITAL_TWIN,
-        Label.VOTE,
-        Label.PROPOSAL,
-        Label.PROJECT,
-        Label.DECISION,
-        Label.ITEM,
-        Label.LOG_PAGE,
-    ):
+    if entity.label != Label.NAMED_ENTITY:
         return ""
     description = ENTITY_DESCRIPTIONS.get(str(entity.attributes.get("type")))
     return f"{entity.name} ({description})" if description else entity.name

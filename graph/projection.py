@@ -207,7 +207,7 @@ def _build_busy_fact(owner: Entity, episode: Episode, busy: Busy) -> Fact:
         group=person_group(owner.key),
         source=owner,
         relation=Relation.AVAILABLE,
-        target=topic("availability"),
+        target=topic(f"availability in {start:%Y-%m}"),  # A write reads all edges between its two nodes.
         text=f"{owner.name} {status} from {start:%Y-%m-%d %H:%M} to {end:%Y-%m-%d %H:%M} UTC: {busy.title}",
         slot=f"busy {start.isoformat()}/{end.isoformat()}",
         valid_at=start,
@@ -247,7 +247,7 @@ def _build_authored_fact(group: str, author: Entity, episode: Episode, file: Fil
 
 
 def _build_chat_fact(owner: Entity, episode: Episode, message: MessageSent) -> Fact:
-    """Record that someone chatted with the twin, without the text. Each day supersedes the last in its session."""
+    """Record that someone chatted with the twin, without the text."""
     sender = message.sender
     speaker = user(sender, owner.name if sender == owner.key else sender)
     session = message.session_id
@@ -257,7 +257,7 @@ def _build_chat_fact(owner: Entity, episode: Episode, message: MessageSent) -> F
         relation=Relation.CHATTED,
         target=owner,
         text=f"{speaker.name} talked with the twin of {owner.name}",
-        slot=session,
+        slot=f"{session} {episode.occurred_at.astimezone(UTC).date()}",
         valid_at=episode.occurred_at,
         evidence_id=str(episode.id),
         attributes={"session": session},
@@ -297,9 +297,8 @@ def _build_said_fact(project: str, author: Entity, post: Episode[MessagePosted])
         group=project_group(project),
         source=author,
         relation=Relation.SAID,
-        target=Entity(label=Label.PROJECT, key=project, name=project),
+        target=Entity(label=Label.MESSAGE, key=str(post.id), name="message"),
         text=f"{author.name} said: {post.event.text}",
-        slot=str(post.id),
         valid_at=post.occurred_at,
         evidence_id=str(post.id),
     )

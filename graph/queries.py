@@ -1,6 +1,7 @@
 """Cypher for writes and exact listings, shared by FalkorDB and Neo4j.
 
-Every query filters by `$group`, because on Neo4j all groups share one database. Times are always parameters.
+On Neo4j all groups share one database, so every query filters by `$group`, or by IDs that derive from it. Times are
+always parameters. A lookup of edges gives their nodes no label: FalkorDB would ask the edge index once for every node.
 """
 
 from graph.ontology import Relation
@@ -17,19 +18,23 @@ NEO4J_SCHEMA = (
     "CREATE CONSTRAINT one_node_an_id IF NOT EXISTS FOR (n:Entity) REQUIRE n.uuid IS UNIQUE",
     "CREATE INDEX entity_group_id IF NOT EXISTS FOR (n:Entity) ON (n.group_id)",
     "CREATE INDEX relation_uuid IF NOT EXISTS FOR ()-[e:RELATES_TO]-() ON (e.uuid)",
-    "CREATE INDEX relation_group_id IF NOT EXISTS FOR ()-[e:RELATES_TO]-() ON (e.group_id)",
+    "CREATE INDEX entity_loose_in IF NOT EXISTS FOR (n:Entity) ON (n.loose_in)",
+    "CREATE INDEX named_entity_group_id IF NOT EXISTS FOR (n:NamedEntity) ON (n.group_id)",
+    "CREATE INDEX record_group_id IF NOT EXISTS FOR (n:GraphRecord) ON (n.group_id)",
+    "CREATE INDEX relation_name IF NOT EXISTS FOR ()-[e:RELATES_TO]-() ON (e.group_id, e.name)",
+    "CREATE INDEX relation_slot_id IF NOT EXISTS FOR ()-[e:RELATES_TO]-() ON (e.slot_id)",
+    "CREATE INDEX relation_event_key IF NOT EXISTS FOR ()-[e:RELATES_TO]-() ON (e.event_key)",
     "CREATE FULLTEXT INDEX node_name_and_summary IF NOT EXISTS FOR (n:Entity) ON EACH [n.name, n.summary, n.group_id]",
     "CREATE FULLTEXT INDEX edge_name_and_fact IF NOT EXISTS FOR ()-[e:RELATES_TO]-() "
-    "ON EACH [e.name, e.fact, e.group_id]",
+    "ON EACH [e.name, e.fact, e.group_id, e.source_key]",
 )
 """The indices for Graphiti's node and edge search. Node IDs are unique, or concurrent MERGEs would duplicate nodes."""
 
 FALKORDB_SCHEMA = (
-    "CREATE INDEX FOR (n:Entity) ON (n.uuid, n.group_id, n.name)",
-    "CREATE INDEX FOR ()-[e:RELATES_TO]-() ON (e.uuid, e.group_id, e.name)",
-    "CREATE INDEX FOR ()-[e:MENTIONS]-() ON (e.uuid, e.group_id)",
+    "CREATE INDEX FOR (n:Entity) ON (n.uuid, n.group_id, n.loose_in)",
+    "CREATE INDEX FOR ()-[e:RELATES_TO]-() ON (e.uuid, e.name, e.slot_id, e.event_key)",
     "CREATE FULLTEXT INDEX FOR (n:Entity) ON (n.name, n.summary, n.group_id)",
-    "CREATE FULLTEXT INDEX FOR ()-[e:RELATES_TO]-() ON (e.name, e.fact, e.group_id)",
+    "CREATE FULLTEXT INDEX FOR ()-[e:RELATES_TO]-() ON (e.name, e.fact, e.group_id, e.source_key)",
     # Concurrent MERGEs of an unknown type each create an edge, so every type is used once first.
     f"CREATE (a:GraphRecord){''.join(f'-[:{relation}]->(a)' for relation in Relation)} DETACH DELETE a",
 )
@@ -37,26 +42,20 @@ FALKORDB_SCHEMA = (
 
 ENTITY_COLUMNS = "RETURN n.uuid AS id, labels(n) AS labels, n.key AS key, n.name AS name, n.attributes AS attributes"
 
-ENTITIES = "MATCH (n:Entity {group_id: $group}) WHERE n.uuid IN $ids " + ENTITY_COLUMNS
+ENTITIES = "MATCH (n:Entity) WHERE n.uuid IN $ids " + ENTITY_COLUMNS
 
-SLOT_FACTS = """
-MATCH (s:Entity {group_id: $group})-[e:RELATES_TO]->(t:Entity)
-WHERE s.uuid IN $sources AND e.name IN $relations AND e.slot IN $slots
-  AND (e.name <> 'CHATTED' OR e.invalid_at IS NULL OR e.invalid_at >= $since)
+_STORED_COLUMNS = """
 RETURN e.uuid AS id, s.uuid AS source, e.name AS relation, e.slot AS slot, e.valid_at AS valid_at,
        e.precedence AS precedence, e.episodes AS episodes, e.stated_end AS stated_end, e.invalid_at AS invalid_at,
        e.fact AS text, e.attributes AS attributes, t.uuid AS target
 """
-"""A chat session's slot grows with every turn. Turns that ended before `$since` cannot change and are skipped."""
 
-FACTS_BY_EVIDENCE = """
-MATCH (s:Entity {group_id: $group})-[e:RELATES_TO]->(:Entity)
-WHERE any(episode IN e.episodes WHERE episode IN $evidence)
-RETURN e.uuid AS id, s.uuid AS source, e.name AS relation, e.slot AS slot, e.valid_at AS valid_at,
-       e.precedence AS precedence, e.episodes AS episodes, e.stated_end AS stated_end, e.invalid_at AS invalid_at
-"""
+SLOT_FACTS = "MATCH (s)-[e:RELATES_TO]->(t) WHERE e.slot_id IN $slots" + _STORED_COLUMNS
 
-_FOREIGN = "e.episodes[0] IS NULL OR e.uuid IS NULL OR e.valid_at IS NULL"  # not written by Parley
+FACTS_BY_EVIDENCE = "MATCH (s)-[e:RELATES_TO]->(t) WHERE e.event_key IN $keys" + _STORED_COLUMNS
+
+# Not written by Parley, or changed since.
+_FOREIGN = "coalesce(e.event_key <> $group + '-' + e.episodes[0], true) OR e.uuid IS NULL OR e.valid_at IS NULL"
 
 FACT_IDS = f"""
 MATCH (:Entity {{group_id: $group}})-[e:RELATES_TO]->(:Entity)
@@ -67,16 +66,29 @@ RETURN collect([e.uuid, CASE WHEN {_FOREIGN} THEN NULL ELSE e.episodes[0] END]) 
 DELETE_FOREIGN = f"""
 MATCH (s:Entity {{group_id: $group}})-[e:RELATES_TO]->(t:Entity) WHERE {_FOREIGN}
 OPTIONAL MATCH (s)-[r]->(t) WHERE r.uuid = e.uuid AND type(r) <> 'RELATES_TO'
+SET s.loose_in = $group, t.loose_in = $group
 DELETE e, r
 """
 
 DELETE_FACTS = """
-MATCH (s:Entity {group_id: $group})-[e]->() WHERE s.uuid IN $sources AND e.uuid IN $ids
-DELETE e
+MATCH (s)-[e:RELATES_TO]->(t) WHERE e.uuid IN $ids WITH s, t, collect(e.uuid) AS ids
+MATCH (s)-[r]->(t) WHERE r.uuid IN ids
+SET s.loose_in = $group, t.loose_in = $group
+DELETE r
 """
 
-DELETE_ORPHANS = "MATCH (n:Entity {group_id: $group}) WHERE NOT n:Proposal AND NOT n:LogPage AND NOT (n)--() DELETE n"
-"""A topic or name without facts would still reveal what was deleted."""
+DELETE_ORPHANS = """
+MATCH (n:Entity {loose_in: $group}) REMOVE n.loose_in
+WITH collect(n) AS nodes UNWIND nodes AS n
+WITH n WHERE NOT n:Proposal AND NOT (n)-[:RELATES_TO]->() AND NOT (n)<-[:RELATES_TO]-()
+DETACH DELETE n
+"""
+"""A node without facts would still reveal what was deleted. One is loose if it has lost a fact, or awaits its first.
+
+Without `collect`, FalkorDB filters before it removes the mark (findings/falkordb-later-filter-skips-writes.sh).
+"""
+
+DELETE_ENTITY = "MATCH (n:Entity {uuid: $id}) DETACH DELETE n"
 
 COUNT_FACTS = "MATCH (:Entity {group_id: $group})-[e:RELATES_TO]->() RETURN count(e) AS facts"
 
@@ -85,9 +97,10 @@ def build_typed_edge_query(relation: Relation) -> str:
     """Build the query that mirrors `$facts` as `-[:RELATION {ts, until}]->` edges for plain Cypher."""
     return f"""
 UNWIND $facts AS fact
-MATCH (s:Entity {{uuid: fact.source, group_id: $group}}), (t:Entity {{uuid: fact.target, group_id: $group}})
+MATCH (s:Entity {{uuid: fact.source}}), (t:Entity {{uuid: fact.target}})
 MERGE (s)-[r:{relation} {{uuid: fact.id}}]->(t)
 SET r.ts = fact.ts, r.until = fact.until, r.group_id = $group, r.evidence_id = fact.evidence_id
+REMOVE s.loose_in, t.loose_in
 """
 
 
@@ -95,7 +108,7 @@ def build_invalidation_query(relation: Relation) -> str:
     """Build the query that atomically sets the `$ends` of facts and of their typed edges."""
     return f"""
 UNWIND $ends AS over
-MATCH (s:Entity {{uuid: over.source, group_id: $group}})-[e:RELATES_TO {{uuid: over.id}}]->(t:Entity)
+MATCH (s)-[e:RELATES_TO {{uuid: over.id}}]->(t) WITH over, s, e, t
 MATCH (s)-[r:{relation} {{uuid: over.id}}]->(t)
 SET e.invalid_at = over.invalid_at, e.expired_at = over.expired_at, r.until = over.invalid_at
 """
@@ -108,15 +121,11 @@ RETURN e.uuid AS id, e.name AS relation, e.fact AS text, e.slot AS slot, e.valid
        labels(t) AS target_labels, t.key AS target_key, t.name AS target_name, t.attributes AS target_attributes
 """
 
-_VALID_AT = "e.valid_at <= $at AND (e.invalid_at IS NULL OR e.invalid_at > $at)"
+_VALID_AT = "WHERE e.valid_at <= $at AND (e.invalid_at IS NULL OR e.invalid_at > $at)" + FACT_COLUMNS
 
+VALID_FACTS = "MATCH (s:Entity {group_id: $group})-[e:RELATES_TO]->(t) " + _VALID_AT
 
-def build_listing_query(*, by_source: bool, by_relation: bool) -> str:
-    """Build the query for facts valid at `$at`, optionally filtered by `$source` and `$relation`."""
-    source = "{uuid: $source, group_id: $group}" if by_source else "{group_id: $group}"
-    relation = " AND e.name = $relation" if by_relation else ""
-    return f"MATCH (s:Entity {source})-[e:RELATES_TO]->(t:Entity) WHERE {_VALID_AT}{relation}{FACT_COLUMNS}"
-
+VALID_SLOT_FACTS = "MATCH (s)-[e:RELATES_TO {slot_id: $slot}]->(t) " + _VALID_AT
 
 DELETE_BATCH = """
 MATCH (n:Entity|Episodic|GraphRecord {group_id: $group}) WITH n LIMIT 5000

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any, NamedTuple
 
-from graph.ontology import LABELS
+from graph.ontology import LABELS, get_relation_family
 from graph.timeline import FactInterval, compute_end_times
 from parley.identity import derive_id
 from parley.records import Attribute, Entity, Fact
@@ -33,6 +33,16 @@ def derive_fact_id(fact: Fact) -> str:
     source = derive_entity_id(fact.group, fact.source)
     valid_at = fact.valid_at.astimezone(UTC).isoformat()
     return str(derive_id("fact", fact.group, source, fact.relation, _resolve_slot(fact), valid_at))
+
+
+def derive_slot_id(source: str, relation: str, slot: str) -> str:
+    """Derive the ID that is shared by the facts which supersede each other. `source` is their node's UUID."""
+    return derive_id("slot", source, get_relation_family(relation)[0], slot).hex
+
+
+def derive_event_key(group: str, evidence_id: str) -> str:
+    """Derive the key that is shared by an event's facts in one group."""
+    return f"{group}-{evidence_id}"
 
 
 def _resolve_slot(fact: Fact) -> str:
@@ -103,6 +113,9 @@ def build_edge_properties(fact: Fact) -> dict[str, Any]:
     interval = build_interval(fact)
     return {
         "slot": interval.slot,
+        "slot_id": derive_slot_id(interval.source, interval.relation, interval.slot),
+        "event_key": derive_event_key(fact.group, fact.evidence_id),
+        "source_key": interval.source.replace("-", ""),  # one word for the full-text index
         "stated_end": interval.stated_end,
         PRECEDENCE: interval.precedence,
         "attributes": dump_attributes(fact.attributes),
@@ -183,10 +196,10 @@ def _should_replace(fact: Fact, stored: StoredFact) -> bool:
     return same != (fact.text, dump_attributes(fact.attributes), target, interval.stated_end, interval.evidence_id)
 
 
-def find_retargeted(changed: Mapping[str, Fact], stored: Mapping[str, StoredFact]) -> list[FactInterval]:
-    """Return the stored facts whose target changes. Their edges must be deleted and created again."""
+def find_retargeted(changed: Mapping[str, Fact], stored: Mapping[str, StoredFact]) -> list[str]:
+    """Return the IDs of the stored facts whose target changes. Their edges must be deleted and created again."""
     return [
-        stored[id].interval
+        id
         for id, fact in changed.items()
         if id in stored and stored[id].row["target"] != derive_entity_id(fact.group, fact.target)
     ]

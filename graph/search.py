@@ -23,7 +23,6 @@ from graphiti_core.search.search_filters import (
     DateFilter,
     SearchFilters,
     edge_search_filter_query_constructor,
-    node_search_filter_query_constructor,
 )
 from graphiti_core.search.search_utils import fulltext_query
 
@@ -44,6 +43,7 @@ _EDGE_INDEX = {
     GraphProvider.FALKORDB: "db.idx.fulltext.queryRelationships('RELATES_TO', word)",
     GraphProvider.NEO4J: "db.index.fulltext.queryRelationships('edge_name_and_fact', word)",
 }
+_FIELD_FILTER = {GraphProvider.FALKORDB: ("(@{}:({})) ", "|"), GraphProvider.NEO4J: ("{}:({}) AND ", " OR ")}
 _COSINE = {  # both scaled from 0 to 1
     GraphProvider.FALKORDB: "1 - vec.cosineDistance({embedding}, vecf32($vector)) / 2",
     GraphProvider.NEO4J: "vector.similarity.cosine({embedding}, $vector)",
@@ -160,7 +160,7 @@ class SearchQueries(SearchInterface):
         return await self._fetch_edges(
             f"UNWIND $words AS word CALL {_EDGE_INDEX[driver.provider]} YIELD relationship AS e "
             f"WITH word, e, startNode(e) AS n WHERE {where}{_RANK_BY_WORDS.format(item='e', text='fact')}",
-            params | {"words": _build_word_queries(driver, query, group_ids), "limit": limit},
+            params | {"words": _build_word_queries(driver, query, search_filter, group_ids), "limit": limit},
         )
 
     @override
@@ -177,9 +177,9 @@ class SearchQueries(SearchInterface):
     ) -> list[EntityEdge]:
         where, params = _filter_edges(driver, search_filter, group_ids)
         cosine = _COSINE[driver.provider].format(embedding="e.fact_embedding")
+        source = "n:Entity" if search_filter.edge_source_node_uuids else "n"  # see `graph.queries`
         return await self._fetch_edges(
-            f"MATCH (n:Entity)-[e:RELATES_TO]->(m:Entity) WHERE {where}"
-            + _RANK_BY_COSINE.format(item="e", cosine=cosine),
+            f"MATCH ({source})-[e:RELATES_TO]->() WHERE {where}" + _RANK_BY_COSINE.format(item="e", cosine=cosine),
             params | {"vector": _scale_to_integers(search_vector), "limit": limit, "min_score": min_score},
         )
 
@@ -193,11 +193,11 @@ class SearchQueries(SearchInterface):
         limit: int = 100,
         min_score: float = 0.7,
     ) -> list[EntityNode]:
-        where, params = _filter_nodes(driver, search_filter, group_ids)
         cosine = _COSINE[driver.provider].format(embedding="n.name_embedding")
         return await self._fetch_nodes(
-            f"MATCH (n:Entity) WHERE {where}{_RANK_BY_COSINE.format(item='n', cosine=cosine)}",
-            params | {"vector": _scale_to_integers(search_vector), "limit": limit, "min_score": min_score},
+            f"MATCH (n:{search_filter.node_labels[0]} {{group_id: $group}})"
+            + _RANK_BY_COSINE.format(item="n", cosine=cosine),
+            {"vector": _scale_to_integers(search_vector), "limit": limit, "min_score": min_score},
         )
 
     async def _fetch_edges(self, ranking: str, params: Mapping[str, Any]) -> list[EntityEdge]:
@@ -228,13 +228,13 @@ def _filter_edges(driver: GraphDriver, filters: SearchFilters, groups: list[str]
     return " AND ".join([*conditions, *(["e.group_id = $group"] if groups else [])]), params
 
 
-def _filter_nodes(driver: GraphDriver, filters: SearchFilters, groups: list[str] | None) -> tuple[str, dict[str, Any]]:
-    conditions, params = node_search_filter_query_constructor(filters, driver.provider)
-    return " AND ".join([*conditions, *(["n.group_id = $group"] if groups else [])]), params
-
-
-def _build_word_queries(driver: GraphDriver, text: str, groups: list[str] | None) -> list[str]:
-    return [query for word in text.split() if (query := fulltext_query(word, groups, driver))]
+def _build_word_queries(driver: GraphDriver, text: str, filters: SearchFilters, groups: list[str] | None) -> list[str]:
+    """The index itself leaves out the facts of other relations and sources."""
+    sources = [each.replace("-", "") for each in filters.edge_source_node_uuids or ()]
+    template, separator = _FIELD_FILTER[driver.provider]
+    fields = {"name": filters.edge_types, "source_key": sources}
+    prefix = "".join(template.format(name, separator.join(values)) for name, values in fields.items() if values)
+    return [prefix + query for word in text.split() if (query := fulltext_query(word, groups, driver))]
 
 
 def _scale_to_integers(vector: Sequence[float]) -> list[int]:

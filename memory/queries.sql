@@ -314,29 +314,40 @@ WHERE stream = %(stream)s AND version > %(after)s AND kind IN ('message_withdraw
   AND payload ->> 'message' = ANY(%(ids)s::text[])
 ORDER BY version;
 
+-- name: unwithdrawn_events
+SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM event e
+WHERE id = ANY(%(ids)s::uuid[]) AND (SELECT id FROM event WHERE stream = e.stream AND key = 'withdrawn:' || e.id) IS NULL;
+
+-- Newest first.
 -- name: list_notes
+SELECT id, payload ->> 'text', payload -> 'value', superseded_by, payload @> '{"is_description": true}', payload ->> 'by', NULL
+FROM (
+    (SELECT * FROM project_note WHERE stream = %(stream)s AND %(superseded)s
+     ORDER BY version DESC LIMIT %(limit)s OFFSET %(offset)s)
+    UNION ALL
+    (SELECT * FROM project_note WHERE stream = %(stream)s AND NOT %(superseded)s AND superseded_by IS NULL
+     ORDER BY version DESC LIMIT %(limit)s OFFSET %(offset)s)
+) n, LATERAL (SELECT payload FROM event WHERE id = n.id::uuid LIMIT 1) e
+ORDER BY version DESC;
+
+-- The current entries that have this slot or ID.
+-- name: current_notes
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM event
-WHERE stream = 'project/' || %(project)s AND kind = 'note_added'
+WHERE id = ANY(ARRAY(
+    SELECT id::uuid FROM project_note WHERE stream = %(stream)s AND slot = %(slot)s AND superseded_by IS NULL
+    UNION ALL SELECT id::uuid FROM project_note WHERE stream = %(stream)s AND id = %(id)s AND superseded_by IS NULL
+))
 ORDER BY version;
 
--- Oldest first. Under a fixed clock (PARLEY_NOW), only the database's transaction IDs give that order.
--- name: deciding_streams
-SELECT stream, version FROM (
-    SELECT e.stream, e.recorded_at, min(v.xmin::text::bigint) AS first_transaction,
-           (e.payload #>> '{config,proposal,issues,0,plan,version}')::int AS plan_version,
-           max(v.version) FILTER (
-               WHERE v.kind = 'supersession' OR (v.kind = 'verdict' AND v.payload ->> 'closed_by' IS NOT NULL)
-           ) AS version
-    FROM event e JOIN event v ON v.stream = e.stream
-    WHERE e.kind = 'opened' AND e.payload -> 'config' -> 'proposal' ->> 'project' = %(project)s
-    GROUP BY e.stream, e.version
-    UNION ALL
-    SELECT stream, NULL, NULL, NULL, max(version) FROM event
-    WHERE stream = 'project/' || %(project)s AND kind = 'note_added'
-    GROUP BY stream HAVING bool_or(payload #>> '{value,type}' = 'decision')
-) streams
-WHERE version IS NOT NULL
-ORDER BY recorded_at, first_transaction, plan_version, stream;
+-- One of these entries, or of their earlier versions, that somebody else wrote.
+-- name: note_by_another
+WITH RECURSIVE versions AS (
+    SELECT id FROM project_note WHERE id = ANY(%(ids)s) AND stream = %(stream)s
+    UNION ALL SELECT unnest(ARRAY(SELECT id FROM project_note WHERE superseded_by = v.id)) FROM versions v
+)
+SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
+FROM versions v, LATERAL (SELECT * FROM event WHERE id = v.id::uuid LIMIT 1) e
+WHERE payload ->> 'by' IS DISTINCT FROM %(author)s LIMIT 1;
 
 -- ────────────────────────────────────────────────────────────────── outbox ──
 
@@ -376,6 +387,13 @@ SELECT count(*) FROM outbox WHERE stream = %(stream)s AND version <= %(up_to)s;
 DELETE FROM outbox WHERE starts_with(stream, %(prefix)s);
 
 -- name: outbox_refill
+WITH decisions AS (
+    INSERT INTO decision_backlog (project, source, transaction_id)
+    SELECT coalesce(payload #>> '{config,proposal,project}', split_part(stream, '/', 2)),
+           CASE kind WHEN 'opened' THEN stream ELSE id::text END, %(transaction_id)s
+    FROM event WHERE starts_with(stream, %(prefix)s) AND kind IN ('opened', 'note_added')
+    ORDER BY recorded_at, stream, version
+)
 INSERT INTO outbox (stream, version, transaction_id)
 SELECT e.stream, e.version, %(transaction_id)s
 FROM event e

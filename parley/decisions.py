@@ -71,11 +71,10 @@ class DecisionWarning(Value):
 
 
 class Supersession(Value):
-    """What a result replaces from the time `at`: a decision, or only its `item` with this position from 0."""
+    """What a result replaces: a decision, or only its `item` with this position from 0."""
 
     decision: str
     item: int | None = None
-    at: AwareDatetime
 
 
 class LogEntry(Value):

@@ -194,6 +194,9 @@ class FactGraph(Protocol):
             group: The graph partition of a person or project, such as "person-ana".
         """
 
+    async def delete_entity(self, group: str, entity: Entity) -> None:
+        """Delete an entity of a graph partition, such as "project-trip", with its facts."""
+
     async def retract(self, group: str, evidence_ids: Sequence[str]) -> int:
         """Delete the facts of these events and return their number. Facts they superseded hold again.
 
@@ -209,15 +212,12 @@ class FactGraph(Protocol):
             group: The graph partition of a person or project, such as "person-ana".
         """
 
-    async def list_facts(
-        self, group: str, at: datetime, *, source: Entity | None = None, relation: str | None = None
-    ) -> list[Fact]:
+    async def list_facts(self, group: str, at: datetime, *, slot: tuple[Entity, str, str] | None = None) -> list[Fact]:
         """List the facts with `valid_at <= at < invalid_at`, ordered by `valid_at`, then ID.
 
         Args:
             group: The graph partition of a person or project, such as "person-ana".
-            source: Keep only the facts that start at this node.
-            relation: Keep only the facts with this relation, such as "MENTIONS".
+            slot: Read only the slot with this source, relation and name.
         """
 
     async def search(

@@ -15,6 +15,7 @@ from actors.stores import Stores
 from actors.tracing import start_tracing
 from actors.twin_hosts import TwinHosts
 from graph import embedded_falkordb
+from memory.decisions.store import DecisionStore
 from memory.encoders.caching import CachingEmbedder
 from memory.files.bucket import S3Store
 from memory.files.folder import FolderStore
@@ -36,7 +37,7 @@ from parley.log import configure
 from parley.ports import ChatModel, Clock, Embedder
 from parley.settings import Settings, set_mem0_folder
 from parley.text.caches import start_cache_sweeper
-from serving.decision_log import GraphDecisionLog
+from serving.decision_log import DecisionLog, derive_entries
 from serving.llm_connection import ActiveLlm
 from serving.runtime.embedded_servers import graph_folder, postgres_source, redis_source
 from serving.runtime.twin_hosts import build_twin_hosts
@@ -82,9 +83,9 @@ class Adapters:
         return Stores(self.twin_hosts.list_current, self.local_stores)
 
     @cached_property
-    def decisions(self) -> GraphDecisionLog:
+    def decisions(self) -> DecisionLog:
         """The decision log, which is read from the graph."""
-        return GraphDecisionLog(self.journal, self.stores.graph, self.stores.embedder)
+        return DecisionLog(DecisionStore(self.postgres, derive_entries), self.stores.graph, self.stores.embedder)
 
     @property
     def model(self) -> ChatModel | None:

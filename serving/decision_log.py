@@ -1,130 +1,160 @@
-"""The decision log: read from the graph, and completed with what the projector has yet to write there."""
+"""The decision log: listed from Postgres, and searched in the graph."""
 
-import logging
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from itertools import batched
+from math import sumprod
 from zoneinfo import ZoneInfo
 
-from actors.chat.decisions import FoundDecision, find_decisions
-from graph.decisions import DecisionGraph, LogPage, ProjectLog, join_pages
-from memory.journal.events import PostgresJournal
-from memory.journal.rows import InvalidEventError
+from actors.chat.decisions import BEST, MAX_DECISIONS, NEWEST, FoundDecision
+from graph.decisions import build_decision_facts
+from graph.ontology import Relation
+from graph.projection import EPOCH
+from memory.decisions.store import DecisionStore
 from negotiation.context.supersession import list_effects
 from negotiation.record import label_winner
 from negotiation.state import RoomHistory, RoundRecord
 from parley.context import ProjectDecision
 from parley.decisions import LogEntry, LoggedDecision, Supersession
-from parley.errors import RetrievalError
 from parley.events.project import NoteAdded
-from parley.events.room import RoomOpened
-from parley.identity import project_address, room_address
-from parley.journal import Episode
+from parley.identity import project_group, room_address
+from parley.journal import Episode, select
 from parley.ports import Embedder, FactGraph
 from parley.proposals import Proposal
 from parley.questions import Issue
+from parley.records import Fact
 from parley.results import Result
+from parley.succession import END_OF_TIME, LinkedDecision
 
-log = logging.getLogger(__name__)
+_BATCH_DECISIONS = 50
+_FACTS_PER_RESULT = 6  # Several facts can stand for one decision: its items, and those that it superseded.
+_SEARCHED = (Relation.DECIDED, Relation.INCLUDES)
 
 
 @dataclass(frozen=True)
-class GraphDecisionLog:
+class DecisionLog:
     """The decisions of projects. Methods raise `RetrievalError` if the graph fails, `SyncError` if Postgres does."""
 
-    journal: PostgresJournal
+    store: DecisionStore
     graph: FactGraph
     embedder: Embedder
 
-    async def list_decisions(self, project: str, at: datetime | None) -> list[LoggedDecision]:
-        """List the decisions that held at a time, oldest first. With None, list all that were ever made."""
-        return (await self.load(project)).succession.list_decisions(at)
-
-    async def search_decisions(
-        self, project: str, query: str, at: datetime | None, *, limit: int = 8
-    ) -> list[LoggedDecision]:
-        """Search the decisions that held at a time, or all, best first. A match stands for its whole succession."""
-        return await (await self.load(project)).search(query, at, limit)
+    async def open(self, project: str) -> "ProjectLog":
+        """Return a project's log, with every closing and erasure that has been committed."""
+        unprojected = await self.store.catch_up(project)
+        return ProjectLog(project, list(unprojected.values()), self.store, self.graph, self.embedder)
 
     async def find_for_chat(self, project: str, query: str, at: datetime) -> list[FoundDecision]:
-        """Return the decisions that held at a time and may answer a question, best first."""
-        return await find_decisions(await self.load(project), query, at)
+        """Return the decisions that held at a time and may answer a question, best first.
+
+        The newest decisions and plan follow the best matches, since a question about them names no topic.
+        """
+        log = await self.open(project)
+        newest = await log.list_held(at, NEWEST if query.strip() else MAX_DECISIONS, plans=1)
+        matches = await log.search(query, at, MAX_DECISIONS) if newest else {}
+        plans = [each for each in newest if each.entry.first_version]
+        ranked = dict.fromkeys([*list(matches)[:BEST], *newest[:NEWEST], *plans, *matches, *newest])
+        return [FoundDecision.build(each, at, matches.get(each, ())) for each in list(ranked)[:MAX_DECISIONS]]
 
     async def describe_sequel(self, proposal: Proposal, *, with_quotes: bool = False) -> str:
-        """Say what later decisions have done to a closed room's result. Empty if nothing, or if the graph is down.
+        """Say what later decisions have done to a closed room's result. Empty if nothing.
 
         Args:
             with_quotes: Name those decisions. Not for guests, nor for text that is stored.
         """
-        versions = await self.journal.list_deciding_streams(proposal.project)
-        if len(versions) < 2:
+        log = await self.open(proposal.project)
+        made = await self.store.read("decisions_of_source", source=room_address(proposal.room))
+        if not made:
             return ""
-        try:
-            succession = (await self._load_versions(proposal.project, versions)).succession
-        except RetrievalError as error:
-            log.warning("a room is shown without what has superseded it", exc_info=error)
-            return ""
-        return succession.describe_sequel(proposal.room, with_quotes=with_quotes)
+        related = await log.list_related(made[-1].id) if with_quotes and made[-1].is_doubted else []
+        return made[-1].describe_sequel(related, with_quotes=with_quotes)
 
-    async def load(self, project: str, without_room: str = "") -> ProjectLog:
-        """Load a project's log for several reads, as it would be without the room with this ID."""
-        versions = await self.journal.list_deciding_streams(project)
-        versions.pop(room_address(without_room), None)
-        return await self._load_versions(project, versions)
+    async def write_facts(self, project: str) -> None:
+        """Write the decisions that have changed to the graph. Only one call per project may run at a time."""
+        unprojected = await self.store.catch_up(project)
+        for changes in batched(unprojected, _BATCH_DECISIONS):
+            decisions = [unprojected[each] for each in changes]
+            await self.graph.retract(project_group(project), [each.id for each in decisions])
+            await self.graph.put_facts([fact for each in decisions for fact in build_decision_facts(project, each)])
+            await self.store.postgres.execute("mark_decisions_projected", project=project, changes=list(changes))
 
-    async def _load_versions(self, project: str, versions: Mapping[str, int]) -> ProjectLog:
-        graph = DecisionGraph(self.graph, project)
-        stored = await graph.read_pages() if versions else {}
-        pages = await _update_pages(self.journal, project, versions, stored)
-        unprojected = list[LogEntry]()
-        for stream, page in pages.items():
-            if page is not stored.get(stream):
-                unprojected += page.entries
-        return ProjectLog(join_pages(pages.values()), unprojected, graph, self.embedder)
+    async def forget_facts(self, project: str | None, ids: list[str] | None = None) -> None:
+        """Record that the graph lacks these decisions of a project, so that they are still found. None means all."""
+        await self.store.postgres.execute("mark_decisions_unprojected", project=project, ids=ids)
 
 
-async def project_decisions(journal: PostgresJournal, graph: DecisionGraph) -> None:
-    """Bring a project's decisions in the graph up to date. Only one call per project may run at a time."""
-    versions = await journal.list_deciding_streams(graph.project)
-    stored = await graph.read_pages() if versions else {}
-    pages = await _update_pages(journal, graph.project, versions, stored)
-    if pages != stored:
-        await graph.write_pages(stored, pages)
+@dataclass(frozen=True)
+class ProjectLog:
+    """Reads one project's log. The graph has yet to get the current facts of the `unprojected` decisions."""
+
+    project: str
+    unprojected: Sequence[LinkedDecision]
+    store: DecisionStore
+    graph: FactGraph
+    embedder: Embedder
+
+    async def find(self, ids: Collection[str]) -> list[LinkedDecision]:
+        """Return those of the project's decisions that have these IDs."""
+        return await self.store.read("decisions_of_project_by_id", project=self.project, ids=list(ids)) if ids else []
+
+    async def list_held(self, at: datetime, limit: int, offset: int = 0, plans: int = 0) -> list[LinkedDecision]:
+        """List a page of the decisions that held at a time, newest first, and this many of the newest `plans`."""
+        page = {"limit": limit, "offset": offset, "plans": plans}
+        return await self.store.read("decisions_held", project=self.project, at=at, **page)
+
+    async def list_related(self, id: str) -> list[LogEntry]:
+        """List the standing decisions that may contradict this one, if it stands itself, oldest first."""
+        rows = await self.store.postgres.fetch_all("related_decisions", id=id)
+        return [LogEntry.model_validate_json(entry) for (entry,) in rows]
+
+    async def search(self, query: str, at: datetime | None, limit: int) -> dict[LinkedDecision, list[str]]:
+        """Return the decisions that held at a time, or any, best first, each with the texts that led to it.
+
+        A fact that did not hold at that time leads to the decision that held in its place. If several facts lead to
+        one decision, further searches among the facts that held fill the list.
+        """
+        if not query.strip():
+            return {}
+        facts, rows = list[Fact](), []
+        for held_at, count in ((None, limit), (at, limit), (at, limit * _FACTS_PER_RESULT)):
+            more = await self._search_facts(query, held_at, count)
+            facts += more
+            ids, holds = [each.evidence_id for each in facts], [_holds_at(each, at) for each in facts]
+            rows = await self.store.postgres.fetch_all("decisions_matched", ids=ids, holds=holds, at=at, limit=limit)
+            if len(rows) == limit or len(more) < count:
+                break
+        return {LinkedDecision.model_validate_json(found): [facts[x].text for x in places] for found, places in rows}
+
+    async def _search_facts(self, query: str, at: datetime | None, limit: int) -> list[Fact]:
+        """Search the facts that held at a time, or all. With unprojected decisions, only similarity ranks them all."""
+        group, days = project_group(self.project), 0 if at else (END_OF_TIME - EPOCH).days
+        facts = await self.graph.search(
+            group, query, anchor=None, at=at or END_OF_TIME, grace_days=days, limit=limit, relations=_SEARCHED
+        )
+        if not self.unprojected:
+            return facts
+        outdated = {each.id for each in self.unprojected}
+        facts = [each for each in facts if each.evidence_id not in outdated]
+        for decision in self.unprojected:
+            facts += [each for each in build_decision_facts(self.project, decision) if each.relation in _SEARCHED]
+        asked, *vectors = await self.embedder.embed([query, *(each.text for each in facts)])
+        similarity = {fact.text: sumprod(asked, vector) for fact, vector in zip(facts, vectors, strict=True)}
+        return sorted(facts, key=lambda each: -similarity[each.text])
 
 
-async def _update_pages(
-    journal: PostgresJournal, project: str, versions: Mapping[str, int], stored: Mapping[str, LogPage]
-) -> dict[str, LogPage]:
-    pages = {}
-    for stream, version in versions.items():
-        page = stored.get(stream)
-        if page is None or page.version != version:
-            page = LogPage(version=version, entries=tuple(await _read_entries(journal, project, stream, version)))
-        pages[stream] = page
-    return pages
+def _holds_at(fact: Fact, at: datetime | None) -> bool:
+    return at is not None and fact.valid_at <= at and (fact.invalid_at is None or at < fact.invalid_at)
 
 
-async def _read_entries(journal: PostgresJournal, project: str, stream: str, version: int) -> list[LogEntry]:
-    if stream == project_address(project):
-        return _list_context_entries(await journal.read_kinds(stream, [NoteAdded]))
-    try:
-        episodes = await journal.read(stream, limit=version)
-    except InvalidEventError as error:  # It must not stop the project's other rooms.
-        log.warning("%s; its room is left out", error)
-        return []
-    if not episodes:  # It was deleted meanwhile.
-        return []
-    proposal = episodes[0].narrow(RoomOpened).event.config.proposal
-    return list_room_entries(episodes, proposal.first_version)
-
-
-def list_room_entries(episodes: Sequence[Episode], first_version: str | None) -> list[LogEntry]:
-    """Return an entry for each closing of a room that decided something. It holds until the next closing.
+def derive_entries(episodes: Sequence[Episode]) -> list[LogEntry]:
+    """Return an entry for each closing of a room that decided something, or for a typed `decision` in the context.
 
     Args:
-        episodes: The room's whole stream.
-        first_version: If the room reviews a plan, the room of that plan's first version.
+        episodes: A room's whole stream, or a context entry and the one that replaced it, if any.
     """
+    if notes := select(episodes, NoteAdded):
+        return _list_context_entries(*notes)
     history, entries = RoomHistory(episodes), list[LogEntry]()
     for record in history.closings:
         closing = record.result_episode
@@ -132,26 +162,20 @@ def list_room_entries(episodes: Sequence[Episode], first_version: str | None) ->
         replaced = []
         if entries and entries[-1].decision.invalid_at is None:
             entries[-1] = _end(entries[-1], closing)
-            replaced = [Supersession(decision=entries[-1].decision.id, at=_get_time(closing))]
+            replaced = [Supersession(decision=entries[-1].decision.id)]
         if _is_decision(history.get_config(record).proposal, closing.event.verdict):
             entry = _build_entry(history, record)
-            replaces = (*replaced, *entry.replaces)
-            entries.append(entry.replace(replaces=replaces, first_version=first_version))
+            entries.append(entry.replace(replaces=(*replaced, *entry.replaces)))
     return entries
 
 
-def _list_context_entries(notes: Sequence[Episode[NoteAdded]]) -> list[LogEntry]:
-    """Return an entry for each typed `decision` among a project's notes. It holds until any note replaces it."""
-    entries: dict[str, LogEntry] = {}
-    for note in notes:
-        id, value, at = str(note.id), note.event.value, _get_time(note)
-        replaces = [Supersession(decision=each, at=at) for each in note.event.replaces if each in entries]
-        for each in replaces:
-            entries[each.decision] = _end(entries[each.decision], note)
-        if isinstance(value, ProjectDecision):
-            decision = LoggedDecision(id=id, question=value.topic, result=value.choice, valid_at=at)
-            entries[id] = LogEntry(decision=decision, replaces=tuple(replaces))
-    return list(entries.values())
+def _list_context_entries(note: Episode[NoteAdded], successor: Episode | None = None) -> list[LogEntry]:
+    value = note.event.value
+    if not isinstance(value, ProjectDecision):
+        return []
+    decision = LoggedDecision(id=str(note.id), question=value.topic, result=value.choice, valid_at=_get_time(note))
+    entry = LogEntry(decision=decision, replaces=tuple(Supersession(decision=each) for each in note.event.replaces))
+    return [_end(entry, successor) if successor else entry]
 
 
 def _is_decision(asked: Proposal, result: Result) -> bool:
@@ -178,7 +202,7 @@ def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
     for precedent, effect in effects.items():
         if effect == "replaced":
             for id in (precedent.decision, *precedent.predecessors):
-                replaces.append(Supersession(decision=id, item=precedent.item, at=_get_time(closing)))
+                replaces.append(Supersession(decision=id, item=precedent.item))
     assert result.winner is not None
     parts = proposal.list_parts(result.winner)
     decision = LoggedDecision(
@@ -197,6 +221,7 @@ def _build_entry(history: RoomHistory, record: RoundRecord) -> LogEntry:
         headline=closing.event.summary.decision if closing.event.summary else "",
         replaces=tuple(replaces),
         related=tuple(each.decision for each, effect in effects.items() if effect == "undetermined"),
+        first_version=proposal.first_version,
         options=tuple(proposal.list_labels()),
         over_at=max(filter(None, (issue.find_booked(each).end for issue, each in parts)), default=None),
         is_unchecked=not proposal.project_context.checked or proposal.project_context.lacks_decisions,

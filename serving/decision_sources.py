@@ -1,14 +1,14 @@
 """Select the standing decisions that a room reads."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from itertools import chain, zip_longest
 
-from graph.decisions import ProjectLog
-from graph.succession import END_OF_TIME
 from parley.context import DecisionSource
-from parley.decisions import LoggedDecision
+from parley.decisions import LogEntry, LoggedDecision
 from parley.proposals import Proposal
+from parley.succession import END_OF_TIME, LinkedDecision
+from serving.decision_log import ProjectLog
 
 _MATCHES_PER_QUERY = 12
 _MAX_CHARACTERS = 12_000  # Half of what the LLM reads as context.
@@ -47,36 +47,42 @@ def list_search_texts(proposal: Proposal) -> list[str]:
 
 async def select_sources(log: ProjectLog, query: DecisionQuery) -> list[DecisionSource]:
     """Return the decisions of rooms that best match, with their items, oldest first. Raises RetrievalError."""
-    sources = {}
-    for decision in log.succession.list_decisions(END_OF_TIME):
-        plan = log.succession.entries[decision.id].first_version
-        is_own_plan = plan is not None and plan == query.first_version
-        if decision.room_id and not is_own_plan and (decision.binding or query.with_unsettled):
-            sources[decision.id] = _cite(decision, log, query)
-    ranked = list(reversed(sources))
-    if len(sources) > _MATCHES_PER_QUERY or _measure([*chain(*sources.values())]) > _MAX_CHARACTERS:
-        matches = [await _search(log, text, sources) for text in query.texts]
+    newest = await log.list_held(END_OF_TIME, _MATCHES_PER_QUERY + 1)
+    ranked = _cite_standing(newest, query)
+    if len(newest) > _MATCHES_PER_QUERY or _measure([*chain(*ranked)]) > _MAX_CHARACTERS:
+        matches = [await _search(log, text, query) for text in query.texts]
         ranked = list(filter(None, chain(*zip_longest(*matches))))
-    selected, left = set(query.cited), _MAX_CHARACTERS
-    for position, id in enumerate(dict.fromkeys(ranked)):
-        if position < len(query.texts) or _measure(sources[id]) <= left:  # Each text gets at least its best match.
-            selected.add(id)
-            left -= _measure(sources[id])
-    return [each for id, own in sources.items() if id in selected for each in own]
+    selected, left = dict[str, list[DecisionSource]](), _MAX_CHARACTERS
+    for position, (id, sources) in enumerate({each[0].source: each for each in ranked}.items()):
+        if position < len(query.texts) or _measure(sources) <= left:  # Each text gets at least its best match.
+            selected[id] = sources
+            left -= _measure(sources)
+    cited = _cite_standing(await log.find(set(query.cited).difference(selected)), query)
+    return sorted(chain(*cited, *reversed(selected.values())), key=lambda each: each.entry.decision.valid_at)
 
 
-async def _search(log: ProjectLog, text: str, among: Collection[str]) -> list[str]:
-    found = await log.search(text, END_OF_TIME, 2 * _MATCHES_PER_QUERY)
-    return [each.id for each in found if each.id in among][:_MATCHES_PER_QUERY]
+async def _search(log: ProjectLog, text: str, query: DecisionQuery) -> list[list[DecisionSource]]:
+    return _cite_standing(await log.search(text, END_OF_TIME, 2 * _MATCHES_PER_QUERY), query)[:_MATCHES_PER_QUERY]
+
+
+def _cite_standing(found: Iterable[LinkedDecision], query: DecisionQuery) -> list[list[DecisionSource]]:
+    """Return the sources of each decision of another room that would stand without the asking room."""
+    sources = []
+    for linked in found:
+        later = [each for each in linked.later if each.entry.decision.room_id != query.room]
+        decision, plan = linked.replace(later=later).resolve(), linked.entry.first_version
+        is_own = decision.room_id == query.room or (plan is not None and plan == query.first_version)
+        if decision.room_id and not (is_own or decision.invalid_at) and (decision.binding or query.with_unsettled):
+            sources.append(_cite(decision, linked.entry, query))
+    return sources
 
 
 def _measure(sources: Sequence[DecisionSource]) -> int:
     return sum(len(each.quote) for each in sources)
 
 
-def _cite(decision: LoggedDecision, log: ProjectLog, query: DecisionQuery) -> list[DecisionSource]:
+def _cite(decision: LoggedDecision, entry: LogEntry, query: DecisionQuery) -> list[DecisionSource]:
     """Cite a decision as a whole, and each item that still stands."""
-    entry = log.succession.entries[decision.id]
     entry = entry.replace(decision=entry.decision.replace(supersedes=decision.supersedes))
     quotes: dict[int | None, str] = {None: entry.describe()}
     if decision.items:

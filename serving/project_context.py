@@ -4,7 +4,7 @@ import logging
 from collections.abc import Sequence
 
 from actors.chat.project_context import search_shared_documents
-from memory.journal.project_context import ContextStore, ProjectNote
+from memory.journal.project_context import ContextStore
 from negotiation.context.reader import ContextReader
 from parley.context import UNCHECKED_DECISIONS, ContextSource
 from parley.errors import RetrievalError
@@ -26,10 +26,6 @@ class ProjectContextService:
         # A person's response cache would keep the text of erased entries.
         self.reader = ContextReader(adapters.model)
 
-    async def list_entries(self, project: str) -> list[ProjectNote]:
-        """List a project's current entries, oldest first."""
-        return await self.store.list_entries(project)
-
     async def load_sources(
         self, project: str, question: str, query: DecisionQuery | None = None
     ) -> list[ContextSource]:
@@ -43,7 +39,7 @@ class ProjectContextService:
         passages = []
         if self.reader.model:
             passages = await search_shared_documents(self._journal, project, question, _MAX_PASSAGES)
-        entries = [each for each in await self.list_entries(project) if not each.is_description]
+        entries = [each for each in await self.store.list_entries(project) if not each.is_description]
         owner = (await self._registry.get_project(project)).owner
         entries.sort(key=lambda each: each.by in (owner, None))
         return [
@@ -76,7 +72,7 @@ class ProjectContextService:
 
     async def _search_decisions(self, project: str, query: DecisionQuery) -> Sequence[ContextSource]:
         try:
-            return await select_sources(await self._decisions.load(project, query.room), query)
+            return await select_sources(await self._decisions.open(project), query)
         except RetrievalError as error:
             log.warning("the decision log is unavailable", exc_info=error)
             return [UNCHECKED_DECISIONS]

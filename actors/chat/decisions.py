@@ -1,4 +1,4 @@
-"""Find decisions in the logs of an asker's projects, and put them into words that every member may read.
+"""Put the decisions of an asker's projects into words that every member may read.
 
 A chat keeps its answers, so no reason is read here. The server adds them as it delivers an answer.
 """
@@ -12,16 +12,16 @@ from zoneinfo import ZoneInfo
 
 from actors.chat.workspace import ToolResult
 from actors.profile.citations import PROJECT
-from graph.decisions import ProjectLog
 from parley.answers import PageLink
 from parley.decisions import LoggedDecision
 from parley.profile.description import format_day
 from parley.records import Evidence
+from parley.succession import LinkedDecision
 from parley.text.quotation import quote_text
 from parley.text.words import measure_overlap
 
 MAX_DECISIONS = 40
-_BEST, _NEWEST = 8, 3
+BEST, NEWEST = 8, 3
 _MAX_NAMES = 12
 _MAX_CHARS = 300  # of a question, a result or an item
 _FEW_ITEMS, _ALL_ITEMS = 4, 64
@@ -49,6 +49,18 @@ class FoundDecision:
     is_doubted: bool
     project: str = ""
     participants: Sequence[str] = ()
+
+    @classmethod
+    def build(cls, linked: LinkedDecision, at: datetime, matched: Sequence[str]) -> "FoundDecision":
+        """Describe a decision as it held at a time. `matched` are the texts through which a search found it."""
+        decision, entry = linked.resolve(at), linked.entry
+        wordings = [*decision.items, entry.search_text, *(x for x in matched if x not in entry.decision.items)]
+        for each in linked.earlier:
+            replaced = each.entry
+            wordings.append(replaced.search_text if each.item is None else replaced.decision.items[each.item])
+        is_amended = any(each.item is not None and each.entry.decision.valid_at > at for each in linked.later)
+        is_plan = entry.first_version is not None
+        return cls(decision, entry.headline, entry.voters, wordings, is_plan, is_amended, linked.is_doubted)
 
     def cite(self, query: str, zone: ZoneInfo, *, in_full: bool = False) -> ToolResult:
         """Describe and cite it. Unless `in_full`, only the few items that best match `query` are listed."""
@@ -101,38 +113,12 @@ async def merge_projects(
     ranked, names = [], dict[str, str]()
     for title, decisions in projects:
         found = [replace(each, project=title if len(projects) > 1 else "") for each in decisions]
-        for position, each in enumerate(found[: _BEST + _NEWEST]):
+        for position, each in enumerate(found[: BEST + NEWEST]):
             if len(each.voters) <= _MAX_NAMES:
                 names |= {uid: await load_name(uid) for uid in each.voters if uid not in names}
                 found[position] = replace(each, participants=[names[uid] for uid in each.voters])
         ranked.append(found)
     return list(filter(None, chain(*zip_longest(*ranked))))
-
-
-async def find_decisions(log: ProjectLog, query: str, at: datetime) -> list[FoundDecision]:
-    """Return the decisions that held at a time, best first. Raises RetrievalError.
-
-    The newest decisions and plan follow the best matches, since a question about them names no topic.
-    """
-    newest = log.succession.list_decisions(at)[::-1]
-    plans = [each for each in newest if log.succession.entries[each.id].first_version]
-    matches = await log.search(query, at, MAX_DECISIONS)
-    decisions = dict.fromkeys([*matches[:_BEST], *newest[:_NEWEST], *plans[:1], *matches, *newest[:MAX_DECISIONS]])
-    return [_add_history(each, log, at) for each in list(decisions)[:MAX_DECISIONS]]
-
-
-def _add_history(decision: LoggedDecision, log: ProjectLog, at: datetime) -> FoundDecision:
-    succession, entries = log.succession, log.succession.entries
-    wordings = [*decision.items, *(entries[id].search_text for id in succession.list_relatives(decision.id))]
-    for each in entries[decision.id].replaces:
-        if each.item is not None and each.decision in entries:
-            amended = entries[each.decision].decision
-            wordings.append(amended.items[each.item])
-    is_amended = any(each.item is not None and each.start > at for each in succession.replacements[decision.id])
-    is_doubted = any(decision.id in each.related for each in succession.list_related(decision.id))
-    is_plan = entries[decision.id].first_version is not None
-    entry = entries[decision.id]
-    return FoundDecision(decision, entry.headline, entry.voters, wordings, is_plan, is_amended, is_doubted)
 
 
 def _select_items(items: Collection[str], query: str, limit: int) -> list[str]:

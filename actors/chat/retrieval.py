@@ -196,7 +196,8 @@ class Retrieval:
         projects = []
         for project in await self._list_projects(request):
             if found := await self._dependencies.find_decisions(project, query, at):
-                projects.append(((await self._dependencies.people.get_project(project)).title, found))
+                title = (await self._dependencies.people.get_project(project)).title
+                projects.append((title, found))
         return await merge_projects(projects, self.shared.load_name)
 
     async def _list_projects(self, request: RetrievalRequest) -> list[str]:

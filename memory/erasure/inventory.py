@@ -69,6 +69,10 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
 INDIRECTLY_ERASED_TABLES = {
     "memory": "Mem0's rows: erased through the Recall port, which may be Mem0 Cloud",
     "calendar_file": "an index of imported calendars: a trigger removes each with its event",
+    "decision": "derived from rooms and context entries, and again when an erasure changes those",
+    "decision_link": "IDs: deleted with the later decision",
+    "decision_backlog": "IDs: deleted when their decisions have been derived",
+    "project_note": "an index of context entries: deleted with their events",
     "notification_outbox": "positions in a room's stream: deleted with the room",
     "project_term": "the words of a project's texts: a trigger removes them with their event",
     "room": "copies from a room's events: redacted and deleted with them",

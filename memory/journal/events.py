@@ -189,10 +189,6 @@ class PostgresJournal:
         tags = [kind.get_kind() for kind in kinds]
         return select(await self.query_events("events_of_kinds", stream=stream, kinds=tags), *kinds)
 
-    async def list_deciding_streams(self, project: str) -> dict[str, int]:
-        """Return the streams that a project's decision log derives from, with the last version that matters to it."""
-        return dict(await self._postgres.fetch_all("deciding_streams", project=project))
-
     async def read_items(self, stream: str, items: Sequence[str]) -> list[Episode]:
         """Return all events that belong to these items, oldest first.
 

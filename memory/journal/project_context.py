@@ -1,6 +1,6 @@
 """Reads a project's context entries and parts of its conversation from the journal."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from uuid import UUID
 
 from pydantic import Field
@@ -15,6 +15,8 @@ from parley.records import Value
 
 type StoredMessage = Episode[MessagePosted]
 
+DESCRIPTION = "description"  # the slot of a project's description
+
 
 class ProjectNote(Value):
     """An entry of a project's context, which all members can read."""
@@ -28,29 +30,24 @@ class ProjectNote(Value):
     author: str | None = Field(default=None, description="Their name, in GET /projects/{id}/context.")
 
 
-def build_history(episodes: Iterable[Episode]) -> list[ProjectNote]:
-    """Return the current and the superseded entries among a project's events, in their order."""
-    notes = {str(each.id): each.event for each in select(episodes, NoteAdded)}
-    successors = {old: id for id, note in notes.items() for old in note.replaces}
-    entries = []
-    for id, note in notes.items():
-        entry = ProjectNote(id=id, text=note.text, value=note.value, is_description=note.is_description, by=note.by)
-        entries.append(entry.replace(superseded_by=successors.get(id)))
-    return entries
-
-
 class ContextStore(PostgresStore):
     """All methods raise `SyncError` if Postgres fails."""
 
-    async def list_entries(self, project: str, *, superseded: bool = False) -> list[ProjectNote]:
-        """List the current entries, and optionally the superseded ones, oldest first."""
-        rows = await self._postgres.fetch_all("list_notes", project=project)
-        return [each for each in build_history(map(parse_episode, rows)) if superseded or not each.superseded_by]
+    async def list_entries(
+        self, project: str, limit: int | None = None, offset: int = 0, *, superseded: bool = False
+    ) -> list[ProjectNote]:
+        """List the current entries, and optionally the superseded ones, oldest first. Pages start at the newest."""
+        page = {"stream": project_address(project), "limit": limit, "offset": offset, "superseded": superseded}
+        return (await self._postgres.fetch_records(ProjectNote, "list_notes", **page))[::-1]
+
+    async def list_descriptions(self, project: str) -> list[Episode[NoteAdded]]:
+        """List the current entry that describes the project, if there is one."""
+        rows = await self._postgres.fetch_all("current_notes", stream=project_address(project), slot=DESCRIPTION, id="")
+        return select(map(parse_episode, rows), NoteAdded)
 
     async def get_description(self, project: str) -> str:
         """Return what the project is about, or "" if nobody has said."""
-        entries = await self.list_entries(project)
-        return next((each.text for each in reversed(entries) if each.is_description), "")
+        return next((each.event.text for each in reversed(await self.list_descriptions(project))), "")
 
 
 class MessageStore:

@@ -391,6 +391,133 @@ CREATE TABLE project_planner (
 );
 CREATE INDEX project_planner_project ON project_planner (project);
 
+-- Project context and the decision log.
+
+-- An index of the journal's context entries. Of those with the same `slot`, only the latest holds.
+CREATE TABLE project_note (
+    id             text PRIMARY KEY,
+    stream         text NOT NULL,
+    version        bigint NOT NULL,
+    slot           text NOT NULL,
+    superseded_by  text REFERENCES project_note ON DELETE SET NULL,
+    transaction_id text NOT NULL
+);
+CREATE INDEX project_note_order ON project_note (stream, version);
+CREATE INDEX project_note_current ON project_note (stream, version) WHERE superseded_by IS NULL;
+CREATE INDEX project_note_slot ON project_note (stream, slot) WHERE superseded_by IS NULL;
+CREATE INDEX project_note_successor ON project_note (superseded_by) WHERE superseded_by IS NOT NULL;
+
+CREATE FUNCTION track_notes() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    IF TG_OP = 'INSERT' THEN
+        INSERT INTO project_note (id, stream, version, slot, transaction_id)
+        VALUES (NEW.id, NEW.stream, NEW.version, coalesce(NEW.payload ->> 'slot', ''), NEW.transaction_id);
+        UPDATE project_note SET superseded_by = NEW.id
+        WHERE id = ANY(ARRAY(SELECT jsonb_array_elements_text(NEW.payload -> 'replaces')));
+    ELSE
+        DELETE FROM project_note WHERE id = OLD.id::text;
+    END IF;
+    RETURN NULL;
+END $$;
+CREATE TRIGGER track_added_notes AFTER INSERT ON event FOR EACH ROW WHEN (NEW.kind = 'note_added')
+    EXECUTE FUNCTION track_notes();
+CREATE TRIGGER track_erased_notes AFTER UPDATE OF kind OR DELETE ON event FOR EACH ROW WHEN (OLD.kind = 'note_added')
+    EXECUTE FUNCTION track_notes();
+
+-- Derived from the journal by memory/decisions/. `source` is a room's address, or the ID of a context entry.
+CREATE TABLE decision (
+    id             text PRIMARY KEY,
+    project        text NOT NULL,
+    source         text NOT NULL,
+    number         bigserial, -- orders those of one instant
+    thread         bigserial, -- shared by those that replace one another as a whole
+    valid_at       timestamptz NOT NULL,
+    ends_at        timestamptz NOT NULL DEFAULT 'infinity',
+    held           tstzmultirange NOT NULL DEFAULT '{}',
+    entry          jsonb NOT NULL,
+    plan           text GENERATED ALWAYS AS (entry ->> 'first_version') STORED,
+    digest         text GENERATED ALWAYS AS (md5(project || ' ' || CASE -- of what was asked
+        WHEN entry ->> 'first_version' IS NULL THEN (entry #>> '{decision,question}') || (entry ->> 'options')
+        ELSE entry #>> '{decision,items}' END)) STORED,
+    is_projected   boolean NOT NULL DEFAULT false,
+    transaction_id text NOT NULL
+);
+CREATE INDEX decision_source ON decision (source);
+CREATE INDEX decision_made ON decision (project, valid_at, number);
+CREATE INDEX decision_standing ON decision (project, valid_at, number) WHERE ends_at = 'infinity';
+CREATE INDEX decision_ended ON decision (project, ends_at) WHERE ends_at < 'infinity';
+CREATE INDEX decision_plan ON decision (project, valid_at, number) WHERE plan IS NOT NULL;
+CREATE INDEX decision_version ON decision (plan, ends_at) WHERE plan IS NOT NULL;
+CREATE INDEX decision_copy ON decision (digest, ends_at);
+CREATE INDEX decision_thread ON decision (thread, ends_at);
+CREATE INDEX decision_unprojected ON decision (project) WHERE NOT is_projected;
+
+-- The `later` decision replaces the `earlier` one or its `item`, or else is only related. The earlier one may be gone.
+CREATE TABLE decision_link (
+    later          text NOT NULL REFERENCES decision ON DELETE CASCADE,
+    earlier        text NOT NULL,
+    item           int,
+    replaces       boolean NOT NULL,
+    transaction_id text NOT NULL
+);
+CREATE INDEX decision_link_later ON decision_link (later, replaces);
+CREATE INDEX decision_link_earlier ON decision_link (earlier, replaces);
+CREATE INDEX decision_link_item ON decision_link (earlier) WHERE item IS NOT NULL;
+
+-- `linked` is a `LinkedDecision` as JSON. Each LIMIT keeps a join from reading the whole table.
+CREATE VIEW linked_decision AS
+SELECT d.*, json_build_object(
+    'entry', d.entry,
+    'earlier', ARRAY(
+        SELECT json_build_object('entry', o.entry, 'item', l.item, 'stands', o.ends_at = 'infinity')
+        FROM decision_link l, LATERAL (SELECT * FROM decision WHERE id = l.earlier LIMIT 1) o
+        WHERE l.later = d.id AND l.replaces ORDER BY o.valid_at, o.number, l.item),
+    'later', ARRAY(
+        SELECT json_build_object('entry', o.entry, 'item', l.item, 'stands', o.ends_at = 'infinity')
+        FROM decision_link l, LATERAL (SELECT * FROM decision WHERE id = l.later LIMIT 1) o
+        WHERE l.earlier = d.id AND l.replaces ORDER BY o.valid_at, o.number, l.item),
+    'is_doubted', d.ends_at = 'infinity' AND (
+        SELECT true FROM decision_link l, LATERAL (SELECT ends_at FROM decision WHERE id = l.later LIMIT 1) o
+        WHERE l.earlier = d.id AND NOT l.replaces AND o.ends_at = 'infinity' LIMIT 1) IS NOT NULL
+)::text AS linked
+FROM decision d;
+
+-- The sources whose rows in `decision` are out of date.
+CREATE TABLE decision_backlog (
+    project        text NOT NULL,
+    number         bigserial,
+    source         text NOT NULL,
+    transaction_id text NOT NULL,
+    PRIMARY KEY (project, number)
+);
+CREATE INDEX decision_backlog_source ON decision_backlog (source);
+
+-- Runs in the transaction of a closing or an erasure, so that no reader misses it.
+CREATE FUNCTION queue_decisions() RETURNS trigger LANGUAGE plpgsql AS $$
+DECLARE
+    changed event := CASE TG_OP WHEN 'INSERT' THEN NEW ELSE OLD END;
+    opening jsonb := changed.payload;
+BEGIN
+    IF changed.kind = 'note_added' THEN
+        INSERT INTO decision_backlog (project, source, transaction_id)
+        SELECT split_part(changed.stream, '/', 2), id, changed.transaction_id FROM (
+            SELECT jsonb_array_elements_text(changed.payload -> 'replaces') AS id
+            UNION ALL SELECT changed.id::text WHERE changed.payload #>> '{value,type}' = 'decision') notes;
+        RETURN NULL;
+    ELSIF changed.kind <> 'opened' THEN
+        SELECT payload INTO opening FROM event WHERE stream = changed.stream AND version = 1;
+    END IF;
+    INSERT INTO decision_backlog (project, source, transaction_id)
+    SELECT project, changed.stream, changed.transaction_id
+    FROM jsonb_extract_path_text(opening, 'config', 'proposal', 'project') AS project WHERE project IS NOT NULL;
+    RETURN NULL;
+END $$;
+CREATE TRIGGER queue_new_decisions AFTER INSERT ON event FOR EACH ROW
+    WHEN (NEW.kind IN ('note_added', 'supersession') OR NEW.kind = 'verdict' AND NEW.payload ->> 'closed_by' IS NOT NULL)
+    EXECUTE FUNCTION queue_decisions();
+CREATE TRIGGER queue_erased_decisions AFTER UPDATE OR DELETE ON event FOR EACH ROW
+    WHEN (OLD.kind IN ('note_added', 'opened', 'verdict')) EXECUTE FUNCTION queue_decisions();
+
 -- Calendar feeds and webhooks.
 
 CREATE TABLE calendar_feed (

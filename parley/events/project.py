@@ -18,6 +18,7 @@ class NoteAdded(Event):
 
     Attributes:
         value: None for free text.
+        slot: A digest of what it is about, or "description". It supersedes the notes with the same.
         replaces: The notes that it supersedes.
         by: The ID of the person who added it, or "planner:" and a program's hash. None without sign-in.
         is_description: It says what the project is about, and binds nothing.
@@ -26,6 +27,7 @@ class NoteAdded(Event):
     kind: Literal["note_added"] = "note_added"
     text: str
     value: ContextValue | None = None
+    slot: str = ""
     replaces: tuple[EventId, ...] = ()
     by: str | None = None
     is_description: bool = False

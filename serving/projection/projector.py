@@ -14,25 +14,24 @@ from itertools import batched
 from typing import Protocol
 
 from actors.profile.memories import list_retracted_ids
-from graph.decisions import DecisionGraph
+from graph.ontology import proposal
 from graph.projection import build_personal_facts, build_project_facts, build_proposal_nodes
 from memory.journal.documents import DocumentStore
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox, OutboxBatch
 from memory.journal.registry import Registry
-from negotiation.people.participation import list_all_participants
 from parley.errors import SyncError, TwinError
-from parley.events.project import MessageWithdrawn, NoteAdded
+from parley.events.project import DocumentShared, MessagePosted, MessageWithdrawn, NoteAdded
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomOpened, SupersessionConfirmed
 from parley.events.twin import Forgotten, Retracted
-from parley.identity import parse_owner, project_address, project_group, twin_address
+from parley.identity import derive_id, parse_owner, project_address, project_group, twin_address
 from parley.journal import Episode, select
 from parley.ports import FactGraph, Observer
 from parley.text.quotation import sanitise_name
-from serving.decision_log import project_decisions
+from serving.decision_log import DecisionLog
 from serving.projection.recounts import may_affect_rooms
-from serving.room_index import read_rooms, read_stream
+from serving.room_index import read_listed_room, read_rooms, read_stream
 
 log = logging.getLogger(__name__)
 
@@ -61,6 +60,7 @@ class ProjectorDependencies:
     documents: DocumentStore
     leases: PostgresLeases
     graph: FactGraph
+    decisions: DecisionLog
     observer: Callable[[str], Observer]
     recounts: RoomFollower | None = None  # None during a rebuild.
 
@@ -127,15 +127,15 @@ class Projector:
         return self._paused is None or stream in self._paused
 
     async def rebuild_project(self, project: str) -> None:
-        """Rebuild a project's part of the graph from the journal, such as after an erasure."""
+        """Rebuild a project's part of the graph from the journal."""
         journal = self._deps.journal
         async with self._log_locks[project]:
+            await self._deps.decisions.forget_facts(project)
             await self._deps.graph.clear(project_group(project))
         await self._write_decisions(project)
         await self._write_shared_facts(project, await read_stream(journal, project_address(project)))
         async for episodes in read_rooms(journal, await self._list_rooms(project)):
-            await self._deps.graph.put_entities(project_group(project), build_proposal_nodes(episodes))
-            await self._write_shared_facts(project, episodes, [*list_all_participants(episodes)])
+            await self._project_room(episodes[0].stream, episodes)
 
     async def repair_project(self, project: str, changed: Mapping[str, Collection[str]]) -> None:
         """Bring a project's graph and decision log in line with an erasure. Pause the changed streams first.
@@ -144,8 +144,20 @@ class Projector:
             changed: The former IDs of the events that were blanked, replaced or deleted, by the address of the
                 project or of one of its rooms. For a deleted room, the IDs of all its events.
         """
-        if changed:
-            await self.rebuild_project(project)
+        journal, graph, group = self._deps.journal, self._deps.graph, project_group(project)
+        for stream, ids in changed.items():
+            is_room = stream != project_address(project)
+            room = await read_listed_room(journal, stream) if is_room else []
+            async with self._log_locks[project]:  # A running write may still hold an erased decision.
+                await graph.retract(group, [*ids, *(str(each.id) for each in select(room, BallotCounted))])
+                await self._deps.decisions.forget_facts(project, list(ids))
+            if room:
+                await self._project_room(stream, room)
+            elif is_room:
+                await graph.delete_entity(group, proposal(derive_id("proposal", parse_owner(stream)).hex))
+            else:
+                await self._write_shared_facts(project, await journal.query_events("unwithdrawn_events", ids=list(ids)))
+        await self._write_decisions(project)
 
     async def restore_project_facts(self, project: str) -> None:
         """Write a project's facts to an emptied graph. Only its own new events wait meanwhile."""
@@ -171,7 +183,7 @@ class Projector:
 
     async def _write_decisions(self, project: str) -> None:
         async with self._log_locks[project]:
-            await project_decisions(self._deps.journal, DecisionGraph(self._deps.graph, project))
+            await self._deps.decisions.write_facts(project)
 
     async def _project(self, batch: OutboxBatch) -> int:
         try:
@@ -210,16 +222,16 @@ class Projector:
         project = frame[0].narrow(RoomOpened).event.config.proposal.project
         if decided or is_new:
             await self._deps.graph.put_entities(project_group(project), build_proposal_nodes([*frame, *decided]))
-        await self._write_shared_facts(project, [*frame, *ballots], [each.event.ballot.person for each in ballots])
+        await self._write_shared_facts(project, [*frame, *ballots])
         if decided:
             await self._write_decisions(project)
 
-    async def _write_shared_facts(self, project: str, episodes: list[Episode], people: list[str] | None = None) -> None:
-        """Write a project's facts. `people` lists the UIDs that may occur; None means anybody."""
-        names = {
-            person.uid: sanitise_name(person.name, person.uid)
-            for person in await self._deps.registry.list_people(people)
-        }
+    async def _write_shared_facts(self, project: str, episodes: list[Episode]) -> None:
+        uids = {each.event.ballot.person for each in select(episodes, BallotCounted)}
+        uids |= {each.event.person for each in select(episodes, DocumentShared)}
+        uids |= {each.event.by for each in select(episodes, MessagePosted) if each.event.by}
+        people = await self._deps.registry.list_people(list(uids)) if uids else []
+        names = {each.uid: sanitise_name(each.name, each.uid) for each in people}
         try:
             for facts in batched(build_project_facts(project, episodes, names), _BATCH_FACTS):
                 await self._deps.graph.put_facts(facts)

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
+from datetime import datetime
 
 from actors.brief import COMPARE_VIEWS, ComparisonRequest, MemberBrief, TwinAnswer, compare_offline
 from actors.twin import Twin
@@ -12,6 +13,7 @@ from parley.errors import LlmRefusal, LlmTooLarge, LlmUnusable, RequestError, Re
 from parley.text.quotation import sanitise_name
 from serving.auth.access import Access
 from serving.auth.rules import in_project
+from serving.decision_log import ProjectLog
 from serving.replica import Replica
 from serving.schemas.base import Uid
 from serving.schemas.briefs import MAX_ASKED, Brief, BriefFacts, BriefIn, InquiryIn, InquiryOut
@@ -37,14 +39,15 @@ async def get_brief(replica: Replica, access: Access, id: Uid, body: BriefIn) ->
     members = await ask_each(
         project.members, lambda uid: replica.twin(uid).call(Twin.brief, id, topic, body.period), MemberBrief, replica
     )
-    decisions, left_out = await _select_decisions(id, topic, replica)
+    log = await replica.adapters.decisions.open(id)
+    decisions, left_out = await _select_decisions(log, topic, replica.adapters.clock.now())
     views = ComparisonRequest(topic, description, members, decisions)
     compared = await COMPARE_VIEWS.run(model, views) if model else compare_offline(views)
     notes = await list_context(replica, access, id)
     facts = BriefFacts(
         description=description,
         context=[each for each in notes if not isinstance(each.value, ProjectDecision)],
-        decisions=await explain_decisions(id, decisions, replica, access),
+        decisions=await explain_decisions(log, decisions, replica, access),
         decisions_left_out=left_out,
         open_questions=await list_open_proposals(replica, access, id),
         agreements=[each for each in compared.points if len(each.sides) == 1],
@@ -91,13 +94,13 @@ async def ask_each[R: (MemberBrief, TwinAnswer)](
     return await asyncio.gather(*map(ask_one, names))
 
 
-async def _select_decisions(project: str, topic: str, replica: Replica) -> tuple[list[LoggedDecision], int | None]:
+async def _select_decisions(log: ProjectLog, topic: str, now: datetime) -> tuple[list[LoggedDecision], int | None]:
     """Return the standing decisions that fit a brief, oldest first, and how many do not. None if that is unknown."""
-    log, now = replica.adapters.decisions, replica.adapters.clock.now()
-    try:
-        standing = selected = await log.list_decisions(project, now)
-        if len(standing) > _MAX_DECISIONS:
-            selected = await log.search_decisions(project, topic, now, limit=_MAX_DECISIONS)
-    except (RetrievalError, LlmRefusal, LlmUnusable, LlmTooLarge):
-        return [], None
-    return sorted(selected, key=lambda each: each.valid_at), len(standing) - len(selected)
+    selected, left_out = await log.list_held(now, _MAX_DECISIONS + 1), 0
+    if len(selected) > _MAX_DECISIONS:
+        try:
+            selected = list(await log.search(topic, now, _MAX_DECISIONS))
+        except RetrievalError:
+            return [], None
+        left_out = await log.store.postgres.fetch_value("count_standing_decisions", project=log.project) - len(selected)
+    return sorted((each.resolve(now) for each in reversed(selected)), key=lambda each: each.valid_at), left_out

@@ -262,8 +262,8 @@ async def _load_decision(id: str, replica: Replica, access: Access) -> list[Expl
         return []
     await access.require(in_room("id"), id=parse_owner(closing.stream))
     project = (await load_listed_room(replica.adapters.journal, parse_owner(closing.stream))).asked.project
-    decisions = await replica.adapters.decisions.list_decisions(project, None)
-    return await explain_decisions(project, [each for each in decisions if each.id == id], replica, access)
+    decided = await replica.adapters.decisions.open(project)
+    return await explain_decisions(decided, [each.resolve() for each in await decided.find([id])], replica, access)
 
 
 def _word_reasons(decision: ExplainedDecision) -> str:

@@ -7,14 +7,14 @@ from typing import Annotated, NamedTuple
 from pydantic import Field
 
 from memory.journal.events import EventQuery
-from memory.journal.project_context import ProjectNote, build_history
+from memory.journal.project_context import DESCRIPTION, ProjectNote
 from negotiation.journal import build_submission_draft
 from negotiation.state import RoomHistory
-from parley.context import ProjectBudget, ProjectDecision, ProjectShortlist, describe_context_value
+from parley.context import ContextValue, ProjectBudget, ProjectDecision, ProjectShortlist, describe_context_value
 from parley.errors import ClosingConflict, RequestError
 from parley.events.project import NoteAdded
-from parley.identity import new_transaction, project_address
-from parley.journal import Draft
+from parley.identity import derive_id, new_transaction, project_address
+from parley.journal import Draft, select
 from parley.posts import PLANNER
 from parley.rooms.submissions import ContextChanged
 from serving.auth.access import Access
@@ -37,19 +37,18 @@ async def add_context(replica: Replica, access: Access, id: Uid, body: ContextIn
     await replica.adapters.registry.get_project(id)
     text = body.text or (describe_context_value(body.value) if body.value else "")
     editor = await _identify_editor(id, access)
-    note = NoteAdded(text=text, value=body.value, by=editor.id)
+    note = NoteAdded(text=text, value=body.value, slot=_derive_slot(text, body.value), by=editor.id)
     return ContextOut(id=await _store_entry(id, note, body.supersedes, editor, replica))
 
 
 async def describe_project(project: str, text: str, author: str | None, replica: Replica) -> None:
     """Replace a project's description for the rooms that open from now on. An empty `text` erases it."""
     if text:
-        note = NoteAdded(text=text, by=author, is_description=True)
+        note = NoteAdded(text=text, slot=DESCRIPTION, by=author, is_description=True)
         await _store_entry(project, note, None, _Editor(author, is_owner=True), replica)
         return
-    for entry in await replica.context.list_entries(project):
-        if entry.is_description:
-            await replica.hosts.erase(ErasureTarget(what="context", of=project, name=entry.id))
+    for entry in await replica.context.store.list_descriptions(project):
+        await replica.hosts.erase(ErasureTarget(what="context", of=project, name=str(entry.id)))
 
 
 @operation(in_project("id"))
@@ -63,7 +62,7 @@ async def list_context(
 ) -> list[ProjectNote]:
     """List a project's notes and typed entries, newest first. Shared documents are excluded."""
     await replica.adapters.registry.get_project(id)
-    entries = (await replica.context.store.list_entries(id, superseded=superseded))[::-1][offset : offset + limit]
+    entries = (await replica.context.store.list_entries(id, limit, offset, superseded=superseded))[::-1]
     people = await replica.adapters.registry.list_people([each.by for each in entries if each.by])
     names = {each.uid: each.name for each in people}
     return [each.replace(author=each.by and names.get(each.by, PLANNER)) for each in entries]
@@ -79,7 +78,7 @@ async def erase_context(replica: Replica, access: Access, id: Uid, note: Uid) ->
     if note == "all":
         await access.require(owns_project("id"), id=id)
     editor = await _identify_editor(id, access)
-    editor.require_may_remove([note], await replica.context.store.list_entries(id, superseded=True))
+    await editor.require_may_remove(project_address(id), [note], replica.adapters.journal.query_events)
     receipt = await replica.hosts.erase(ErasureTarget(what="context", of=id, name="" if note == "all" else note))
     while True:
         with suppress(ClosingConflict):
@@ -93,15 +92,11 @@ class _Editor(NamedTuple):
     id: str | None
     is_owner: bool
 
-    def require_may_remove(self, ids: Sequence[str], history: Sequence[ProjectNote]) -> None:
+    async def require_may_remove(self, stream: str, ids: list[str], query: EventQuery) -> None:
         """Raise RequestError (403) unless they own the project, or wrote these entries and their earlier versions."""
-        removed = set(ids)
-        for entry in reversed(history):
-            if entry.id in removed or entry.superseded_by in removed:
-                removed.add(entry.id)
-                if entry.by != self.id and not self.is_owner:
-                    problem = "This would replace or erase an entry that somebody else wrote."
-                    raise RequestError(problem, 403, "Ask its author or the project's owner to change it.")
+        if ids and not self.is_owner and await query("note_by_another", stream=stream, ids=ids, author=self.id):
+            problem = "This would replace or erase an entry that somebody else wrote."
+            raise RequestError(problem, 403, "Ask its author or the project's owner to change it.")
 
 
 async def _identify_editor(project: str, access: Access) -> _Editor:
@@ -120,12 +115,15 @@ async def _store_entry(project: str, note: NoteAdded, supersedes: str | None, ed
     recounts = [] if note.is_description else await _build_recounts(project, replica)
 
     async def decide(query: EventQuery) -> Sequence[Draft]:
-        stored = await query("list_notes", project=project)
-        history = [each for each in build_history(stored) if each.is_description == note.is_description]
-        if copy := _find_copy(note, supersedes, editor, history):
-            return [each for each in stored if str(each.id) == copy.id]  # Appending it again changes nothing.
-        replaced = _list_replaced(note, supersedes, history)
-        editor.require_may_remove(replaced, history)
+        current = select(await query("current_notes", stream=stream, slot=note.slot, id=supersedes), NoteAdded)
+        for each in current:
+            if _is_copy(note, each.event, editor) and supersedes in (None, str(each.id), *each.event.replaces):
+                return [each]  # Appending it again changes nothing.
+        replaced = [str(each.id) for each in current if each.event.is_description == note.is_description]
+        if supersedes and supersedes not in replaced:
+            advice = "Load the project's context again, and change a current entry."
+            raise RequestError("That entry does not exist, or has been replaced.", 409, advice)
+        await editor.require_may_remove(stream, replaced, query)
         return [draft.replace(event=note.replace(replaces=replaced)), *recounts]
 
     try:
@@ -134,35 +132,20 @@ async def _store_entry(project: str, note: NoteAdded, supersedes: str | None, ed
         return await _store_entry(project, note, supersedes, editor, replica)
 
 
-def _find_copy(
-    note: NoteAdded, supersedes: str | None, editor: _Editor, history: Sequence[ProjectNote]
-) -> ProjectNote | None:
+def _is_copy(note: NoteAdded, stored: NoteAdded, editor: _Editor) -> bool:
     """Another's entry does not stand in for the owner's, because its author could remove it."""
-    for copy in history:
-        is_same = (copy.text, copy.value) == (note.text, note.value)
-        if is_same and not copy.superseded_by and (copy.by == editor.id or not editor.is_owner):
-            earlier = [each.id for each in history if each.superseded_by == copy.id]
-            return copy if supersedes in (None, copy.id, *earlier) else None
-    return None
+    is_same = (stored.slot, stored.text, stored.value) == (note.slot, note.text, note.value)
+    return is_same and (stored.by == editor.id or not editor.is_owner)
 
 
-def _list_replaced(note: NoteAdded, supersedes: str | None, history: Sequence[ProjectNote]) -> list[str]:
-    current, slot = {each.id: each for each in history if not each.superseded_by}, _get_slot(note)
-    if supersedes and supersedes not in current:
-        advice = "Load the project's context again, and change a current entry."
-        raise RequestError("That entry does not exist, or has been replaced.", 409, advice)
-    return [id for id, each in current.items() if id == supersedes or _get_slot(each) == slot]
-
-
-def _get_slot(entry: ProjectNote | NoteAdded) -> tuple[object, ...]:
-    """Of the entries with the same slot, only the latest holds."""
-    match value := entry.value:
+def _derive_slot(text: str, value: ContextValue | None) -> str:
+    match value:
         case ProjectBudget():
-            return "budget", (value.topic or "").casefold(), value.limit.per or "group"
+            return derive_id("budget", (value.topic or "").casefold(), value.limit.per or "group").hex
         case ProjectShortlist() | ProjectDecision():
-            return "options", (value.topic or "").casefold()
+            return derive_id("options", (value.topic or "").casefold()).hex
         case _:
-            return ("description",) if entry.is_description else ("text", entry.text, value)
+            return derive_id("text", text, value.model_dump_json() if value else "").hex
 
 
 async def _build_recounts(project: str, replica: Replica) -> Sequence[Draft]:

@@ -14,8 +14,10 @@ from parley.events.room import ResultReached, SupersessionConfirmed
 from parley.identity import new_transaction, room_address
 from parley.journal import Draft, select
 from parley.schedule import Timestamp
+from parley.succession import LinkedDecision
 from serving.auth.access import Access
 from serving.auth.rules import in_project, manages_room
+from serving.decision_log import ProjectLog
 from serving.replica import Replica
 from serving.room_index import read_listed_room
 from serving.schemas.base import FreeText, Limit, Offset, Uid
@@ -24,7 +26,7 @@ from serving.services.operation import operation
 from serving.services.rooms import load_history
 from serving.views.room_view import RoomView, identify_reader
 
-_MAX_MATCHES = 200
+_FIRST_MATCHES, _MAX_MATCHES = 20, 200  # A ranking depends on its length, so all pages use the same lengths.
 
 
 @operation(in_project("id"))
@@ -40,14 +42,20 @@ async def list_decisions(
 ) -> list[ExplainedDecision]:
     """List a project's standing decisions with the reasons that you may see, newest or most relevant first."""
     await replica.adapters.registry.get_project(id)
-    log, time = replica.adapters.decisions, as_of or replica.adapters.clock.now()
-    at = None if superseded else time
+    log, time = await replica.adapters.decisions.open(id), as_of or replica.adapters.clock.now()
     if q.strip():
-        decisions = await log.search_decisions(id, q, at, limit=_MAX_MATCHES)
+        found, page = dict[LinkedDecision, list[str]](), []
+        for count in (_FIRST_MATCHES, _MAX_MATCHES):
+            found |= await log.search(q, None if superseded else time, count)
+            page = [each for each in found if each.entry.decision.valid_at <= time][offset : offset + limit]
+            if len(page) == limit or len(found) < count:
+                break
+    elif superseded:
+        page = await log.store.read("decisions_made", project=id, at=time, limit=limit, offset=offset)
     else:
-        decisions = reversed(await log.list_decisions(id, at))
-    made = [each for each in decisions if each.valid_at <= time]
-    return await explain_decisions(id, made[offset : offset + limit], replica, access)
+        page = await log.list_held(time, limit, offset)
+    decisions = [each.resolve() if superseded else each.resolve(time) for each in page]
+    return await explain_decisions(log, decisions, replica, access)
 
 
 @operation(manages_room("id"), limit="rooms")
@@ -76,12 +84,9 @@ async def confirm_supersession(replica: Replica, access: Access, id: Uid, body: 
 
 
 async def explain_decisions(
-    project: str, decisions: Sequence[LoggedDecision], replica: Replica, access: Access
+    log: ProjectLog, decisions: Sequence[LoggedDecision], replica: Replica, access: Access
 ) -> list[ExplainedDecision]:
     """Add the reasons that the caller may see, which reads each room. One that was deleted meanwhile is left out."""
-    if not decisions:
-        return []
-    log = await replica.adapters.decisions.load(project)
     explained = []
     for decision in decisions:
         if decision.room_id is None:
@@ -90,7 +95,7 @@ async def explain_decisions(
         episodes = await read_listed_room(replica.adapters.journal, room_address(decision.room_id))
         if episodes:
             reader = await identify_reader(RoomHistory(episodes).get_config(), access)
-            related = [each.describe() for each in log.succession.list_related(decision.id)]
+            related = [each.describe() for each in await log.list_related(decision.id)]
             explained.append(_explain(decision, RoomView(episodes, reader)).replace(related=related))
     return explained
 

@@ -47,7 +47,7 @@ async def get_proposal_status(
     facts = []
     if voter := person or access.caller.person:
         group, source = project_group(asked.project), ontology.twin(voter, voter)
-        facts = await replica.stores.graph.list_facts(group, at, source=source, relation=Relation.VOTED)
+        facts = await replica.stores.graph.list_facts(group, at, slot=(source, Relation.VOTED, pid))
     return ProposalStatus(
         proposal_id=pid,
         room_id=asked.room,
@@ -56,7 +56,7 @@ async def get_proposal_status(
         provisional=state.verdict is not None and state.verdict.provisional,
         best_guess=state.verdict is not None and state.verdict.best_guess,
         as_of=at,
-        votes=[_present_vote(fact, state.labels) for fact in facts if fact.slot == pid],
+        votes=[_present_vote(fact, state.labels) for fact in facts],
         winner=state.winner,
     )
 

@@ -239,7 +239,7 @@ async def _describe_project(project: str, replica: Replica, access: Access) -> l
             quotes = [f"Still open after “{each.question}”: {point}" for point in each.open_points]
             quotes.append(f"{each.question} {each.status}: {each.wording or each.result}")
             notes += [ContextCitation(source=each.id, quote=quote, origin="verdict") for quote in quotes]
-    entries = await replica.context.list_entries(project)
+    entries = await replica.context.store.list_entries(project)
     return notes + [ContextCitation(source=each.id, quote=each.text) for each in entries if each.is_description]
 
 

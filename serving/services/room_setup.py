@@ -105,11 +105,9 @@ async def _require_earlier_voters(config: RoomConfig, environment: RoomEnvironme
     first_version = config.proposal.first_version
     if not absent or first_version == config.proposal.room:
         return
-    log = await replica.adapters.decisions.load(config.proposal.project)
-    for decision in log.succession.list_decisions(environment.asked_at):
-        entry = log.succession.entries[decision.id]
-        missing = sorted(absent.intersection(entry.voters))
-        if entry.first_version == first_version and missing:
+    log = await replica.adapters.decisions.open(config.proposal.project)
+    for accepted in await log.store.read("standing_plan_versions", plan=first_version):
+        if missing := sorted(absent.intersection(accepted.entry.voters)):
             raise RequestError(
                 "This revision leaves out members who accepted the plan.", 409, f"Add {', '.join(missing)}."
             )
@@ -157,15 +155,16 @@ async def _load_environment(room: str, request: RoomRequest, replica: Replica) -
             f"{non_members[0]} is not a member of {project.id}", 422, f"Add them first: PUT /projects/{project.id}"
         )
     zones = [known[uid].timezone for uid in sorted(request.participants)]
-    entries = await replica.context.list_entries(project.id)
-    notes = [each.text for each in sorted(entries, key=lambda each: each.is_description)]
+    entries = await replica.context.store.list_entries(project.id, _MAX_CONTEXT_NOTES)
+    notes = [each.text for each in entries if not each.is_description]
+    description = await replica.context.store.get_description(project.id)
     return RoomEnvironment(
         room=room,
         names={uid: known[uid].name for uid in project.members if uid in known},
         asked_at=adapters.clock.now(),
         timezone=mode(zones),
-        context=(*notes[-_MAX_CONTEXT_NOTES:], project.title),
-        description=await replica.context.store.get_description(project.id),
+        context=(*notes, description, project.title) if description else (*notes, project.title),
+        description=description,
         answer_s=replica.settings.room.answer_s,
         deadline_s=LLM_DEADLINE_S if adapters.model else DEADLINE_S,
         concurrent_twins=replica.settings.room.concurrent_twins,

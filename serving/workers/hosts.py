@@ -156,6 +156,7 @@ def build_projector_dependencies(adapters: Adapters, twins: Directory) -> Projec
         documents=adapters.documents,
         leases=adapters.leases,
         graph=adapters.stores.graph,
+        decisions=adapters.decisions,
         observer=twins.twin,
         recounts=RoomChecks(adapters, twins),
     )

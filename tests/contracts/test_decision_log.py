@@ -1,46 +1,118 @@
-"""The decision log's facts, on FalkorDB and Neo4j."""
+"""The decision log's rows in Postgres, and its facts on FalkorDB and Neo4j."""
+
+from collections.abc import Sequence
+from datetime import timedelta
 
 import pytest
 
-from graph.decisions import DecisionGraph, LogPage, ProjectLog, join_pages
 from graph.graphiti_graph import GraphitiGraph
+from memory.decisions.store import DecisionStore
+from memory.journal.events import PostgresJournal
+from memory.postgres import Postgres
+from parley.clock import FixedClock
 from parley.decisions import LogEntry, LoggedDecision, Supersession
+from parley.events.room import RoomOpened, SupersessionConfirmed
+from parley.identity import new_transaction, parse_owner
+from parley.journal import Draft, Episode
+from parley.ports import Embedder
+from parley.succession import END_OF_TIME
+from serving.decision_log import DecisionLog, ProjectLog
 from serving.decision_sources import DecisionQuery, select_sources
 from tests.contracts.test_fact_graph import day
+from tests.fakes.room_people import issue, make_config
 from tests.graph_fixtures import WordsEmbedder
 
-
-def make_page(id: str, question: str, month: int, replaces: str = "", **fields: object) -> LogPage:
-    decision = LoggedDecision(id=id, room_id=id, question=question, result="yes", valid_at=day(month), **fields)
-    replaced = [Supersession(decision=replaces, at=day(month))] if replaces else []
-    return LogPage(version=1, entries=[LogEntry(decision=decision, replaces=replaced)])
+ON_FALKORDB = pytest.mark.parametrize("graph", ["falkordb"], indirect=True)
 
 
-async def test_decisions_and_supersessions_are_temporal_facts(graph: GraphitiGraph) -> None:
-    async def list_facts(month: int) -> set[str]:
-        return {f"{each.relation} {each.target.key}" for each in await graph.list_facts("project-trip", day(month))}
+class Trip:
+    """A project whose rooms give the entries that a test sets."""
 
-    stored, pages = DecisionGraph(graph, "trip"), {"room/a": make_page("a", "Require a photo?", 1)}
-    await stored.write_pages({}, pages)
+    def __init__(self, postgres: Postgres, graph: GraphitiGraph, embedder: Embedder) -> None:
+        self.journal, self.rooms = PostgresJournal(postgres, FixedClock(day(1))), dict[str, list[LogEntry]]()
+        self.log = DecisionLog(DecisionStore(postgres, self.derive), graph, embedder)
+        config = make_config(["ana", "ben"], {"issues": [issue("film", "up", "heat")]})
+        self.opening = RoomOpened(config=config.replace(proposal=config.proposal.replace(project="trip")))
+
+    def derive(self, episodes: Sequence[Episode]) -> list[LogEntry]:
+        return self.rooms[parse_owner(episodes[0].stream)]
+
+    async def change(self, room: str, *entries: LogEntry) -> None:
+        self.rooms[room] = list(entries)
+        events = {"opened": self.opening, new_transaction(): SupersessionConfirmed(decision="", replaces=True)}
+        drafts = [Draft(stream=f"room/{room}", key=key, occurred_at=day(1), event=x) for key, x in events.items()]
+        await self.journal.append(drafts, "t")
+
+    async def decide(self, *entries: LogEntry) -> ProjectLog:
+        for entry in entries:
+            await self.change(entry.decision.id, entry)
+        await self.log.write_facts("trip")
+        return await self.log.open("trip")
+
+
+@pytest.fixture
+async def trip(postgres: Postgres, graph: GraphitiGraph) -> Trip:
+    await postgres.run(lambda connection: connection.execute("DELETE FROM decision"))
+    return Trip(postgres, graph, WordsEmbedder())
+
+
+def make_entry(id: str, question: str, on: int, replaces: str = "", **fields: object) -> LogEntry:
+    at = day(1) + timedelta(days=on - 1)
+    decision = LoggedDecision(id=id, room_id=id, question=question, result="yes", valid_at=at, **fields)
+    return LogEntry(decision=decision, replaces=[Supersession(decision=replaces)] if replaces else [])
+
+
+async def test_decisions_and_supersessions_are_temporal_facts(trip: Trip, graph: GraphitiGraph) -> None:
+    async def list_facts(on: int) -> set[str]:
+        return {f"{each.relation} {each.target.key}" for each in await graph.list_facts("project-trip", day(on))}
+
+    log = await trip.decide(make_entry("a", "Require a photo?", 1))
     for end in (None, day(3)):
-        pages["room/b"] = make_page("b", "Keep pictures optional?", 2, "a", invalid_at=end)
-        await stored.write_pages(await stored.read_pages(), pages)
+        await trip.decide(make_entry("b", "Keep pictures optional?", 2, "a", invalid_at=end))
     assert await list_facts(1) == await list_facts(3) == {"DECIDED a"}
     assert await list_facts(2) == {"DECIDED b", "SUPERSEDES a"}
-    log = ProjectLog(join_pages((await stored.read_pages()).values()), [], stored, WordsEmbedder())
     assert [each.id for each in await log.search("photo", day(2), 1)] == ["b"]
+    assert [each.id for on in (1, 2, 3) for each in await log.list_held(day(on), 9)] == ["a", "b", "a"]
 
-    pages["room/b"] = make_page("b", "Keep pictures optional?", 2)
-    await stored.write_pages(await stored.read_pages(), pages)
+    await trip.decide(make_entry("b", "Keep pictures optional?", 2))
     assert await list_facts(2) == {"DECIDED a", "DECIDED b"}
-    assert await stored.read_pages() == pages
 
 
-@pytest.mark.parametrize("graph", ["falkordb"], indirect=True)
-async def test_each_item_of_a_plan_meets_its_decision(graph: GraphitiGraph) -> None:
-    pages = {f"room/{n}": make_page(str(n), f"Should we leave feature{n}x out of the app?", 1) for n in range(200)}
-    stored, wanted = DecisionGraph(graph, "trip"), [str(n) for n in range(0, 192, 12)]
-    await stored.write_pages({}, pages)
-    log = ProjectLog(join_pages(pages.values()), [], stored, WordsEmbedder())
+@ON_FALKORDB
+async def test_a_closing_changes_only_what_it_replaces_and_is_found_at_once(trip: Trip) -> None:
+    lunches = [make_entry(str(n), "Lunch?" if n else "Which canteen?", n + 1, str(n - 1)) for n in range(31)]
+    await trip.decide(make_entry("other", "Who pays?", 1), *lunches[:30])
+    await trip.change("30", lunches[30])
+    log = await trip.log.open("trip")
+    assert [each.id for each in log.unprojected] == ["29", "30"]
+    assert [each.id for each in await log.search("canteen", END_OF_TIME, 1)] == ["30"]
+    assert [each.id for each in await log.search("lunch", END_OF_TIME, 2)] == ["30", "other"]
+
+
+@ON_FALKORDB
+async def test_the_latest_remaining_version_of_a_plan_stands(trip: Trip) -> None:
+    await trip.decide(*(make_entry(f"v{n}", "Launch", n).replace(first_version="v1") for n in range(1, 5)))
+    for deleted, standing in (("v2", "v4"), ("v3", "v4"), ("v4", "v1")):
+        await trip.change(deleted)
+        assert [each.id for each in await (await trip.decide()).list_held(END_OF_TIME, 9)] == [standing]
+
+
+@ON_FALKORDB
+async def test_an_overturned_item_leads_to_its_amendment(trip: Trip) -> None:
+    amendment = make_entry("safe", "A sandpit?", 2).replace(replaces=[Supersession(decision="garden", item=0)])
+    log = await trip.decide(
+        make_entry("garden", "The garden", 1, items=["pond", "path"]),
+        amendment,
+        make_entry("x", "Drain the pond next door?", 1),
+    )
+    assert [each.id for each in await log.search("pond", day(3), 2)] == ["garden", "safe"]
+
+
+@ON_FALKORDB
+async def test_each_item_of_a_plan_meets_its_decision(trip: Trip) -> None:
+    log = await trip.decide(
+        *(make_entry(str(n), f"Should we leave feature{n}x out of the app?", 1) for n in range(200))
+    )
+    wanted = [str(n) for n in range(0, 192, 12)]
     sources = await select_sources(log, DecisionQuery([f"Build feature{n}x" for n in wanted]))
-    assert {each.source for each in sources} >= set(wanted) and len(sources) < len(pages)
+    assert {each.source for each in sources} >= set(wanted) and len(sources) < 200

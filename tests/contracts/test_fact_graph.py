@@ -51,7 +51,7 @@ def make_vote_facts(choice: str, at: datetime, number: int) -> list[Fact]:
 async def list_texts(
     graph: GraphitiGraph, at: datetime, group: str = "person-ana", relation: str | None = None
 ) -> list[str]:
-    return [fact.text for fact in await graph.list_facts(group, at, relation=relation)]
+    return [fact.text for fact in await graph.list_facts(group, at) if relation in (None, fact.relation)]
 
 
 async def test_fact_round_trip(graph: GraphitiGraph) -> None:
@@ -186,8 +186,9 @@ async def test_fact_ends_at_stated_end(graph: GraphitiGraph) -> None:
 async def test_sealed_vote_is_valid_until_revision(graph: GraphitiGraph) -> None:
     sealed, revised = NOW, NOW + timedelta(milliseconds=1)
     await graph.put_facts([*make_vote_facts("sea", sealed, 1), *make_vote_facts("hills", revised, 2)])
-    between = await graph.list_facts("project-trip", sealed, source=ANA, relation="VOTED")
-    after = await graph.list_facts("project-trip", revised, source=ANA, relation="VOTED")
+    slot = (ANA, "VOTED", make_vote_facts("sea", sealed, 1)[0].slot)
+    between = await graph.list_facts("project-trip", sealed, slot=slot)
+    after = await graph.list_facts("project-trip", revised, slot=slot)
     assert [fact.target.attributes["choice"] for fact in between] == ["sea"]
     assert [fact.target.attributes["choice"] for fact in after] == ["hills"]
     assert after[0].target.attributes["scores"] == (4.0, 2.5)
@@ -324,3 +325,13 @@ async def test_document_links_to_mentions(graph: GraphitiGraph) -> None:
         "RETURN d.name AS document, t.name AS topic",
     )
     assert found == [{"document": "notes.md", "topic": "opera"}]
+
+
+async def test_a_retraction_leaves_no_node_for_the_next_to_check(graph: GraphitiGraph) -> None:
+    tea, jazz = (make_fact("LIKES", name, day(3), slot=name).replace(evidence_id=name) for name in ("tea", "jazz"))
+    await graph.put_facts([tea, jazz])
+    await graph.retract("person-ana", ["tea"])
+    nodes = await graph.cypher(
+        "person-ana", "MATCH (n:Entity {group_id: $group}) RETURN n.key AS key, n.loose_in AS mark"
+    )
+    assert {each["key"]: each["mark"] for each in nodes} == {"ana": None, "jazz": None}

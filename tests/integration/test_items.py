@@ -8,7 +8,6 @@ from unittest.mock import patch
 import pytest
 import pytest_asyncio
 
-from graph.ontology import twin as twin_node
 from memory.journal.registry import Person as Registered
 from memory.retrieval.namespace import Namespace
 from parley.events.imports import AppointmentImported, ItemImported
@@ -47,13 +46,11 @@ async def load_knowledge(harness: TwinHarness, uid: str) -> tuple[list[str], lis
     await harness.project_everything()
     entries = await twin.memory.profile()
     memories = await harness.recall.list_memories(uid)
-    facts = await harness.graph.list_facts(
-        person_group(uid), harness.adapters.clock.now(), source=twin_node(uid, uid.title())
-    )
+    facts = await harness.graph.list_facts(person_group(uid), harness.adapters.clock.now())
     return (
         sorted(each.value.describe() for each in entries.current),
         sorted(memory.text for memory in memories),
-        sorted(fact.text.split(" (")[0] for fact in facts if fact.relation != "AUTHORED"),
+        sorted(fact.text.split(" (")[0] for fact in facts if fact.relation not in ("AUTHORED", "HAS_TWIN", "MENTIONS")),
     )
 
 
@@ -144,7 +141,7 @@ async def test_new_calendar_export_moves_and_retracts_events(harness: TwinHarnes
     await harness.upload(uid, "work (1).ics", newer.replace(b"0610T19", b"1224T19").replace(b"0610T22", b"1224T22"))
     assert await busy(harness, uid) == ["lunch 12:30", "party 19:00"]
     at = (await events(harness, uid, AppointmentImported))[-1].occurred_at
-    facts = await harness.graph.list_facts(person_group(uid), at, relation="AVAILABLE")
+    facts = [x for x in await harness.graph.list_facts(person_group(uid), at) if x.relation == "AVAILABLE"]
     assert [fact.text for fact in facts if fact.attributes["kind"] == "busy"] == [
         "Sven is busy from 2026-06-10 12:30 to 2026-06-10 13:30 UTC: lunch"
     ]

@@ -16,7 +16,7 @@ from parley.events.project import NoteAdded
 from parley.identity import new_transaction, person_group, project_address, project_group, twin_address
 from parley.journal import Draft
 from parley.processes import ServerFailed
-from serving.decision_log import GraphDecisionLog
+from parley.succession import END_OF_TIME
 from serving.rebuild import drop_projections
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
@@ -128,10 +128,11 @@ async def test_rebuilt_projections_are_identical(harness: TwinHarness) -> None:
 
 
 async def test_a_graph_without_a_decision_log_gets_one(harness: TwinHarness) -> None:
-    log = GraphDecisionLog(harness.adapters.journal, harness.graph, harness.embedder)
-    [decision] = await log.list_decisions("rebuilt-trip", None)
+    [linked] = await (await harness.decisions.open("rebuilt-trip")).list_held(END_OF_TIME, 9)
+    await harness.decisions.forget_facts(None)
     await harness.graph.clear(project_group("rebuilt-trip"))
-    assert await log.search_decisions("rebuilt-trip", "boat", decision.valid_at) == [decision]
+    log, decision = await harness.decisions.open("rebuilt-trip"), linked.resolve()
+    assert list(await log.search("boat", decision.valid_at, 9)) == [linked]
     await harness.projector().rebuild_project("rebuilt-trip")
     facts = await harness.graph.list_facts(project_group("rebuilt-trip"), decision.valid_at)
     assert decision.id in {fact.evidence_id for fact in facts}

@@ -16,7 +16,6 @@ from parley.events.project import MessagePosted
 from parley.identity import new_transaction, project_group
 from parley.messages import Message
 from parley.posts import build_message_drafts, build_withdrawal_drafts
-from serving.decision_log import GraphDecisionLog
 from tests.fakes.room_people import ScriptedTwin, issue, make_config
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 from tests.unit.actors.chat.support import ScriptedModel, read_items
@@ -39,7 +38,7 @@ async def harness(
 async def ask(harness: TwinHarness, question: str, containing: str) -> list[dict[str, Any]]:
     """Ask Ilse's twin, and return those items of its prompt that contain a text."""
     model, session = ScriptedModel("[unknown]"), new_transaction()
-    log = GraphDecisionLog(harness.adapters.journal, harness.graph, harness.embedder)
+    log = harness.decisions
     later = FixedClock(harness.adapters.clock.now() + timedelta(days=1))
     twin = await harness.activate(
         "ilse",

@@ -7,7 +7,6 @@ import pytest
 import pytest_asyncio
 
 from graph.graphiti_graph import open_graph
-from graph.ontology import twin as twin_node
 from memory.journal.registry import Person as Registered
 from memory.retrieval.mem0_recall import Mem0Recall
 from parley.errors import Fenced, RetrievalError
@@ -42,7 +41,7 @@ async def read_projections(harness: TwinHarness, uid: str) -> tuple[list[str], l
     """Ids of the memories, texts of the facts."""
     memories = await harness.recall.list_memories(uid)
     at = harness.adapters.clock.now()
-    facts = await harness.graph.list_facts(person_group(uid), at, source=twin_node(uid, uid.title()))
+    facts = [x for x in await harness.graph.list_facts(person_group(uid), at) if x.source.label == "DigitalTwin"]
     return sorted(memory.id for memory in memories), sorted(fact.text for fact in facts)
 
 

@@ -15,6 +15,7 @@ from graph.graphiti_graph import GraphitiGraph
 from ingestion.events.normalise import ChatTurnInput, build_message_draft
 from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionPipeline
+from memory.decisions.store import DecisionStore
 from memory.journal.leases import PostgresSnapshots
 from memory.journal.registry import Person as Registered
 from memory.journal.registry import Project
@@ -26,6 +27,7 @@ from parley.journal import Episode
 from parley.ports import Embedder, FactGraph, Recall
 from parley.settings import Settings, StoreSettings
 from serving.composition import Adapters, build_stores, open_adapters
+from serving.decision_log import DecisionLog, derive_entries
 from serving.ingestion_composition import build_ingestion_stores
 from serving.projection.projector import Projector, ProjectorDependencies
 
@@ -113,6 +115,10 @@ class TwinHarness:
         )
         return await self.adapters.journal.append([build_message_draft(turn)], new_transaction())
 
+    @property
+    def decisions(self) -> DecisionLog:
+        return DecisionLog(DecisionStore(self.adapters.postgres, derive_entries), self.graph, self.embedder)
+
     def projector(self) -> Projector:
         adapters = self.adapters
         return Projector(
@@ -123,6 +129,7 @@ class TwinHarness:
                 documents=adapters.documents,
                 leases=adapters.leases,
                 graph=self.graph,
+                decisions=self.decisions,
                 observer=lambda uid: self.twins[uid].memory,
             )
         )

@@ -4,17 +4,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Any, cast
-from unittest.mock import AsyncMock
 
-from actors.chat.decisions import find_decisions
+from actors.chat.decisions import FoundDecision
 from actors.chat.job import build_answerer
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from actors.twin import Twin
 from evals.twin_journal import TwinJournal
-from graph.decisions import ProjectLog
 from graph.projection import build_project_facts
-from graph.succession import Succession
 from ingestion.events.drafts import UploadContext
 from ingestion.events.normalise import ChatTurnInput, build_message_draft
 from ingestion.events.shared_context import build_shared_drafts
@@ -38,10 +35,11 @@ from parley.journal import Draft, Episode
 from parley.ports import ChatModel, NewMemory
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.records import Entity, Fact, Memory
+from parley.succession import Link, LinkedDecision
 from parley.text.quotation import sanitise_name
 from scenarios.simulation.profile_twin import build_file_drafts
 from scenarios.volatile_journal import VolatileLeases
-from serving.decision_log import list_room_entries
+from serving.decision_log import derive_entries
 from tests.encoders import RememberingEmbedder
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
 
@@ -224,12 +222,24 @@ class TwinWorld:
         return answers
 
     def set_log(self, entries: list[LogEntry]) -> None:
-        """Give the project a decision log that is not projected yet."""
-        graph = AsyncMock(search=AsyncMock(return_value=[]))
-        log = ProjectLog(Succession(entries), entries, graph, self.dependencies.embedder)
-        self.dependencies = replace(
-            self.dependencies, find_decisions=lambda _, query, at: find_decisions(log, query, at)
-        )
+        """Give the project a decision log, whose search finds all that hold, in this order."""
+        links = [
+            (x, each.item, y) for y in entries for each in y.replaces for x in entries if x.decision.id == each.decision
+        ]
+        linked = [
+            LinkedDecision(
+                entry=entry,
+                earlier=[Link(entry=x, item=item, stands=False) for x, item, y in links if y == entry],
+                later=[Link(entry=y, item=item, stands=True) for x, item, y in links if x == entry],
+                is_doubted=any(entry.decision.id in each.related for each in entries),
+            )
+            for entry in entries
+        ]
+
+        async def find(project: str, query: str, at: datetime) -> list[FoundDecision]:
+            return [FoundDecision.build(each, at, ()) for each in linked if each.resolve(at).holds_at(at)]
+
+        self.dependencies = replace(self.dependencies, find_decisions=find)
 
     async def decide(self, question: str, *options: str) -> list[str]:
         """Run a room with everybody, and return the text of its messages."""
@@ -243,6 +253,6 @@ class TwinWorld:
         events = await self.journal.read("room/r1")
         names = {uid: sanitise_name(name, uid) for uid, name in self.names.items()}
         await self.graph.put_facts(build_project_facts(PROJECT, events, names))
-        self.set_log(list_room_entries(events, None))
+        self.set_log(derive_entries(events))
         assert {fact.group for fact in self.graph.stored} >= {project_group(PROJECT)}
         return [each.text for each in RoomHistory(events).debate.list_messages()]

@@ -131,7 +131,7 @@ def test_chat_facts_omit_text_and_twin_turns() -> None:
     [fact] = project_personal(
         store(make_chat_turn("my secret", "guest", sender="ben")), store(make_chat_turn("my secret", "twin"), n=2)
     )
-    assert (fact.source.key, fact.relation, fact.target.key, fact.slot) == ("ben", "CHATTED", "ana", "s1")
+    assert (fact.source.key, fact.relation, fact.target.key, fact.slot[:2]) == ("ben", "CHATTED", "ana", "s1")
     assert "secret" not in fact.text
 
 

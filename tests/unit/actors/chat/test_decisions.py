@@ -14,7 +14,7 @@ from parley.events.twin import VerdictRemembered
 from parley.journal import Draft
 from parley.messages import Message
 from parley.posts import build_message_drafts
-from serving.decision_log import list_room_entries
+from serving.decision_log import derive_entries
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
 from tests.unit.actors.chat.support import ScriptedModel, make_world, read_items, send
 from tests.unit.actors.world import NOW, PROJECT, TwinWorld
@@ -25,7 +25,7 @@ ITEMS = ("Build a pond", "Plant apple trees", "Paint the shed", "Lay a path", "B
 
 def make_entry(id: str, question: str, result: str, replaces: str = "", item: int | None = None) -> LogEntry:
     decision = LoggedDecision(id=id, room_id=id, question=question, result=result, valid_at=LATE if replaces else EARLY)
-    replaced = (Supersession(decision=replaces, item=item, at=LATE),) if replaces else ()
+    replaced = (Supersession(decision=replaces, item=item),) if replaces else ()
     return LogEntry(decision=decision, replaces=replaced)
 
 
@@ -59,7 +59,7 @@ async def test_neither_a_memory_nor_an_old_message_gives_a_superseded_decision(q
 async def test_a_result_is_given_in_the_words_of_its_record() -> None:
     room, world = RoomHarness(make_config(["ana", "ben"], {"issues": [issue("film", "up", "heat")]})), make_world(None)
     await room.room(ScriptedTwin("ana", {"up": 5, "heat": 3}), ScriptedTwin("ben", {"up": 3, "heat": 5})).run()
-    [entry] = list_room_entries(await room.events(), None)
+    [entry] = derive_entries(await room.events())
     world.set_log([entry.replace(decision=entry.decision.replace(valid_at=EARLY))])
     answer = await send(world, "What did we decide?")
     assert f'"Chosen at random after a tie: {entry.decision.result}."' in answer.text and "Decided" not in answer.text

@@ -2,21 +2,24 @@
 
 import asyncio
 from collections.abc import Sequence
-from datetime import timedelta
+from datetime import datetime, timedelta
 from unittest.mock import AsyncMock
 
 import pytest
 
-from graph.decisions import ProjectLog
-from graph.succession import END_OF_TIME, Succession
+from memory.decisions.store import DecisionStore
+from memory.journal.events import PostgresJournal
+from memory.postgres import Postgres
 from negotiation.context.reader import ContextReader
 from negotiation.visibility import Reader
 from parley.context import UNCHECKED_DECISIONS, ContextSource
+from parley.decisions import LoggedDecision
 from parley.options import Candidate
 from parley.questions.plan import Plan, PlanIssue
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Reopened
-from serving.decision_log import list_room_entries
+from parley.succession import END_OF_TIME
+from serving.decision_log import DecisionLog, ProjectLog, derive_entries
 from serving.decision_sources import DecisionQuery, select_sources
 from serving.schemas.rooms import RoomState
 from serving.views.room_view import RoomView
@@ -32,7 +35,8 @@ YES, NO, LISBON, PORTO = {"yes": 5, "no": 0}, {"yes": 0, "no": 5}, {"lisbon": 5,
 class Team:
     """A project whose log is derived from its rooms. It is too small to be searched."""
 
-    def __init__(self) -> None:
+    def __init__(self, postgres: Postgres) -> None:
+        self.postgres = postgres
         self.reader, self.rooms, self.is_down = ContextReader(), list[RoomHarness](), False
         self.clock = ManualClock(OPENED_AT)
 
@@ -53,6 +57,7 @@ class Team:
     async def vote(self, room: RoomHarness, scores: dict[str, int]) -> RoomState:
         ideas = {"hotel": make_candidates(*scores)}
         await room.room(*(ScriptedTwin(each, scores, proposes=ideas) for each in PEOPLE), project=self).run()
+        await self.load_log()
         return RoomView(await room.events()).build_state()
 
     async def decide(self, question: str, scores: dict[str, int], **request: object) -> RoomState:
@@ -62,33 +67,35 @@ class Team:
         twins = map(ScriptedTwin, PEOPLE, (LISBON, PORTO, {"lisbon": 4, "porto": 4}))
         assert (await self.open(CITY).room(*twins, project=self).run()).outcome == "tied"
 
-    async def load_log(self, without: str = "") -> Succession:
-        entries = []
+    async def load_log(self) -> ProjectLog:
         for room in self.rooms:
-            asked = room.config.proposal
-            if asked.room != without:
-                entries += list_room_entries(await room.events(), asked.room if asked.plan else None)
-        return Succession(entries)
+            await PostgresJournal(self.postgres, self.clock).append(await room.events(), "t")
+        log = DecisionLog(DecisionStore(self.postgres, derive_entries), AsyncMock(), AsyncMock())
+        return await log.open(self.rooms[0].config.proposal.project)
+
+    async def list_decisions(self, at: datetime) -> list[LoggedDecision]:
+        return [each.resolve(at) for each in reversed(await (await self.load_log()).list_held(at, 99))]
 
     async def list_binding(self) -> list[str]:
-        standing = (await self.load_log()).list_decisions(END_OF_TIME)
+        standing = await self.list_decisions(END_OF_TIME)
         return [f"{each.room_id} {', '.join(each.items) or each.result}" for each in standing if each.binding]
 
     async def load_decisions(self, config: RoomConfig) -> Sequence[ContextSource]:
         if self.is_down:
             return [UNCHECKED_DECISIONS]
-        log = ProjectLog(await self.load_log(config.proposal.room), [], AsyncMock(), AsyncMock())
-        await asyncio.sleep(0)  # Other rooms go on meanwhile.
-        absent = set(PEOPLE).difference(config.proposal.participants)
-        return await select_sources(log, DecisionQuery([], absent=absent, with_unsettled=not config.proposal.plan))
+        asked = config.proposal
+        cited, absent = [x.decision for x in asked.project_context.precedents], set(PEOPLE) - set(asked.participants)
+        query = DecisionQuery([], cited, absent, asked.room, with_unsettled=not asked.plan)
+        return await select_sources(await self.load_log(), query)
 
     async def load_room_sources(self, config: RoomConfig) -> Sequence[ContextSource]:
         return await self.load_decisions(config)
 
 
 @pytest.fixture
-def team() -> Team:
-    return Team()
+async def team(postgres: Postgres) -> Team:
+    await postgres.run(lambda connection: connection.execute("TRUNCATE stream, decision, decision_backlog CASCADE"))
+    return Team(postgres)
 
 
 @pytest.mark.parametrize("secret", [False, True])
@@ -146,7 +153,7 @@ async def test_a_draw_rules_nothing_out_and_gives_way_to_any_later_result(team: 
     team.script({})
     room = await team.decide("Destination: Faro or Braga?", {"faro": 5, "braga": 1})
     assert f"revisits an earlier result: “{CITY} Not binding" in room.understanding.text
-    assert [each.result for each in (await team.load_log()).list_decisions(END_OF_TIME)] == ["ribeira", "Faro"]
+    assert [each.result for each in await team.list_decisions(END_OF_TIME)] == ["ribeira", "Faro"]
 
 
 async def test_offline_a_refused_subject_blocks_the_item_that_repeats_it(team: Team) -> None:
@@ -176,13 +183,16 @@ async def test_a_decision_holds_again_if_its_successor_is_reversed(team: Team) -
     assert await team.list_binding() == ["r1 yes"]
     await team.vote(room, NO)
     assert await team.list_binding() == ["r0 yes", "r1 no"]
-    assert [each.question for each in (await team.load_log()).list_decisions(between)] == [OPTIONAL]
+    assert [each.question for each in await team.list_decisions(between)] == [OPTIONAL]
 
 
 async def test_deleting_the_middle_of_a_succession_revives_nothing(team: Team) -> None:
     for scores in (LISBON, PORTO, PORTO):
         await team.decide(CITY, scores)
+    await team.load_log()
     del team.rooms[1]
+    deletion = "DELETE FROM outbox; DELETE FROM event WHERE stream = 'room/r1'"
+    await team.postgres.run(lambda connection: connection.execute(deletion))
     assert await team.list_binding() == ["r2 Porto"]
 
 
@@ -205,8 +215,8 @@ async def test_no_plan_is_accepted_while_the_log_is_down(team: Team) -> None:
 
 
 @pytest.mark.parametrize(("task", "standing"), [("paint", 2), ("dig", 1)])
-async def test_a_split_replaces_only_one_of_the_same_work(task: str, standing: int) -> None:
-    team, scores = Team(), {"ana": 5, "ben": 3, "cleo": 3}
+async def test_a_split_replaces_only_one_of_the_same_work(team: Team, task: str, standing: int) -> None:
+    scores = {"ana": 5, "ben": 3, "cleo": 3}
     for name in ("dig", task):
         state = await team.decide("Who does what in the garden?", scores, issues=[{"name": name, "hours": 2}])
     assert len(await team.list_binding()) == standing

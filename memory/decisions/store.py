@@ -1,0 +1,82 @@
+"""Keep one row per decision, so that a change or a read touches only the decisions concerned.
+
+The rows derive from the journal. A trigger puts the source of each change, a room or a context entry, into a backlog.
+"""
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
+from psycopg.types.multirange import TimestamptzMultirange
+from psycopg.types.range import Range
+
+from memory.journal.rows import parse_valid_episodes
+from memory.postgres import SQL, Connection, Postgres
+from parley.decisions import LogEntry
+from parley.identity import new_transaction
+from parley.journal import Episode
+from parley.succession import LinkedDecision
+
+
+@dataclass(frozen=True)
+class DecisionStore:
+    """The decisions of all projects. All methods raise `SyncError` if Postgres fails.
+
+    Attributes:
+        derive: Returns the entries of a room's events, or of a context entry that is followed by its successor.
+    """
+
+    postgres: Postgres
+    derive: Callable[[Sequence[Episode]], list[LogEntry]]
+
+    async def catch_up(self, project: str) -> dict[str, LinkedDecision]:
+        """Work off a project's backlog. Return the decisions that the graph lacks, by the ID of their last change."""
+        while True:
+            [(has_backlog, unprojected)] = await self.postgres.fetch_all("decision_status", project=project)
+            if not has_backlog:
+                return {change: LinkedDecision.model_validate_json(each) for change, each in unprojected.items()}
+            await self.postgres.run(partial(self._index_next, project))
+
+    async def read(self, name: str, **parameters: object) -> list[LinkedDecision]:
+        """Run a statement of `queries.sql` that selects from `linked_decision`. Catch up first."""
+        return _parse(await self.postgres.fetch_all(name, **parameters))
+
+    async def _index_next(self, project: str, connection: Connection) -> None:
+        """The journal is read under the project's lock, so older words never overwrite newer or erased ones."""
+        await _run(connection, "lock_decisions", project=project)
+        for (source,) in await _run(connection, "take_decision_source", project=project):
+            rows = await _run(connection, "events_of_decision_source", source=source)
+            episodes = list(parse_valid_episodes(rows))  # An invalid event must not stop the project's other rooms.
+            entries = self.derive(episodes) if rows and len(episodes) == len(rows) else []
+            await _replace_entries(connection, project, source, entries)
+
+
+async def _replace_entries(connection: Connection, project: str, source: str, entries: Sequence[LogEntry]) -> None:
+    """Successors are linked again, since they also replace any version of their plan that this change revives."""
+    old = _parse(await _run(connection, "decisions_of_source", source=source))
+    stored = [each.model_dump_json() for each in entries]
+    await _run(connection, "replace_decisions", project=project, source=source, entries=stored)
+    await _update_periods(connection, [link.entry.decision.id for each in old for link in each.earlier])
+    successors = [link.entry for each in old for link in each.later]
+    for id in dict.fromkeys(each.decision.id for each in (*entries, *successors)):
+        replaced = [earlier for (earlier,) in await _run(connection, "link_decision", id=id)]
+        await _update_periods(connection, [id, *replaced])
+        if replaced or successors:
+            await _run(connection, "join_threads", id=id)
+
+
+async def _update_periods(connection: Connection, ids: list[str]) -> None:
+    for decision in _parse(await _run(connection, "decisions_by_id", ids=ids)) if ids else ():
+        periods = decision.list_periods()
+        held = TimestamptzMultirange(Range(start, end) for start, end in periods)
+        await _run(connection, "set_decision_periods", id=decision.id, held=held, ends_at=periods[-1][1])
+
+
+async def _run(connection: Connection, name: str, **parameters: object) -> list[tuple[Any, ...]]:
+    cursor = await connection.execute(SQL[name], parameters | {"transaction_id": new_transaction()})
+    return await cursor.fetchall() if cursor.description else []
+
+
+def _parse(rows: Sequence[tuple[Any, ...]]) -> list[LinkedDecision]:
+    return [LinkedDecision.model_validate_json(linked) for (linked,) in rows]
