@@ -11,6 +11,7 @@ from actors.chat.workspace import Workspace
 from memory.journal.registry import Person, Project
 from parley.errors import RetrievalError
 from parley.events.chat import ChatTurn
+from parley.events.twin import Explained
 from parley.extraction import PreferenceExtractor
 from parley.journal import Draft, Episode
 from parley.matching import OptionMatcher
@@ -60,6 +61,9 @@ class ChatJournal(Journal, Protocol):
 
     async def read_disclosures(self, stream: str, ids: Sequence[str]) -> list[Episode]:
         """Return at least the events in which a twin used or took back these entries and posts, oldest first."""
+
+    async def read_about(self, stream: str, kind: type[Explained], subject: str) -> list[Episode[Explained]]:
+        """Return a twin's explanations for the room with the ID `subject`, oldest first."""
 
     async def read_trail(self, id: str) -> list[Episode]:
         """Return an event with its earlier equal statements, corrections and retractions, oldest first."""

@@ -33,7 +33,7 @@ class ProfileEditor:
         self._edit_lock, self._values_lock = asyncio.Lock(), asyncio.Lock()
 
     async def correct(self, entry: str, change: Change, transaction: str) -> Profile:
-        """Apply a correction once per transaction, and return the profile. Raises RequestError (404, 422).
+        """Apply a correction once, and return its `Profile.excerpt`. Raises RequestError (404, 422).
 
         Args:
             entry: The journal ID of the profile entry or decision to correct.
@@ -45,7 +45,7 @@ class ProfileEditor:
             if await self._dependencies.journal.find(self._stream, f"correction:{transaction}") is None:
                 drafts = plan_correction(self._fold, entry, change, transaction, self._dependencies.clock.now())
                 await self._dependencies.journal.append(drafts, transaction, fence=self._memory.fence)
-        return await self._memory.profile()
+        return await self._memory.profile([entry])
 
     async def commit(self, drafts: Sequence[Draft], transaction: str) -> None:
         """Commit events that a chat has planned. Its corrections are planned again, to keep any made meanwhile."""
@@ -57,14 +57,13 @@ class ProfileEditor:
                 events[draft.id] = again[0].event
             await self._memory.commit([x.replace(event=events.get(x.id, x.event)) for x in drafts], transaction)
 
-    async def dismiss_unread(self, ids: Sequence[str]) -> Profile:
-        """Take the unread sentences with these IDs off the person's list, and return the profile. Safe to retry."""
+    async def dismiss_unread(self, ids: Sequence[str]) -> None:
+        """Take the unread sentences with these IDs off the person's list. Safe to retry."""
         async with self._edit_lock:
             await self._memory.refresh()
             transaction = new_transaction()
             if drafts := plan_dismissal(self._fold, ids, transaction, self._dependencies.clock.now()):
                 await self._dependencies.journal.append(drafts, transaction, fence=self._memory.fence)
-        return await self._memory.profile()
 
     async def save_form(self, form: Form) -> list[ProfileEntry]:
         """Save a form in one commit, and return its entries in order. Raises RequestError (404, 409)."""
@@ -109,7 +108,7 @@ class ProfileEditor:
                 await self._memory.profile(), remove, add, transaction, self._dependencies.clock.now()
             )
             await self._dependencies.journal.append(drafts, transaction, fence=self._memory.fence)
-        return await self._memory.profile()
+        return await self._memory.profile(())
 
     # --- audiences and modes
 

@@ -258,9 +258,8 @@ class Twin:
 
     async def _load_explained(self, room: str) -> Explained | None:
         await self.memory.catch_up()
-        event_id = self._fold.state.explained.get(room)
-        stored = await self._dependencies.journal.find_by_id(event_id) if event_id else None
-        return stored.event if stored and isinstance(stored.event, Explained) else None
+        stored = await self._dependencies.journal.read_about(self._stream, Explained, room)
+        return stored[-1].event if stored and stored[-1].version > self._fold.state.forgotten_version else None
 
     async def _save_explanations(
         self, proposal: Proposal, policy: DisclosurePolicy, explanations: dict[str, dict[str, str]]
@@ -270,7 +269,7 @@ class Twin:
             event = event.replace(messages=[x.id for x in proposal.messages], posts=[x.id for x in policy.conversation])
         stored = await self._load_explained(proposal.room)
         is_new = event != stored if stored else bool(explanations)
-        if is_new and self._fold.state.forgotten_version <= policy.profile.position:  # or they may quote it
+        if is_new and self._fold.state.forgotten_version <= policy.position:  # or they may quote it
             key, now = f"explained:{proposal.room}:{self._fold.position}", self._dependencies.clock.now()
             draft = Draft(stream=self._stream, key=key, occurred_at=now, event=event)
             await self._dependencies.journal.append_batched(draft, self.memory.fence)

@@ -37,7 +37,7 @@ log = logging.getLogger(__name__)
 
 _BATCH_SIZE = 1000
 _SNAPSHOT_INTERVAL = 200  # events
-_SNAPSHOT_SCHEMA = "profile-13"  # Change it when the fold changes, so that older snapshots are ignored.
+_SNAPSHOT_SCHEMA = "profile-14"  # Change it when the fold changes, so that older snapshots are ignored.
 
 
 class _Snapshot(Value):
@@ -95,8 +95,10 @@ class TwinMemory:
         self._skipped_to = state.fold.position
 
     async def _save_snapshot(self) -> None:
-        """Save a snapshot if enough events have been read since the last one."""
-        if self.fold.position - self._snapshot_position >= _SNAPSHOT_INTERVAL:
+        """Save a snapshot if enough events have been read since the last one. A larger one is saved less often."""
+        folded = self.fold.state
+        size = sum(map(len, (folded.statements, folded.decisions, folded.busy, folded.bookings)))
+        if self.fold.position - self._snapshot_position >= max(_SNAPSHOT_INTERVAL, size // 4):
             state = _Snapshot(fold=self.fold.state, unanswered=tuple(each.key for each in self.mailbox.unanswered))
             self._snapshot_position = state.fold.position
             await self._dependencies.snapshots.save(
@@ -125,7 +127,7 @@ class TwinMemory:
                 )
                 if len(episodes) < _BATCH_SIZE:
                     break
-        if projects := {each.scope.project for each in self.fold.statements.values() if each.scope.project}:
+        if projects := self.fold.state.scoped_to:
             titles = {x.id: x.title for x in await self._dependencies.people.list_person_projects(self.principal.uid)}
             self.fold.name_projects({id: titles.get(id, "a project that you are not in") for id in projects})
 
@@ -349,12 +351,16 @@ class TwinMemory:
         await self.catch_up()
         return self.fold.state.style
 
-    async def profile(self) -> Profile:
-        """Return the profile, without waiting for what an LLM has yet to read."""
+    async def count_sources(self) -> tuple[int, int]:
+        """Return the number of imported files, and of chat turns, that the twin has read."""
+        return self.fold.state.documents, self.fold.state.chat_turns
+
+    async def profile(self, only: Collection[str] | None = None) -> Profile:
+        """Return the profile, or `only` a `Profile.excerpt`, without waiting for what an LLM has yet to read."""
         await self.refresh()
         if self.fold.state.unextracted:  # A crash may have left a chat message unanswered, which `observe` passes over.
             await self._dependencies.queue_messages(self.principal.uid, self.fold.state.unextracted)
-        return self.fold.profile
+        return self.fold.profile if only is None else self.fold.profile.excerpt(only)
 
     async def compare_files(self, files: Collection[str], new: Collection[str]) -> tuple[Profile, Profile]:
         """Return the part of the profile that files touch, without and with the `new` ones. Both are SHA-256 hashes."""

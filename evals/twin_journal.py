@@ -13,6 +13,7 @@ from parley.events.project import (
     ProjectText,
     SentencesWithheld,
 )
+from parley.events.twin import Explained
 from parley.identity import project_address
 from parley.journal import Episode, select, select_events
 from parley.posts import FoundText, TextQuery
@@ -25,6 +26,10 @@ class TwinJournal(VolatileJournal):
     async def read_disclosures(self, stream: str, ids: Sequence[str]) -> list[Episode]:
         """Return the whole stream."""
         return await self.read(stream, limit=sys.maxsize)
+
+    async def read_about(self, stream: str, kind: type[Explained], subject: str) -> list[Episode[Explained]]:
+        """Return a twin's explanations for one room, oldest first."""
+        return [each for each in select(await self.read(stream, limit=sys.maxsize), kind) if each.event.room == subject]
 
     async def search_texts(self, query: TextQuery) -> list[FoundText]:
         """Search a project's notes, passages and messages."""

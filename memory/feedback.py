@@ -3,7 +3,7 @@
 from memory.journal.rows import parse_valid_episodes
 from memory.postgres import PostgresStore
 from parley.events.chat import AnswerRated
-from parley.events.twin import ChoiceMade, Corrected, Disclosed, Recommended, TwinEvent
+from parley.events.twin import ChoiceMade, Disclosed, Recommended, TwinEvent
 from parley.identity import twin_address
 from parley.journal import Episode, select
 
@@ -13,7 +13,7 @@ _MAX_ROOMS = 200
 class FeedbackStore(PostgresStore):
     """Reads feedback without activating a twin. All methods raise `SyncError` if Postgres fails."""
 
-    async def list_events[E: Recommended | ChoiceMade | Corrected | AnswerRated](
+    async def list_events[E: ChoiceMade | AnswerRated](
         self, kind: type[E], person: str | None = None
     ) -> list[Episode[E]]:
         """List the events of one class, of one `person` or of everybody, ordered by person, then oldest first."""

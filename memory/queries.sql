@@ -149,13 +149,16 @@ WHERE e.id = %(id)s;
 
 -- name: trail_of_entry
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM event cited JOIN event e ON e.stream = cited.stream
-WHERE cited.id = %(id)s::text::uuid AND (
-    e.version = cited.version
-    OR e.kind = 'preference_stated' AND e.version < cited.version
-       AND e.payload #> '{statement,value}' = cited.payload #> '{statement,value}'
-    OR e.kind IN ('retracted', 'forgotten', 'corrected')
-       AND (e.payload -> 'ids' ? %(id)s OR e.payload -> 'restores' ? %(id)s))
+FROM event cited, LATERAL (
+    SELECT cited.*
+    UNION ALL
+    (SELECT * FROM event WHERE cited.kind = 'preference_stated'
+        AND subject_of(stream, kind, payload) = subject_of(cited.stream, cited.kind, cited.payload) AND version < cited.version)
+    UNION ALL
+    SELECT * FROM event WHERE kind IN ('retracted', 'forgotten', 'corrected')
+        AND ((payload -> 'ids') || coalesce(payload -> 'restores', '[]')) ? cited.id::text
+    OFFSET 0) e
+WHERE cited.id = %(id)s::text::uuid AND e.stream = cited.stream
 ORDER BY e.version;
 
 -- name: last_turns
@@ -175,8 +178,19 @@ FROM (SELECT * FROM chat_message WHERE person = %(person)s AND session_id = %(se
 -- name: stream_head
 SELECT head FROM stream WHERE address = %(address)s;
 
--- name: stream_counts
-SELECT kind, count(*) FROM event WHERE stream = %(stream)s GROUP BY kind;
+-- name: events_about
+SELECT n, e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
+FROM unnest(%(stream)s::text[], %(subject)s::text[]) WITH ORDINALITY AS call (address, subject, n),
+     LATERAL (SELECT * FROM event WHERE subject_of(stream, kind, payload) = address || ' ' || subject OFFSET 0) e
+ORDER BY n, e.version;
+
+-- name: answers_in_room
+SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM event
+WHERE stream || ' ' || (payload #>> '{decision,answer,room}') = %(stream)s || ' ' || %(room)s AND kind = 'choice_made';
+
+-- name: last_input
+SELECT greatest((SELECT max(ts) FROM chat_message WHERE person = %(person)s),
+                (SELECT max(occurred_at) FROM event WHERE stream = 'twin/' || %(person)s AND kind IN ('choice_made', 'words_posted')));
 
 -- A round takes over the ballots of the one before, so only a new ballot, a request for one or a closing ends the wait.
 -- name: ballots_awaiting_import
@@ -305,13 +319,13 @@ ORDER BY score DESC, e.version DESC;
 
 -- name: latest_messages
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM event
-WHERE stream = %(stream)s AND kind = 'message_posted' AND (%(before)s::bigint IS NULL OR version < %(before)s)
+WHERE stream = %(stream)s AND kind = 'message_posted' AND version < coalesce(%(before)s::bigint, 1e18::bigint)
 ORDER BY version DESC LIMIT %(limit)s OFFSET %(offset)s;
 
 -- name: message_updates
-SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM event
-WHERE stream = %(stream)s AND version > %(after)s AND kind IN ('message_withdrawn', 'question_raised')
-  AND payload ->> 'message' = ANY(%(ids)s::text[])
+SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
+FROM unnest(%(ids)s::text[]) AS message,
+     LATERAL (SELECT * FROM event WHERE subject_of(stream, kind, payload) = %(stream)s || ' ' || message OFFSET 0) e
 ORDER BY version;
 
 -- name: unwithdrawn_events

@@ -394,7 +394,7 @@ class CommandRunner:
             ids=ids,
             remainders=tuple(left),
             silenced=tuple(sorted(in_files | fingerprint_statements(entry for entry in entries if entry.source_file))),
-            projects=tuple(sorted(set(self.fold.state.projects.values()))) if files else (),
+            projects=tuple(sorted(self.fold.state.shared_with)) if files else (),
             restorable=ids,
             copies=tuple(str(copy.id) for copy in copies),
         )

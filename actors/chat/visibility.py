@@ -108,7 +108,6 @@ class _View:
             person=profile.person,
             name=profile.name,
             timezone=profile.timezone,
-            position=profile.position,
             entries=tuple(self._quote_entry(entry, profile.timezone) for entry in entries),
             busy=profile.busy,
             calendars=profile.calendars,

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
+from actors.prediction.precedents import list_precedents
 from parley.llm.answers import compose_prompt
 from parley.matching import PLAN_EVIDENCE_SCALE, MatchOption, MatchRequest, Passage
 from parley.ports import ChatMessage
@@ -63,7 +64,7 @@ def select_evidence(request: MatchRequest, options: Sequence[MatchOption], share
     retrieved = "\n".join(passage.evidence.quote for passage in request.passages)
     entries = [*hard, *_take_closest(soft, topic, ENTRY_CHARS * scale, retrieved)]
     passages = _take_within(_present_passages(request, entries), PASSAGE_CHARS * scale)
-    choices = [_present_choice(id, each, request.timezone) for id, each in _list_choices(profile)]
+    choices = [_present_choice(id, each, request.timezone) for id, each in list_precedents(profile).items()]
     return [
         *(_drop_repeated_words(each, passages) for each in entries),
         *_present_account(profile),
@@ -201,10 +202,6 @@ def _select_comments(request: MatchRequest) -> list[PromptEvidence]:
     return _take_within(comments, PASSAGE_CHARS)[::-1]
 
 
-def _list_choices(profile: Profile) -> Iterator[tuple[str, Decision]]:
-    return ((id, each) for id, each in profile.decisions.items() if each.valid_until is None and each.answer is None)
-
-
 def _present_choice(id: str, decision: Decision, timezone: str) -> PromptEvidence:
     """Picking one option says only that it is better than the others, so its implied scores are not shown."""
     fields: dict[str, object] = {"was_asked": decision.question[:MAX_TEXT_CHARS]}
@@ -241,8 +238,8 @@ def _take_closest(
         was_retrieved = source.entry is not None and source.entry.quote in retrieved
         return len(wanted & collect_stems(" ".join(map(str, source.fields.values())))) + was_retrieved
 
-    taken = _take_within(sorted(sources, key=measure_closeness)[::-1], budget)
-    return [source for source in sources if source in taken]
+    taken = set(map(id, _take_within(sorted(sources, key=measure_closeness)[::-1], budget)))
+    return [source for source in sources if id(source) in taken]
 
 
 def _take_within(sources: Iterable[PromptEvidence], budget: float) -> list[PromptEvidence]:

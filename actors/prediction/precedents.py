@@ -1,5 +1,8 @@
 """Adjust estimates by the person's earlier choices and votes. Nothing here casts or lifts a veto."""
 
+from collections.abc import Iterator
+from functools import reduce
+from itertools import chain
 from typing import NamedTuple
 
 from parley.estimates import MAX_REASONS, Estimate, quote_person
@@ -15,6 +18,7 @@ from parley.text.words import collect_stems, list_content_words, split_words
 _MAX_EARLIER_CHOICES = 3
 _RATED_CONFIDENCE, _PASSED_OVER_CONFIDENCE = 0.95, 0.7
 _RATED_WEIGHT, _PASSED_OVER_WEIGHT = 0.8, 0.25  # for another question
+_NEGLIGIBLE_WEIGHT = 1e-4  # It cannot move a score, which has three decimals.
 _REASONS = {1: "chose it before", 0: "was undecided about it before", -1: "passed it over before"}
 _BARE_ANSWERS = frozenset(["yes", "no", "maybe", "agree", "disagree", "pass", "abstain", "option", "ja", "nein"])
 
@@ -31,13 +35,15 @@ def list_earlier_choices(profile: Profile, question: str) -> list[str]:
     """
     labels, kinds = list[str](), find_categories(question) - {"place"}  # "where" names no kind
     for decision in reversed(list_precedents(profile).values()):
+        if len(labels) == _MAX_EARLIER_CHOICES:
+            break
         label = decision.best.label
         is_chosen = decision.goal == "take" and decision.polarity > 0 and is_descriptive(label)
         is_alike = decision.follows_advice and kinds and kinds == find_categories(decision.question) - {"place"}
         is_relevant = is_alike or collect_stems(decision.question) == collect_stems(question)
         if is_chosen and is_relevant and not parse_times(label, decision.at.date(), load_zone("UTC")).intervals:
             labels.append(label)
-    return labels[:_MAX_EARLIER_CHOICES]
+    return labels
 
 
 def is_descriptive(label: str) -> bool:
@@ -76,20 +82,26 @@ def apply_same_decisions(estimate: Estimate, profile: Profile, question: str, la
     Args:
         label: The option's label, which is compared with those of earlier decisions, ignoring case.
     """
-    found = []
-    for id, decision in list_precedents(profile).items():
-        for option in decision.options:
-            if option.label.casefold() == label.casefold():
-                is_same_question = split_words(question) == split_words(decision.question)
-                found.append(_Precedent(id, decision, option.score, is_same_question))
+    applied, remaining_weight = [], 1.0
+    for precedent in _find_precedents(profile, question, label, is_descriptive(label) and not estimate.by_llm):
+        if not _is_outdated(precedent, estimate, profile):
+            applied.append(precedent)
+            remaining_weight *= 1 - precedent.weight
+        if remaining_weight < _NEGLIGIBLE_WEIGHT:
+            break
+    return reduce(_apply_precedent, reversed(applied), estimate)
 
-    adjusted = estimate
-    for precedent in sorted(found, key=lambda each: each.is_same_question):
-        carries_over = precedent.decision.goal == "take" and is_descriptive(label)
-        applies = precedent.is_same_question or (carries_over and not estimate.by_llm)
-        if applies and not _is_outdated(precedent, estimate, profile):
-            adjusted = _apply_precedent(adjusted, precedent)
-    return adjusted
+
+def _find_precedents(profile: Profile, question: str, label: str, carries_over: bool) -> Iterator[_Precedent]:
+    """Yield those for the same question and then, if the option `carries_over`, the others, each newest first."""
+    decisions, stems, words = list_precedents(profile), collect_stems(question), split_words(question)
+    similar = (id for id, each in reversed(decisions.items()) if collect_stems(each.question) == stems)
+    same = dict.fromkeys(id for id in similar if split_words(decisions[id].question) == words)
+    others = (id for id, each in reversed(decisions.items()) if each.goal == "take" and id not in same)
+    for id in chain(same, others if carries_over else ()):
+        for option in decisions[id].options:
+            if option.label.casefold() == label.casefold():
+                yield _Precedent(id, decisions[id], option.score, id in same)
 
 
 def _is_outdated(precedent: _Precedent, estimate: Estimate, profile: Profile) -> bool:

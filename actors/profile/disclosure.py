@@ -62,7 +62,7 @@ class DisclosurePolicy:
         self._admits_guests = proposal is not None and proposal.admits_guests
         self.project, self.is_guest = project, is_guest
         self.posts, self.conversation = list[Source](), list[Evidence]()
-        self.booking_version = fold.state.booking_version
+        self.position, self.booking_version = fold.position, fold.state.booking_version
         self.mode: SpeakingMode = fold.state.modes.get(project, "only_vote" if is_guest else default_mode)
         self.may_repeat_posts = self.mode != "only_vote" and not self._admits_guests
         self.whole = drop_credential_entries(fold.profile)
@@ -83,7 +83,6 @@ class DisclosurePolicy:
             person=profile.person,
             name=profile.name,
             timezone=profile.timezone,
-            position=profile.position,
             entries=tuple(entry for entry in profile.entries if entry.id not in unused),
             busy=list_competing(profile.busy, state.bookings, self._proposal) if self._proposal else profile.busy,
             plans=select_other_plans(state.bookings, self._proposal) if self._proposal else {},

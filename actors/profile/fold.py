@@ -11,19 +11,30 @@ from actors.profile.told import ToldState
 from actors.profile.validity import resolve_entries
 from actors.profile.voice import derive_tuning, extract_own_writing
 from parley.events.base import ProjectScoped
-from parley.events.chat import AnswerRated, MessageSent
-from parley.events.imports import AppointmentImported, CalendarCovered, ChunkImported, ItemImported
+from parley.events.chat import AnswerRated, MessageAnswered, MessageSent
+from parley.events.imports import (
+    AppointmentImported,
+    CalendarCovered,
+    ChunkImported,
+    DocumentImported,
+    EntitiesFound,
+    ItemImported,
+)
 from parley.events.twin import (
     ChoiceMade,
     ConsentChanged,
     Corrected,
+    Disclosed,
+    DisclosureWithdrawn,
     Explained,
     ExtractionFinished,
     Forgotten,
     PreferenceStated,
+    Recommended,
     Retracted,
     TimeBooked,
     UnreadDismissed,
+    VerdictRemembered,
     WordsPosted,
 )
 from parley.journal import Episode
@@ -41,6 +52,10 @@ from parley.text.credentials import has_credentials
 
 _MAX_RATINGS = 50
 _ENOUGH_STYLE_TEXTS, _STYLE_SAMPLE_STEP = 1_000, 17  # after that many texts, every 17th imported one is counted
+
+_Texts = MessageSent | MessageAnswered | WordsPosted | ItemImported | ChunkImported | EntitiesFound | ExtractionFinished
+_Reports = Disclosed | DisclosureWithdrawn | Explained | Recommended | VerdictRemembered
+"""These two make up most of a journal, and leave the profile as it is."""
 
 
 class UndoBuffer(BaseModel):
@@ -103,9 +118,13 @@ class FoldState(BaseModel):
     busy: dict[str, KnownBusy] = Field(default_factory=dict)
     bookings: dict[str, Booking] = Field(default_factory=dict)  # the latest of each room
     booking_version: int = 0
-    booked_uids: frozenset[str] = frozenset()
+    booked_uids: set[str] = Field(default_factory=set)
     calendars: dict[str, CalendarSpan] = Field(default_factory=dict)
-    projects: dict[str, str] = Field(default_factory=dict)  # with which each shared event was shared
+    projects: dict[str, str] = Field(default_factory=dict)  # of each shared statement, appointment and calendar
+    shared_with: set[str] = Field(default_factory=set)  # the projects that may have any of the person's words
+    scoped_to: set[str] = Field(default_factory=set)  # the projects to which a statement was ever limited
+    documents: int = 0
+    chat_turns: int = 0
     decisions: dict[str, Decision] = Field(default_factory=dict)
     replaced: _Replaced = Field(default_factory=_Replaced)
     corrected: dict[str, Change] = Field(default_factory=dict)
@@ -124,7 +143,6 @@ class FoldState(BaseModel):
     dismissed: frozenset[str] = frozenset()  # the fingerprints of unread sentences
     undo_buffer: UndoBuffer | None = None  # what the latest undoable "forget" command removed
     forgotten_version: int = 0  # of the latest event that forgot anything
-    explained: dict[str, str] = Field(default_factory=dict)  # the latest `Explained` event since then, by room
     modes: dict[str, SpeakingMode] = Field(default_factory=dict)  # by project
     account: AccountState = Field(default_factory=AccountState)
     told: ToldState = Field(default_factory=ToldState)
@@ -139,6 +157,7 @@ class ProfileFold:
         self.is_importing = True  # if so, extraction may still find that a deferred item is private
         self._titles: dict[str, str] = {}
         self._profile: Profile | None = None
+        self._next_expiry: datetime | None = None  # of an entry of that profile
 
     def rename(self, name: str, timezone: str) -> None:
         """Set the person's display name and IANA time zone."""
@@ -162,7 +181,10 @@ class ProfileFold:
                 self.state.account.apply(str(episode.id), episode.event)
                 self.state.told.apply(episode, self.state.statements)
                 self._advance_time(episode.recorded_at)
-                self.state.position, self._profile = episode.version, None
+                self.state.position = episode.version
+                has_expired = self._next_expiry is not None and self._next_expiry <= episode.recorded_at
+                if has_expired or not isinstance(episode.event, _Texts | _Reports):
+                    self._profile = None
 
     @property
     def position(self) -> int:
@@ -179,6 +201,7 @@ class ProfileFold:
         """The whole profile, for its owner."""
         if self._profile is None:
             state, profile = self.state, self._build_profile(lambda _: True)
+            self._next_expiry = min((x.valid_until for x in profile.current if x.valid_until), default=None)
             self._profile = profile.replace(
                 account=state.account.list_statements(profile, state.forgotten),
                 unread=self._list_unread(),
@@ -224,7 +247,6 @@ class ProfileFold:
             person=self.person,
             name=self.name,
             timezone=self.timezone,
-            position=state.position,
             entries=resolve_entries(statements, state.read_at),
             busy=self._list_appointments(is_visible),
             calendars=self._list_calendars(is_visible),
@@ -334,11 +356,14 @@ class ProfileFold:
             case Forgotten():
                 self._undo_forgetting(event)
                 self._forget(event_id, event)
-                state.forgotten_version, state.explained = episode.version, {}
-            case Explained(room=room):
-                state.explained[room] = event_id
+                state.forgotten_version = episode.version
+            case DocumentImported():
+                state.documents += 1
+        state.chat_turns += isinstance(event, MessageSent | MessageAnswered)
         if isinstance(event, ProjectScoped) and event.project:
-            state.projects[event_id] = event.project
+            state.shared_with.add(event.project)
+            if isinstance(event, PreferenceStated | AppointmentImported | CalendarCovered):
+                state.projects[event_id] = event.project
 
     def _add_choice(self, event_id: str, choice: ChoiceMade) -> None:
         state = self.state
@@ -367,11 +392,13 @@ class ProfileFold:
         state = self.state
         others = {id: each for id, each in state.bookings.items() if each.room != booking.room}
         state.bookings, state.booking_version = others | {str(episode.id): booking}, episode.version
-        state.booked_uids |= frozenset(booking.uids)
+        state.booked_uids.update(booking.uids)
 
     def _add_statement(self, episode: Episode, statement: Statement) -> None:
         state, entry_id = self.state, str(episode.id)
         state.statements[entry_id] = statement
+        if statement.scope.project:
+            state.scoped_to.add(statement.scope.project)
         if statement.correction:
             state.corrected[entry_id] = statement.correction.change
         is_unmarked_secret = not statement.confidential and has_credentials(statement.quote)
@@ -482,7 +509,7 @@ class ProfileFold:
 
     def _make_confidential(self, entry_id: str) -> None:
         if statement := self.statements.get(entry_id):
-            self.state.statements[entry_id] = statement.make_private(confidential=True)
+            self.state.statements[entry_id], self._profile = statement.make_private(confidential=True), None
 
 
 def drop_credential_entries(profile: Profile) -> Profile:

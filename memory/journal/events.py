@@ -20,7 +20,7 @@ from parley.events import JournalEvent
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.project import PassagesReplaced, ProjectEvent, ProjectText, QuestionRaised, SentencesWithheld
 from parley.events.room import BallotCast, BallotCounted, ResultReached, RoomOpened, Submitted, SupersessionConfirmed
-from parley.events.twin import Disclosed, DisclosureWithdrawn, Explained, Recommended, TwinEvent
+from parley.events.twin import ChoiceMade, Disclosed, DisclosureWithdrawn, Explained, Recommended, TwinEvent
 from parley.identity import new_transaction
 from parley.journal import Draft, Episode, select
 from parley.ports import Clock
@@ -249,9 +249,10 @@ class PostgresJournal:
         )
         return rows[0]
 
-    async def count_by_kind(self, stream: str) -> dict[str, int]:
-        """Count a stream's events by kind."""
-        return dict(await self._postgres.fetch_all("stream_counts", stream=stream))
+    async def read_about[E: Explained | ChoiceMade](self, stream: str, kind: type[E], subject: str) -> list[Episode[E]]:
+        """Return the explanations for a room's ID, or the choices on a subject without its "#issue", oldest first."""
+        rows = await self._postgres.fetch_batched("events_about", stream=stream, subject=subject)
+        return select(map(parse_episode, rows), kind)
 
     async def list_sessions_to_summarise(self) -> list[tuple[str, str, int]]:
         """List the person, ID and last version of each chat session in which they wrote after its last summary."""

@@ -73,8 +73,7 @@ class MessageStore:
 
     async def list_updates(self, messages: Sequence[StoredMessage]) -> list[Episode]:
         """Return the withdrawals of these messages and the questions raised from them, oldest first."""
-        after = min((each.version for each in messages), default=0)
-        return await self._read("message_updates", after=after, ids=[str(each.id) for each in messages])
+        return await self._read("message_updates", ids=[str(each.id) for each in messages])
 
     async def _read(self, query: str, **parameters: object) -> list[Episode]:
         return list(map(parse_episode, await self._postgres.fetch_all(query, stream=self._stream, **parameters)))

@@ -189,7 +189,7 @@ CREATE TRIGGER reindex_terms AFTER UPDATE OF payload OR DELETE ON event FOR EACH
 
 CREATE INDEX event_text_author ON event (stream, author_of(payload), version)
     WHERE kind IN ('note_added', 'passage_shared', 'message_posted');
-CREATE INDEX event_passage ON event (stream, version) WHERE kind = 'passage_shared';
+CREATE INDEX event_text_kind ON event (stream, kind, version) WHERE kind IN ('passage_shared', 'message_posted');
 CREATE INDEX event_passage_place ON event (stream, (payload -> 'sha256'), (payload -> 'start')) WHERE kind = 'passage_shared';
 CREATE INDEX event_replacing_text ON event USING gin (coalesce(payload -> 'replaces', payload -> 'ids'))
     WITH (fastupdate = off) WHERE kind IN ('note_added', 'passages_replaced');
@@ -598,6 +598,20 @@ CREATE TABLE model_answer (
 -- Finds the rooms in which a twin has used an entry or a post.
 CREATE INDEX event_disclosed_source ON event USING gin (coalesce(payload #> '{record,named}', payload -> 'allowed'))
     WITH (fastupdate = off) WHERE kind IN ('disclosed', 'disclosure_withdrawn');
+
+-- Finds the events of one stream about one room, choice, message or stated value.
+CREATE FUNCTION subject_of(stream text, kind text, payload jsonb) RETURNS text LANGUAGE sql IMMUTABLE
+RETURN stream || ' ' || CASE kind
+    WHEN 'explained' THEN payload ->> 'room'
+    WHEN 'choice_made' THEN split_part(payload #>> '{decision,subject}', '#', 1)
+    WHEN 'preference_stated' THEN md5(payload #>> '{statement,value}')
+    WHEN 'message_withdrawn' THEN payload ->> 'message'
+    WHEN 'question_raised' THEN payload ->> 'message' END;
+CREATE INDEX event_subject ON event (subject_of(stream, kind, payload)) WHERE subject_of(stream, kind, payload) IS NOT NULL;
+CREATE INDEX event_answer ON event ((stream || ' ' || (payload #>> '{decision,answer,room}'))) WHERE kind = 'choice_made';
+CREATE INDEX event_input_time ON event (stream, occurred_at) WHERE kind IN ('choice_made', 'words_posted');
+CREATE INDEX event_revising ON event USING gin (((payload -> 'ids') || coalesce(payload -> 'restores', '[]')))
+    WITH (fastupdate = off) WHERE kind IN ('retracted', 'forgotten', 'corrected');
 
 -- Feedback is read across streams, without activating a twin.
 CREATE INDEX event_feedback ON event (kind, stream, version)

@@ -1,6 +1,6 @@
 """A profile: typed values with their evidence, validity and status, beside the person's calendar and decisions."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime, timedelta
 from typing import Annotated, Any, Literal, Self, get_args, override
 
@@ -261,7 +261,7 @@ class ProfileEntry(Statement):
 
 
 class Profile(Value):
-    """What a twin knows of its person, folded from their journal up to version `position`.
+    """What a twin knows of its person, folded from their journal.
 
     Attributes:
         entries: Current and superseded entries, oldest first.
@@ -279,7 +279,6 @@ class Profile(Value):
     person: str
     name: str
     timezone: str = "UTC"
-    position: int = 0
     entries: tuple[ProfileEntry, ...] = ()
     busy: tuple[KnownBusy, ...] = ()
     plans: dict[str, Booking] = Field(default_factory=dict)
@@ -305,3 +304,10 @@ class Profile(Value):
     def soft_limits(self) -> tuple[ProfileEntry, ...]:
         """The current limits that lower the rating of an option that exceeds them, but never rule it out."""
         return tuple(entry for entry in self.current if entry.value.is_soft_limit)
+
+    def excerpt(self, ids: Collection[str]) -> Self:
+        """Keep no appointment, and only these entries with their history, and these decisions by ID or subject."""
+        keys = {each.key for each in self.entries if each.id in ids}
+        entries = [each for each in self.entries if keys and each.key in keys]
+        decisions = {id: each for id, each in self.decisions.items() if id in ids or each.subject in ids}
+        return self.replace(entries=entries, decisions=decisions, busy=())

@@ -13,10 +13,9 @@ from negotiation.state import RoomHistory
 from parley.ballots import Rating
 from parley.clock import next_timestamp
 from parley.errors import VoteError
-from parley.events.chat import ChatTurn
-from parley.events.twin import ChoiceMade, Corrected, Retracted, WordsPosted
+from parley.events.twin import ChoiceMade, Corrected, Retracted
 from parley.identity import derive_id, room_address, twin_address
-from parley.journal import Draft
+from parley.journal import Draft, Episode, select_events
 from parley.options import Candidate, Option
 from parley.outcomes import PendingReason
 from parley.profile.answers import record_answer
@@ -27,7 +26,6 @@ from parley.rooms.submissions import CandidateAnswer, Vote
 from serving.replica import Replica
 
 _PREDICTION_TIMEOUT_S = 20
-_RECENT_EVENTS = 100  # Searched for the latest message or choice.
 
 
 async def build_vote_drafts(
@@ -106,9 +104,8 @@ async def build_plan_answer_drafts(replica: Replica, answer: CandidateAnswer, hi
     if proposal.plan is None:
         return []
     if any(mark.says == "impossible" for mark in answer.marks):
-        choices = await replica.feedback.list_events(ChoiceMade, uid)
-        given = (
-            each for each in choices if each.event.decision.answer and each.event.decision.answer.room == proposal.room
+        given = await replica.adapters.journal.query_events(
+            "answers_in_room", stream=twin_address(uid), room=proposal.room
         )
         return [_build_withdrawal(each, replica) for each in given]
     cleared = {id for mark in answer.marks for id in mark.evidence}
@@ -137,11 +134,15 @@ async def build_withdrawal_drafts(
         for issue in proposal.issues
         if _score_candidates(before, issue, options) and not _score_candidates(submission, issue, options)
     }
+    person = submission.person
     return [
-        _build_withdrawal(choice, replica)
-        for choice in await replica.feedback.list_events(ChoiceMade, submission.person)
-        if choice.event.decision.subject in omitted
+        _build_withdrawal(x, replica) for each in sorted(omitted) for x in await _list_choices(replica, person, each)
     ]
+
+
+async def _list_choices(replica: Replica, uid: str, subject: str) -> list[Episode[ChoiceMade]]:
+    found = await replica.adapters.journal.read_about(twin_address(uid), ChoiceMade, subject.partition("#")[0])
+    return [each for each in found if each.event.decision.subject == subject]
 
 
 async def build_reversal_drafts(replica: Replica, history: RoomHistory, issues: Sequence[Issue]) -> list[Draft]:
@@ -155,7 +156,7 @@ async def build_reversal_drafts(replica: Replica, history: RoomHistory, issues: 
     voters = {each.person for each in history.get_submissions().values() if isinstance(each, Vote | CandidateAnswer)}
     drafts = []
     for person in sorted(voters):
-        for choice in await replica.feedback.list_events(ChoiceMade, person):
+        for choice in await replica.adapters.journal.read_about(twin_address(person), ChoiceMade, room):
             decision = choice.event.decision
             if goals.get(decision.subject, decision.goal) != decision.goal:
                 drafts.append(_build_withdrawal(choice, replica))
@@ -165,14 +166,10 @@ async def build_reversal_drafts(replica: Replica, history: RoomHistory, issues: 
 def _build_withdrawal(choice: Draft, replica: Replica) -> Draft:
     return Draft(
         stream=choice.stream,
-        key=_withdrawal_key(choice),
+        key=f"retracted:withdrawn:{choice.id}",
         occurred_at=replica.adapters.clock.now(),
         event=Retracted(ids=(str(choice.id),)),
     )
-
-
-def _withdrawal_key(choice: Draft) -> str:
-    return f"retracted:withdrawn:{choice.id}"
 
 
 def _score_candidates(
@@ -210,14 +207,13 @@ async def build_decision_drafts(replica: Replica, uid: str, decision: Decision, 
     The twin later extracts statements from the reason, and from `own_words` if the person described their choice.
     The same choice again gives the same event. A changed mind is measured against what the twin expected at first.
     """
-    choices = await replica.feedback.list_events(ChoiceMade, uid)
-    earlier = [choice for choice in choices if choice.event.decision.subject == decision.subject]
+    earlier = await _list_choices(replica, uid, decision.subject)
     if earlier:
         last = earlier[-1].event.decision
         before = {option.label: option for option in last.options}
         rated = tuple(before.get(option.label, option).replace(score=option.score) for option in decision.options)
         is_same = (rated, decision.why) == (last.options, last.why)
-        if is_same and await _is_still_valid(replica, uid, earlier[-1]):
+        if is_same and await _is_still_valid(replica, earlier[-1]):
             return [earlier[-1]]
         decision = decision.replace(options=rated)
     text = f"{own_words}\n\n{decision.why}".strip()
@@ -231,17 +227,13 @@ async def build_decision_drafts(replica: Replica, uid: str, decision: Decision, 
     return drafts
 
 
-async def _is_still_valid(replica: Replica, uid: str, choice: Draft) -> bool:
-    if await replica.adapters.journal.find(choice.stream, _withdrawal_key(choice)):
-        return False
-    corrections = await replica.feedback.list_events(Corrected, uid)
-    ended = (each.event for each in corrections if each.event.change in ("not_me", "not_any_more"))
-    return not any(str(choice.id) in each.ids for each in ended)
+async def _is_still_valid(replica: Replica, choice: Draft) -> bool:
+    trail = await replica.adapters.journal.read_trail(str(choice.id))
+    is_ended = any(each.change in ("not_me", "not_any_more") for each in select_events(trail, Corrected))
+    return not is_ended and not select_events(trail, Retracted)
 
 
 async def next_event_time(replica: Replica, uid: str) -> datetime:
     """Return the current time, moved past the person's latest input even if the clock is frozen."""
-    adapters, stream = replica.adapters, twin_address(uid)
-    latest = await adapters.journal.read(stream, after=max(0, await adapters.journal.head(stream) - _RECENT_EVENTS))
-    times = (each.occurred_at for each in latest if isinstance(each.event, ChatTurn | ChoiceMade | WordsPosted))
-    return await adapters.documents.next_timestamp(uid, next_timestamp(adapters.clock, max(times, default=None)))
+    last = await replica.adapters.postgres.fetch_value("last_input", person=uid)
+    return await replica.adapters.documents.next_timestamp(uid, next_timestamp(replica.adapters.clock, last))

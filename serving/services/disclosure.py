@@ -67,7 +67,7 @@ async def list_own_ratings(view: RoomView, uid: str, replica: Replica) -> list[O
     ratings = record.ballots[uid].index_ratings()
     ids = {id for rating in ratings.values() for id in _collect_evidence(rating)}
     evidence = await load_evidence(replica.adapters, uid, sorted(ids))
-    descriptions = _describe_entries(await replica.twin(uid).call(TwinMemory.profile))
+    descriptions = _describe_entries(await replica.twin(uid).call(TwinMemory.profile, ids))
     evidence = await replica.twin(uid).call(TwinMemory.remove_forgotten, evidence)
     hidden, lost = history.debate.list_hidden_ids(), history.find_lost_candidates(record)
     explanations = await replica.twin(uid).call(Twin.load_explanations, history.get_config().proposal.room, hidden)
@@ -117,10 +117,11 @@ async def list_disclosures(
 ) -> list[LoggedDisclosure]:
     """List what a twin has disclosed and to whom, newest room first. Deleted rooms are included."""
     await replica.adapters.registry.get_person(uid)
-    by_room: dict[str, list[Episode[Disclosed]]] = {}
+    by_room, ids = dict[str, list[Episode[Disclosed]]](), set[str]()
     for logged in await replica.feedback.list_disclosures(uid, limit, offset):
         by_room.setdefault(logged.event.record.room, []).append(logged)
-    descriptions = _describe_entries(await replica.twin(uid).call(TwinMemory.profile))
+        ids.update(logged.event.record.named, logged.event.record.checked)
+    descriptions = _describe_entries(await replica.twin(uid).call(TwinMemory.profile, ids))
     rooms = await load_listed_rooms(replica.adapters.journal, [room_address(id) for id in by_room])
     questions = {each.asked.room: each.asked.question for each in rooms}
     return [_summarise_room(events, descriptions, questions.get(id)) for id, events in by_room.items()]

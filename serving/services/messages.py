@@ -110,7 +110,7 @@ async def correct_message(
 async def _take_from_rooms(withdrawn: StoredMessage, replica: Replica) -> None:
     """A twin that catches up tells the rooms in which it used the message. After a crash, the projector wakes it."""
     if withdrawn.event.by:
-        await replica.twin(withdrawn.event.by).call(TwinMemory.profile)
+        await replica.twin(withdrawn.event.by).call(TwinMemory.refresh)
 
 
 @operation(in_project("id"), limit="rooms")

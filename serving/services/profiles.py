@@ -18,8 +18,7 @@ from actors.twin_memory import TwinMemory
 from ingestion.extraction.privacy import is_private_entry
 from memory.monitoring.metrics import MetricsStore
 from parley.errors import RequestError
-from parley.events.chat import AnswerRated, MessageAnswered, MessageSent
-from parley.events.imports import DocumentImported
+from parley.events.chat import AnswerRated, MessageAnswered
 from parley.identity import make_chat_key, new_transaction, twin_address
 from parley.journal import Draft
 from parley.profile.entries import Statement
@@ -64,12 +63,12 @@ async def get_profile(
     person = await replica.adapters.registry.get_person(uid)
     stored = await replica.twin(uid).call(TwinMemory.profile)
     entries, stream = [*list_entries(stored), *find_routines(stored, replica.adapters.clock.now())], twin_address(uid)
-    counts = await replica.adapters.journal.count_by_kind(stream)
+    documents, chat_turns = await replica.twin(uid).call(TwinMemory.count_sources)
     stats = ProfileStats(
         entries=len(entries),
         superseded=sum(entry.superseded for entry in entries),
-        documents=counts.get(DocumentImported.get_kind(), 0),
-        chat_turns=counts.get(MessageSent.get_kind(), 0) + counts.get(MessageAnswered.get_kind(), 0),
+        documents=documents,
+        chat_turns=chat_turns,
         busy_times=len(stored.busy),
         position=await replica.adapters.leases.get_position(stream),
         head=await replica.adapters.journal.head(stream),
@@ -107,7 +106,7 @@ async def add_entries(replica: Replica, access: Access, uid: Uid, body: EntriesI
         replaces=body.replaces,
         sets_audience=all(entry.audience for entry in body.entries),
     )
-    saved, profile = await twin.call(ProfileEditor.save_form, form), await twin.call(TwinMemory.profile)
+    saved, profile = await twin.call(ProfileEditor.save_form, form), await twin.call(TwinMemory.profile, ())
     entries = [present_entry(entry, profile) for entry in saved]
     limits = {each.id for each in saved if may_cause_conflict(each.value)}
     return EntriesOut(entries=entries, conflicts=await report_conflicts(replica, access, uid, limits) if limits else [])
@@ -177,7 +176,7 @@ async def refresh_values(replica: Replica, access: Access, uid: Uid) -> ValuesOu
     await replica.adapters.registry.get_person(uid)
     twin = replica.twin(uid)
     await twin.call(ProfileEditor.refresh_values, force=True)
-    return ValuesOut(values=list((await twin.call(TwinMemory.profile)).account))
+    return ValuesOut(values=list((await twin.call(TwinMemory.profile, ())).account))
 
 
 @operation(is_self("uid"))
@@ -200,7 +199,7 @@ async def rate_answer(replica: Replica, access: Access, uid: Uid, body: RatingIn
     twin = replica.twin(uid)
     return RatingOut(
         id=str(draft.id),
-        manner=estimate_manner(await twin.call(TwinMemory.voice), (await twin.call(TwinMemory.profile)).tuning),
+        manner=estimate_manner(await twin.call(TwinMemory.voice), (await twin.call(TwinMemory.profile, ())).tuning),
     )
 
 

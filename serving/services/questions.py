@@ -181,7 +181,7 @@ async def _ask_about_uploads(person: str, replica: Replica) -> AsyncIterator[Que
 
 async def _ask_about_unread(person: str, replica: Replica) -> list[Question]:
     questions = []
-    for each in (await replica.twin(person).call(TwinMemory.profile)).unread:
+    for each in (await replica.twin(person).call(TwinMemory.profile, ())).unread:
         quote = shorten(each.quote, 600, placeholder="…")
         others = " Dismissing it also covers further passages that could not be read." if each.failed == "many" else ""
         question = Question(

@@ -86,15 +86,13 @@ async def recommend(replica: Replica, access: Access, body: RecommendationIn) ->
 async def get_recommendation(replica: Replica, access: Access, id: Uid) -> StoredRecommendationsOut:
     """Get an earlier ranking and the option that the person chose."""
     uid, record = await _load_record(id, replica)
-    decisions = (await replica.twin(uid).call(TwinMemory.profile)).decisions.values()
+    decisions = (await replica.twin(uid).call(TwinMemory.profile, [record.subject])).decisions.values()
     return StoredRecommendationsOut(
         **dict(await _present(record, uid, replica)),
         context=record.request.context,
         options=record.request.options,
         project=record.request.project,
-        chosen=next(
-            (each.best.label for each in decisions if each.subject == record.subject and each.polarity > 0), None
-        ),
+        chosen=next((each.best.label for each in decisions if each.polarity > 0), None),
     )
 
 

@@ -18,7 +18,7 @@ async def find_stale_limits(question: Question, replica: Replica) -> list[str]:
     ids = {id for part in question.parts for id in part.evidence}
     if question.kind != "unknown" or not ids or "absent" in ids:
         return []
-    profile, now = await replica.twin(question.person).call(TwinMemory.profile), replica.adapters.clock.now()
+    profile, now = await replica.twin(question.person).call(TwinMemory.profile, ids), replica.adapters.clock.now()
     return sorted(ids) if ids <= {entry.id for entry in profile.entries if entry.is_stale(now)} else []
 
 

@@ -14,6 +14,7 @@ from ingestion.pipeline import IngestionPipeline
 from memory.journal.uploads import NewFile
 from memory.text_queue.store import TextQueue
 from parley.errors import LlmUnavailable, SyncError
+from parley.events.imports import ChunkImported
 from parley.identity import new_transaction
 from parley.profile.entries import Change, ProfileEntry
 from serving.ingestion_composition import build_ingestion_stores
@@ -84,7 +85,8 @@ async def test_replaces_offline_entries_but_keeps_a_missed_constraint(owner: Own
 @pytest.mark.parametrize("change", ["not_me", "not_any_more", "private", "weaker"])
 async def test_another_wording_does_not_undo_a_correction(owner: Owner, form: str, change: Change) -> None:
     await owner.import_offline(form, SUSHI, OPERA)
-    before = await owner.twin.editor.correct((await owner.find(SUSHI)).id, change, new_transaction())
+    await owner.twin.editor.correct((await owner.find(SUSHI)).id, change, new_transaction())
+    before = await owner.twin.memory.profile()
     found = [FINDS_OPERA] if change == "not_me" else [FINDS_OPERA, claim("like", SUSHI, "raw fish")]
     prompt = await owner.reread(ScriptedExtraction(found))
     assert {*(await owner.twin.memory.profile()).entries} == {*before.entries, await owner.find(OPERA)}
@@ -145,7 +147,7 @@ async def test_overlapping_exports_are_read_once_and_later_edits_apply(owner: Ow
 async def test_a_long_document_is_rebuilt_from_its_chunks(owner: Owner) -> None:
     lines = [f"Café {number} " + "öffnet später " * 30 + "als früher." for number in range(16)]
     await owner.import_offline("note", *lines)
-    assert (await owner.harness.adapters.journal.count_by_kind(f"twin/{owner.uid}"))["chunk_imported"] > 1
+    assert len(await owner.harness.adapters.journal.read_kinds(f"twin/{owner.uid}", [ChunkImported])) > 1
     texts = re.findall(r"<text [^>]*>(.*?)</text>", await owner.reread(ScriptedExtraction()), re.DOTALL)
     assert "\n\n".join(texts) == "\n\n".join(lines)
 
