@@ -27,12 +27,8 @@ class FeedbackStore(PostgresStore):
         """Return the event that recorded a recommendation, or None if the ID is unknown."""
         return next(iter(await self._fetch(Recommended, "recommendation", key=f"recommendation:{id}")), None)
 
-    async def list_twin_scores(self, person: str | None = None) -> list[dict[str, dict[str, float]]]:
-        """Return the twins' first ballots in the latest unsealed rooms, optionally of one participant.
-
-        Returns:
-            For each room, the scores by person and option.
-        """
+    async def list_twin_scores(self, person: str) -> list[dict[str, dict[str, float]]]:
+        """Return the twins' first scores, by person and option, for each of a person's latest rooms."""
         rooms: dict[str, dict[str, dict[str, float]]] = {}
         for room, voter, scores in await self._postgres.fetch_all("twin_scores", person=person, most=_MAX_ROOMS):
             rooms.setdefault(room, {})[voter] = scores or {}

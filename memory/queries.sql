@@ -206,8 +206,8 @@ WHERE e.stream = ANY(ARRAY(SELECT stream FROM room WHERE met_import AND status =
 -- name: feedback_events
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
 FROM event
-WHERE kind IN ('recommended', 'choice_made', 'corrected', 'answer_rated') AND kind = %(kind)s
-  AND (%(stream)s::text IS NULL OR stream = %(stream)s)
+WHERE kind IN ('choice_made', 'answer_rated') AND kind = %(kind)s
+  AND stream = ANY(CASE WHEN %(stream)s::text IS NULL THEN ARRAY(SELECT 'twin/' || uid FROM person) ELSE ARRAY[%(stream)s] END)
 ORDER BY stream, version;
 
 -- name: disclosures_of_sources
@@ -238,13 +238,9 @@ WHERE kind = 'recommended' AND key = %(key)s;
 -- name: twin_scores
 SELECT b.stream, ballot ->> 'person',
        (SELECT jsonb_object_agg(s ->> 'option', s -> 'score') FROM jsonb_array_elements(ballot -> 'ratings') s)
-FROM (SELECT u.stream, u.version
-      FROM (SELECT DISTINCT ON (stream) stream, version, recorded_at FROM event
-            WHERE kind = 'verdict' ORDER BY stream, version) u
-      WHERE %(person)s::text IS NULL OR EXISTS (
-        SELECT FROM event own WHERE own.stream = u.stream AND own.version < u.version
-          AND own.kind = 'counted' AND own.payload -> 'ballot' ->> 'person' = %(person)s)
-      ORDER BY u.recorded_at DESC, u.stream LIMIT %(most)s) first_count
+FROM (SELECT stream, version FROM room_participant seat,
+           LATERAL (SELECT version FROM event WHERE kind = 'verdict' AND stream = seat.stream ORDER BY version LIMIT 1) verdict
+      WHERE person = %(person)s ORDER BY opened_at DESC, stream LIMIT %(most)s) first_count
 JOIN event b ON b.stream = first_count.stream AND b.kind = 'counted' AND b.version < first_count.version,
      jsonb_extract_path(b.payload, 'ballot') AS ballot
 WHERE ballot -> 'own' = 'false' AND ballot -> 'ratings' <> '[]'

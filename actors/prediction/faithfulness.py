@@ -24,6 +24,8 @@ DRIFT_SIGNIFICANCE = 0.02
 """Below the usual .05, because the test is repeated after every decision."""
 _LOGITS_PER_POINT = 2.0  # set on PrefEval
 _MIN_OBSERVATIONS = 3  # decisions or rooms needed to report a trend
+_DRIFT_ALERT = "drift: the twin is right less often than it was; look through the profile for what has changed"
+_LIKENESS_ALERT = "likeness: the twin votes much as the others do; your own votes tell it apart"
 
 type Floats = NDArray[np.floating]
 type Scores = Mapping[str, Mapping[str, float]]
@@ -54,7 +56,7 @@ class Faithfulness(Value):
     calibration_error: float | None = Field(
         description="Expected calibration error of the probability that the top option is chosen."
     )
-    likeness: float | None = Field(description="Correlation with other twins' scores in the same rooms.")
+    likeness: float | None = Field(description="Correlation with other twins' scores, as of the nightly self-test.")
     drift: float | None = Field(description="Earlier minus recent top-1 agreement.")
     alerts: tuple[str, ...]
     history: tuple[Agreement, ...]
@@ -66,15 +68,14 @@ class Faithfulness(Value):
 
 
 def measure_faithfulness(
-    person: str, decisions: Iterable[Decision], ratings: Sequence[AnswerRating], rooms: Sequence[Scores]
+    decisions: Iterable[Decision], ratings: Sequence[AnswerRating], likeness: float | None
 ) -> Faithfulness:
     """Compute a twin's accuracy metrics and alerts.
 
     Args:
-        person: The person's ID.
         decisions: Oldest first. Only those in which the twin scored at least two options count.
         ratings: The person's ratings of chat answers.
-        rooms: All twins' scores in the person's rooms.
+        likeness: The mean of `list_likenesses` in the twin's last self-test.
     """
     judged = [each for each in decisions if sum(one.expected is not None for one in each.options) > 1]
     hits = [measure_top1(each) for each in judged]
@@ -83,15 +84,7 @@ def measure_faithfulness(
     ]
     split = len(hits) - min(RECENT_WINDOW, len(hits) // 2)
     earlier, recent = hits[:split], hits[split:]
-    correlations = [each for room in rooms if (each := measure_likeness(person, room)) is not None]
-    alerts = {
-        "drift: the twin is right less often than it was; look through the profile for what has changed": _has_fallen(
-            earlier, recent
-        ),
-        "likeness: the twin votes much as the others do; your own votes tell it apart": len(correlations)
-        >= _MIN_OBSERVATIONS
-        and fmean(correlations) > MAX_LIKENESS,
-    }
+    alerts = {_DRIFT_ALERT: _has_fallen(earlier, recent), _LIKENESS_ALERT: (likeness or 0) > MAX_LIKENESS}
     history = [
         Agreement(at=each.at, top1=fmean(hits[max(0, n - RECENT_WINDOW) : n])) for n, each in enumerate(judged, 1)
     ]
@@ -102,7 +95,7 @@ def measure_faithfulness(
         calibration_error=round(measure_calibration_error(np.array(confidences), np.array(hits), 5), 3)
         if hits
         else None,
-        likeness=_mean(correlations),
+        likeness=likeness and round(likeness, 3),
         drift=round(fmean(earlier) - fmean(recent), 3) if len(recent) >= _MIN_OBSERVATIONS else None,
         alerts=tuple(text for text, raised in alerts.items() if raised),
         history=tuple(history[-100:]),
@@ -146,13 +139,16 @@ def measure_correlation(a: Floats, b: Floats) -> float | None:
     return _cosine(a - a.mean(), b - b.mean()) if len(a) else None
 
 
-def measure_likeness(person: str, room: Scores) -> float | None:
-    """Return the mean correlation of a twin's scores with the others' in a room, or None if undefined."""
-    own = room.get(person, {})
-    others = ([scores.get(option, NO_OPINION) for option in own] for who, scores in room.items() if who != person)
-    return (
-        _mean(measure_correlation(np.array(list(own.values())), np.array(other)) for other in others) if own else None
-    )
+def list_likenesses(person: str, rooms: Iterable[Scores]) -> list[float]:
+    """Return the mean correlation of a twin's scores with the others' in each room, or nothing for too few rooms."""
+    found = []
+    for room in rooms:
+        own = room.get(person, {})
+        others = ([scores.get(option, NO_OPINION) for option in own] for who, scores in room.items() if who != person)
+        mean = _mean(measure_correlation(np.array(list(own.values())), np.array(other)) for other in others)
+        if mean is not None:
+            found.append(mean)
+    return found if len(found) >= _MIN_OBSERVATIONS else []
 
 
 def _has_fallen(earlier: Sequence[float], recent: Sequence[float]) -> bool:

@@ -26,7 +26,7 @@ INSERT INTO evaluation VALUES (%(measure)s, %(subject)s, %(value)s, %(person)s, 
 ON CONFLICT (measure, subject) DO UPDATE SET value = excluded.value, transaction_id = excluded.transaction_id;
 
 -- name: evaluations
-SELECT subject, value FROM evaluation WHERE measure = %(measure)s AND value IS NOT NULL;
+SELECT subject, value FROM evaluation WHERE measure = %(measure)s AND subject = coalesce(%(subject)s, subject) AND value IS NOT NULL;
 
 -- name: evaluations_of
 SELECT measure, value FROM evaluation WHERE measure = ANY(%(names)s) AND subject = %(person)s;

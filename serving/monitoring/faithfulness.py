@@ -8,6 +8,8 @@ from prometheus_client import CollectorRegistry, Gauge, generate_latest
 
 from actors.prediction.faithfulness import Faithfulness, measure_faithfulness
 from memory.feedback import FeedbackStore
+from memory.monitoring.metrics import MetricsStore
+from memory.postgres import Postgres
 from parley.events.chat import AnswerRated
 from parley.events.twin import ChoiceMade
 from parley.identity import parse_owner
@@ -39,18 +41,17 @@ def render_twin_metrics(twins: Mapping[str, Faithfulness]) -> bytes:
     return generate_latest(registry)
 
 
-async def load_faithfulness(feedback: FeedbackStore, person: str | None = None) -> dict[str, Faithfulness]:
-    """Compute faithfulness by UID, for `person` or for everybody with a choice, rating or ballot."""
+async def load_faithfulness(postgres: Postgres, person: str | None = None) -> dict[str, Faithfulness]:
+    """Compute faithfulness by UID, for `person` or for everybody with a choice, rating or likeness."""
+    feedback, likeness = FeedbackStore(postgres), await MetricsStore(postgres).get_evaluations("likeness", person)
     decisions, ratings = defaultdict[str, dict[str, Decision]](dict), defaultdict[str, dict[str, AnswerRating]](dict)
     for each in await feedback.list_events(ChoiceMade, person):
         decisions[parse_owner(each.stream)][each.event.decision.subject] = each.event.decision
     for each in await feedback.list_events(AnswerRated, person):
         ratings[parse_owner(each.stream)][each.event.rating.evidence[0]] = each.event.rating
-    rooms = await feedback.list_twin_scores(person)
-    people = [person] if person else sorted({*decisions, *ratings}.union(*rooms))
-    return await asyncio.to_thread(
-        lambda: {
-            uid: measure_faithfulness(uid, decisions[uid].values(), list(ratings[uid].values()), rooms)
-            for uid in people
-        }
-    )
+    people = [person] if person else sorted({*decisions, *ratings, *likeness})
+
+    def measure(uid: str) -> Faithfulness:
+        return measure_faithfulness(decisions[uid].values(), list(ratings[uid].values()), likeness.get(uid))
+
+    return await asyncio.to_thread(lambda: {uid: measure(uid) for uid in people})

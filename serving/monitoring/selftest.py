@@ -4,10 +4,13 @@ import logging
 from statistics import fmean
 
 from actors.directory import Directory, TwinHandle
+from actors.prediction.faithfulness import list_likenesses
 from actors.profile.golden import build_golden_set
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
+from memory.feedback import FeedbackStore
 from memory.monitoring.metrics import MetricsStore
+from memory.postgres import Postgres
 from negotiation.journal import find_opening
 from parley.errors import RequestError, SyncError, TwinError
 from parley.llm.cause import Cause, bind_cause
@@ -19,15 +22,17 @@ _BUDGET_SHARE = 0.25
 log = logging.getLogger(__name__)
 
 
-async def run_selftests(store: MetricsStore, journal: Journal, twins: Directory) -> None:
+async def run_selftests(postgres: Postgres, journal: Journal, twins: Directory) -> None:
     """Test each twin whose journal has grown, at its person's expense. Raises SyncError.
 
     A twin that cannot finish, for lack of budget or of its LLM, keeps its last result until the next run.
     """
+    store = MetricsStore(postgres)
     for person, version in await store.list_untested():
         try:
             with bind_cause(Cause(person, max_share=_BUDGET_SHARE)):
                 results = await _test_twin(twins.twin(person), journal)
+            results["likeness"] = list_likenesses(person, await FeedbackStore(postgres).list_twin_scores(person))
             for measure, scores in results.items():
                 await store.record_evaluation(measure, person, fmean(scores) if scores else None)
             await store.record_evaluation("tested_version", person, version)

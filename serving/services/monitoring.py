@@ -40,7 +40,7 @@ async def get_metrics(replica: Replica, access: Access, requests: RequestCounter
     figures = MetricsStore(replica.adapters.postgres)
     await requests.flush(figures)
     server = await render_server_metrics(replica, figures)
-    return server + render_twin_metrics(await load_faithfulness(replica.feedback))
+    return server + render_twin_metrics(await load_faithfulness(replica.adapters.postgres))
 
 
 @operation(OPERATOR)

@@ -84,7 +84,7 @@ async def get_profile(
         values=list(stored.account),
         manner=estimate_manner(style, stored.tuning),
         tendencies=list(describe_tendencies([each for each in stored.decisions.values() if each.valid_until is None])),
-        faithfulness=(await load_faithfulness(replica.feedback, uid))[uid],
+        faithfulness=(await load_faithfulness(replica.adapters.postgres, uid))[uid],
         selftest=await MetricsStore(replica.adapters.postgres).get_selftest(uid),
         stats=stats,
     )

@@ -23,7 +23,6 @@ from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
 from memory.journal.registry import Person
 from memory.journal.uploads import READ_FILE_TASK, FileContents, FileKey
-from memory.monitoring.metrics import MetricsStore
 from memory.text_queue.store import READ_TEXT_TASK
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable, LlmUnusable, TwinError
 from parley.identity import new_transaction
@@ -101,7 +100,7 @@ class Dispatcher:
                 await self._twins.twin(args["person"]).call(ProfileEditor.refresh_values)
             return None
         if task == SELFTEST:
-            return await run_selftests(MetricsStore(self._adapters.postgres), self._adapters.journal, self._twins)
+            return await run_selftests(self._adapters.postgres, self._adapters.journal, self._twins)
         if task == POLL_TASK:
             return await self._pool.run(_poll, args, cpus=0)
         return await _MAINTENANCE[task](self._adapters)

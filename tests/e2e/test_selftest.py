@@ -58,6 +58,14 @@ def vote(client: ApiClient, project: str, option: str, why: str) -> str:
     return ana
 
 
+def test_likeness_is_measured_at_night(owner: ApiClient) -> None:
+    people = owner.create_group("alike", {name: {"me.md": "I love sushi."} for name in ("ana", "ben")})
+    for meal in ("Breakfast", "Lunch", "Supper"):
+        owner.decide("alike", f"{meal}?", people, issues=[{"name": meal, "options": make_options("Sushi", "Pizza")}])
+    run_night(owner, people[0])
+    assert owner.profile(people[0])["faithfulness"]["likeness"] == 1
+
+
 def test_confirmed_entries_are_tested_and_metrics_have_no_words(owner: ApiClient) -> None:
     ana = owner.create_person("ana-confirms")
     owner.upload(ana, {"me.md": "I love rowing."})

@@ -1,6 +1,7 @@
 """Vote prediction on synthetic groups, accuracy metrics against hand-computed values, and style."""
 
 from datetime import UTC, datetime
+from statistics import fmean
 
 import numpy as np
 import pytest
@@ -8,6 +9,7 @@ import pytest
 from actors.chat.project_context import SharedContext
 from actors.prediction.faithfulness import (
     describe_tendencies,
+    list_likenesses,
     measure_calibration_error,
     measure_faithfulness,
     measure_kendall_tau,
@@ -41,7 +43,7 @@ def test_agreement_is_measured_with_ties() -> None:
     assert (measure_top1(tied), measure_kendall_tau(tied)) == (0.5, pytest.approx(2 / 6**0.5))
     assert measure_kendall_tau(make_decision([5, 1], [2.5, 2.5])) is None
     assert measure_calibration_error(np.array([0.9, 0.9, 0.2]), np.array([1, 0, 0])) == pytest.approx(1 / 3)
-    assert measure_faithfulness("ana", [make_decision([5, 1, 1, 1], [2.5] * 4)], [], []).calibration_error == 0
+    assert measure_faithfulness([make_decision([5, 1, 1, 1], [2.5] * 4)], [], None).calibration_error == 0
     two = [tied, make_decision([1, 5], [1, 1])]
     assert "Took the cheapest in 2 of 4 decisions." in describe_tendencies(two * 2)
     assert "decisions" not in " ".join(describe_tendencies(two))
@@ -50,14 +52,18 @@ def test_agreement_is_measured_with_ties() -> None:
 def test_alerts_for_drift_and_likeness_but_not_noise() -> None:
     hit, miss = make_decision([5, 1], [4, 2]), make_decision([1, 5], [4, 2])
     alike, apart = ({"ana": {"a": 5, "b": 1}, "bo": {"a": score, "b": 2}} for score in (4, 0))
-    fallen = measure_faithfulness("ana", [hit] * 14 + [miss] * 6, [], [alike] * 3)
+    fallen = measure_faithfulness([hit] * 14 + [miss] * 6, [], fmean(list_likenesses("ana", [alike] * 3)))
     assert (fallen.drift, fallen.likeness, fallen.has_alert("drift"), fallen.has_alert("likeness")) == (
         0.6,
         1,
         True,
         True,
     )
-    assert measure_faithfulness("ana", [hit] * 18 + [miss] * 2, [], [alike, alike, apart]).alerts == ()
+    assert (
+        measure_faithfulness([hit] * 18 + [miss] * 2, [], fmean(list_likenesses("ana", [alike, alike, apart]))).alerts
+        == ()
+    )
+    assert list_likenesses("ana", [alike, alike, {}]) == []
 
 
 def test_offline_answer_adopts_greeting_and_formality() -> None:

@@ -6,6 +6,7 @@ import pytest
 
 from actors.twin import Twin
 from ingestion.extraction.job import build_extractor
+from parley.messages import Withdrawal
 from parley.profile.entries import Change
 from tests.fakes.extraction import ScriptedClaim, ScriptedExtraction, claim
 from tests.unit.actors.world import PROJECT, TwinWorld
@@ -168,3 +169,20 @@ async def test_a_late_request_for_secrecy_takes_a_limits_wording_out_of_a_note()
     assert "Zanzibar" in str((await group.get_history(room)).debate.get_note("ana"))
     await world.chat("ana", "Don't tell anyone.")
     assert (await group.get_history(room)).debate.get_note("ana") == ()
+
+
+async def test_each_room_loses_an_entry_once_and_only_if_it_went_too_far_there() -> None:
+    group = await Group.create(ana="I hate tacos.", ben="")
+    entry, rooms = await group.find_entry("ana", "tacos"), []
+
+    async def count_withdrawals() -> list[int]:
+        submissions = [(await group.get_history(room)).get_submissions().values() for room in rooms]
+        return [sum(isinstance(one, Withdrawal) for one in each) for each in submissions]
+
+    await group.allow("ana", mode="speak_for_me")
+    for number, audience in enumerate(["group", "mediator", "group", "mediator"]):
+        await group.twins["ana"].editor.correct(entry, audience, f"c{number}")
+        rooms.append(await group.decide("Tacos", "Pizza"))
+    assert await count_withdrawals() == [1, 0, 1, 0]
+    await group.twins["ana"].editor.correct(entry, "self", "last")
+    assert await count_withdrawals() == [1, 1, 1, 1]

@@ -6,7 +6,7 @@ from uuid import uuid4
 
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import FoldState, ProfileFold
-from parley.events.twin import PreferenceStated, Retracted, TwinEvent
+from parley.events.twin import PreferenceStated, Retracted, TwinEvent, VerdictRemembered
 from parley.journal import Episode
 from tests.fakes.events import make_chat_turn, make_imported_item
 
@@ -156,3 +156,13 @@ def test_guests_see_only_what_was_shared_and_is_not_private() -> None:
     shared = make_preference(1, "tea", project="trip"), make_preference(2, "therapy", project="trip", private=True)
     profile = fold(*shared, make_preference(3, "jazz")).build_shared_profile(frozenset({"trip"}))
     assert [entry.quote for entry in profile.entries] == ["I like tea."]
+
+
+def test_rooms_leave_the_state_and_the_profile_as_they_are_until_an_entry_expires() -> None:
+    result = VerdictRemembered(project="p", room="r", text="Tea won.")
+    folded = fold(make_preference(1, "tea", "p", valid_until=(AT + timedelta(hours=9)).isoformat()))
+    profile, size = folded.profile, len(folded.state.model_dump_json())
+    folded.read(make_event(hour, result) for hour in range(2, 9))
+    assert folded.profile is profile and len(folded.state.model_dump_json()) == size
+    folded.read([make_event(9, result)])
+    assert list_current(folded) == []

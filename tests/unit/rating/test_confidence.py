@@ -81,3 +81,11 @@ def test_a_rating_for_another_question_moves_only_an_offline_estimate() -> None:
 def test_a_later_statement_replaces_a_rating() -> None:
     liking = cite("liking", 0.8, "likes rowing")
     assert apply_same_decisions(liking, make_rated_profile(days_ago=900), "Which sport?", "Rowing") == liking
+
+
+def test_only_the_votes_that_still_move_a_score_are_cited() -> None:
+    profile = make_rated_profile()
+    profile = profile.replace(decisions=dict.fromkeys(map(str, range(100)), profile.decisions["rating"]))
+    moved = apply_same_decisions(NOTHING_KNOWN, profile, "What to watch?", "Rowing")
+    assert (moved.score, moved.evidence) == (1, ("99", "98", "97", "96", "95", "94"))
+    assert apply_same_decisions(NOTHING_KNOWN, profile, "Which sport?", "Rowing").evidence == ("99",)
