@@ -81,8 +81,11 @@ def rate_option(request: MatchRequest, option: MatchOption) -> list[Estimate]:
     if is_only_a_time(option):
         return []
     estimates, matches = list[Estimate](), list[tuple[float, _Subject]]()
+    cues = _collect_cues(option.candidate.label) | _collect_cues(option.candidate.description) | PROFILE_STEMS
     for entry in request.profile.current:
-        if not is_in_force(entry, option.candidate, request.asked_at):
+        value = entry.value
+        is_unrelated = isinstance(value, Preference) and not (value.over or cues & _collect_cues(value.subject))
+        if is_unrelated or not is_in_force(entry, option.candidate, request.asked_at):
             continue
         subjects = list(_list_subjects(entry))
         for subject in subjects:
@@ -96,6 +99,15 @@ def rate_option(request: MatchRequest, option: MatchOption) -> list[Estimate]:
             fit = min(fit, _PARTLY) if _says_more(option, subject.text) else fit
             estimates.append(_cite(subject.entry, subject.weight, fit))
     return estimates
+
+
+@lru_cache(maxsize=20_000)
+def _collect_cues(text: str) -> frozenset[str]:
+    """Return all the words and terms by which `_compare` can link a text to another."""
+    label = read_label(text)
+    return collect_stems(text).union(
+        split_words(text) or [""], label.terms, label.contents.certain, label.contents.possible
+    )
 
 
 def _derive_preferences(value: ProfileValue) -> list[Preference]:

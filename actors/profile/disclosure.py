@@ -105,9 +105,13 @@ class DisclosurePolicy:
 
         Only an entry's `wording` is for that audience: its `quote` and `reason` are raw text.
         """
-        entries = [each for each in list_standing(self.profile) if each.audience == audience and self._is_sayable(each)]
+        entries = [each for each in self._standing if each.audience == audience and self._is_sayable(each)]
         newest = {entry.wording: entry for entry in entries}
         return [entry for entry in entries if newest[entry.wording] is entry]
+
+    @cached_property
+    def _standing(self) -> list[ProfileEntry]:
+        return list_standing(self.profile)
 
     def _is_sayable(self, entry: ProfileEntry) -> bool:
         if entry.doubt == "age":

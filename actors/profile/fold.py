@@ -8,7 +8,7 @@ from pydantic import BaseModel, Field
 from actors.profile.account import AccountState
 from actors.profile.bookings import find_event_uid
 from actors.profile.told import ToldState
-from actors.profile.validity import resolve_entries
+from actors.profile.validity import make_sort_key, resolve_entries, select_affected
 from actors.profile.voice import derive_tuning, extract_own_writing
 from parley.events.base import ProjectScoped
 from parley.events.chat import AnswerRated, MessageAnswered, MessageSent
@@ -42,7 +42,7 @@ from parley.profile.bookings import Booking
 from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.claims import identify_claim
 from parley.profile.decisions import Decision
-from parley.profile.entries import Change, Correction, Profile, Statement
+from parley.profile.entries import Change, Correction, Profile, ProfileEntry, Statement
 from parley.profile.ratings import AnswerRating
 from parley.profile.unread import Unread, UnreadSentence
 from parley.profile.wording import word_statement
@@ -158,10 +158,12 @@ class ProfileFold:
         self._titles: dict[str, str] = {}
         self._profile: Profile | None = None
         self._next_expiry: datetime | None = None  # of an entry of that profile
+        self._entries, self._resolved = dict[str, ProfileEntry](), dict[str, Statement]()  # and what they came from
+        self._booked: dict[str, list[KnownBusy]] = {}  # the appointments of each booking
 
     def rename(self, name: str, timezone: str) -> None:
         """Set the person's display name and IANA time zone."""
-        self.name, self.timezone, self._profile = name, timezone, None
+        self.name, self.timezone, self._profile, self._resolved = name, timezone, None, {}
 
     def name_projects(self, titles: dict[str, str]) -> None:
         """Set the `titles` of the owner's profile."""
@@ -242,18 +244,30 @@ class ProfileFold:
             return {entry_id: item for entry_id, item in items.items() if is_visible(entry_id)}
 
         state = self.state
-        statements = {id: self._fill_wording(each) for id, each in select(self._hide_repeated_secrets()).items()}
         return Profile(
             person=self.person,
             name=self.name,
             timezone=self.timezone,
-            entries=resolve_entries(statements, state.read_at),
+            entries=self._resolve(select(self._hide_repeated_secrets())),
             busy=self._list_appointments(is_visible),
             calendars=self._list_calendars(is_visible),
             decisions=dict(sorted(select(state.decisions).items(), key=lambda item: (item[1].at, item[0]))),
             corrected=select(state.corrected),
             tuning=derive_tuning(state.ratings),
         )
+
+    def _resolve(self, statements: dict[str, Statement]) -> tuple[ProfileEntry, ...]:
+        """Do as `resolve_entries`, but only for what differs from the last call or may have expired since."""
+        changed = [each for id, each in statements.items() if self._resolved.get(id) is not each]
+        changed += (
+            x for id, x in self._resolved.items() if statements.get(id) is not x or self._entries[id].valid_until
+        )
+        if changed or not statements:
+            affected = {id: self._fill_wording(each) for id, each in select_affected(statements, changed).items()}
+            entries = self._entries | {each.id: each for each in resolve_entries(affected, self.state.read_at)}
+            self._entries = {id: entries[id] for id, _ in sorted(statements.items(), key=make_sort_key)}
+            self._resolved = statements
+        return tuple(self._entries.values())
 
     def _fill_wording(self, statement: Statement) -> Statement:
         """Code's wording is never stored, so it follows the value and the person's time zone."""
@@ -305,9 +319,14 @@ class ProfileFold:
         found = [each for id, each in state.busy.items() if is_visible(id) and each.uid not in state.booked_uids]
         sees_calendar = any(map(is_visible, state.calendars))
         for id, booking in state.bookings.items():
-            if sees_calendar or is_visible(id):
-                shown = booking if is_visible(id) else booking.replace(title="")
-                found += (KnownBusy(evidence_id=id, busy=each, is_booking=True) for each in shown.list_appointments())
+            if id not in self._booked:
+                self._booked[id] = [
+                    KnownBusy(evidence_id=id, busy=x, is_booking=True) for x in booking.list_appointments()
+                ]
+            if is_visible(id):
+                found += self._booked[id]
+            elif sees_calendar:
+                found += (each.replace(busy=each.busy.replace(title="")) for each in self._booked[id])
         return tuple(sorted(found, key=lambda each: (each.busy.start, each.evidence_id)))
 
     def _apply(self, episode: Episode) -> None:

@@ -28,15 +28,14 @@ def resolve_entries(statements: Mapping[str, Statement], now: datetime | None = 
     Returns:
         One entry per statement, oldest first.
     """
-    ordered = sorted(statements.items(), key=_sort_key)
+    ordered = sorted(statements.items(), key=make_sort_key)
     successors: dict[str, list[Statement]] = defaultdict(list)
     entries: list[ProfileEntry] = []
     for entry_id, statement in reversed(ordered):
         key = statement.key
         entries.append(_resolve_entry(entry_id, statement, successors[key], now))
-        as_stated = (
-            statement.replace(valid_until=None) if statement.was_ended else statement
-        )  # What it replaced is gone.
+        # What an ended statement replaced stays replaced.
+        as_stated = statement.replace(valid_until=None) if statement.was_ended else statement
         for ended_key in {key, *statement.supersedes}:
             successors[ended_key].append(as_stated)
     for change in [each for each in entries if each.begins_later and not each.superseded_at]:
@@ -44,6 +43,15 @@ def resolve_entries(statements: Mapping[str, Statement], now: datetime | None = 
             if not entry.superseded_at and _is_still_ahead(change, entry):
                 entries[index] = _resolve_entry(entry.id, entry, [change], now)
     return _merge_into_confirmed(_prefer_dated(entries[::-1]))
+
+
+def select_affected(statements: Mapping[str, Statement], changed: Sequence[Statement]) -> dict[str, Statement]:
+    """Return those that must be resolved again once the `changed` ones have come or gone. They affect no others."""
+    keys = {key for each in changed for key in (each.key, *each.supersedes)}
+    linked = {key for each in statements.values() if each.supersedes for key in (each.key, *each.supersedes)}
+    if keys & linked:
+        keys |= linked
+    return {id: each for id, each in statements.items() if each.key in keys}
 
 
 def is_repetition(one: Statement, other: Statement) -> bool:
@@ -229,8 +237,8 @@ def _outranks(dated: Statement, undated: Statement) -> bool:
     return undated.yields_to(dated) and _replaces(dated, undated)
 
 
-def _sort_key(item: tuple[str, Statement]) -> tuple[tuple[datetime, bool], bool, bool, bool, int, str]:
-    """Order by time. Ties go to a future change, an explicit replacement, a hard constraint, then the later quote."""
+def make_sort_key(item: tuple[str, Statement]) -> tuple[tuple[datetime, bool], bool, bool, bool, int, str]:
+    """Order (ID, statement) by time. Ties go to a future change, a replacement, a hard limit, the later quote."""
     entry_id, statement = item
     time = statement.stated_at, statement.is_dated  # An undated text was written before its upload.
     is_binding = statement.value.is_hard and not statement.is_ending

@@ -57,7 +57,7 @@ def apply_answers(check: ConstraintCheck, option: Candidate, profile: Profile, a
     if check.status == "violated" and not check.question:
         return check
     for decision_id, decision in reversed(profile.decisions.items()):
-        if decision.valid_until is None and _covers(decision, check, option, profile, asked_at):
+        if decision.answer and decision.valid_until is None and _covers(decision, check, option, profile, asked_at):
             if decision.polarity > 0:
                 return ConstraintCheck(evidence_id=check.evidence_id, status="met")
             return ConstraintCheck(evidence_id=decision_id, status="violated", reason="has ruled it out before")

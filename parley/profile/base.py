@@ -5,6 +5,7 @@ The web page builds its form from a type's JSON schema: titles are the labels, a
 
 from abc import abstractmethod
 from collections.abc import Mapping, Sequence
+from functools import lru_cache
 from typing import ClassVar, Literal, NamedTuple, Self, override
 
 from pydantic import Field, JsonValue
@@ -170,6 +171,7 @@ class Limit(Constraint):
         return Edge("dealbreaker", target, polarity)
 
 
+@lru_cache(maxsize=20_000)
 def make_key(kind: str, *parts: str | None) -> str:
     """Join a kind and the parts that are set, ignoring case and spacing."""
     return ":".join([kind, *(" ".join(part.casefold().split()) for part in parts if part)])

@@ -104,7 +104,8 @@ class Statement(Value):
     @property
     def key(self) -> str:
         """What it is about, and where. It is the value's key if it holds everywhere."""
-        return "|".join([self.value.key, *sorted(self.scope.conditions)])
+        is_scoped = self.scope.project or self.scope.occasion
+        return "|".join([self.value.key, *sorted(self.scope.conditions)]) if is_scoped else self.value.key
 
     @property
     def is_vital(self) -> bool:

@@ -1,8 +1,11 @@
 """The fold: retractions, expiry, writing style, confidentiality and snapshots."""
 
 from datetime import UTC, datetime, timedelta
+from random import Random
 from typing import Any
 from uuid import uuid4
+
+import pytest
 
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import FoldState, ProfileFold
@@ -166,3 +169,26 @@ def test_rooms_leave_the_state_and_the_profile_as_they_are_until_an_entry_expire
     assert folded.profile is profile and len(folded.state.model_dump_json()) == size
     folded.read([make_event(9, result)])
     assert list_current(folded) == []
+
+
+@pytest.mark.parametrize("seed", range(20))
+def test_a_profile_that_follows_each_event_equals_one_built_at_once(seed: int) -> None:
+    random, events, following = Random(seed), list[Episode](), fold()
+    for number in range(1, 25):
+        said = AT + timedelta(hours=random.randrange(20))
+        event = make_preference(
+            number,
+            random.choice("abcdef"),
+            random.choice(["p", None]),
+            stated_at=said,
+            valid_from=said + timedelta(hours=random.choice([0, 0, 5])),
+            valid_until=random.choice([None, None, said + timedelta(hours=8)]),
+            supersedes=[f"preference:{random.choice('abcdef')}"] * (random.random() < 0.2),
+            status=random.choice(["suggested", "confirmed"]),
+            dated_by=random.choice(["message", "upload"]),
+        )
+        events.append(event if number % 4 else make_event(number, Retracted(ids=[str(random.choice(events).id)])))
+        following.read(events)
+        assert following.profile == fold(*events).profile
+        if number % 5 == 0:
+            assert following.build_shared_profile(frozenset("p")) == fold(*events).build_shared_profile(frozenset("p"))
