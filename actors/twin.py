@@ -28,10 +28,10 @@ from parley.conflicts import ConflictCause, ConflictQuery
 from parley.cost import Cost, collect_costs
 from parley.disclosure import BRIEF_PREFIX, DisclosureRecord
 from parley.errors import LlmError, RetrievalError, TwinError, VoteError
-from parley.events.chat import MessageSent
+from parley.events.chat import MessageAnswered, MessageSent
 from parley.events.twin import Disclosed, Explained, Recommended
 from parley.identity import derive_id, make_chat_key, new_transaction, project_address, twin_address
-from parley.journal import Draft, Episode, select_events
+from parley.journal import Draft, Episode, select, select_events
 from parley.log import bind_scope
 from parley.messages import Message, Source
 from parley.options import Candidate, Option
@@ -84,27 +84,22 @@ class Twin:
             RetrievalError: The journal has no such message.
         """
         await self.memory.refresh()
-        await self._load_message(session_id, message_id)
-        for question in self.memory.mailbox.list_pending(session_id, message_id):
-            async with self._session_locks.setdefault((session_id, question.event.sender), asyncio.Lock()):
-                if question in self.memory.mailbox.unanswered:
+        key = make_chat_key(session_id, message_id, "twin")
+        while key in self._fold.state.unanswered:
+            thread = session_id, self._fold.state.unanswered[key].narrow(MessageSent).event.sender
+            async with self._session_locks.setdefault(thread, asyncio.Lock()):
+                if key in self._fold.state.unanswered:
+                    waiting = select(self._fold.state.unanswered.values(), MessageSent)
+                    question = next(x for x in waiting if (x.event.session_id, x.event.sender) == thread)
                     with bind_scope(transaction=question.transaction_id):
-                        await self._answer(question)
-        answer = self.memory.mailbox.get_answer(session_id, message_id)
-        assert answer is not None
-        return answer
-
-    async def _load_message(self, session_id: str, message_id: str) -> None:
-        """Load a message and its answer from the journal if the mailbox no longer has them."""
-        if self.memory.mailbox.has_message(session_id, message_id):
-            return
-        keys = (make_chat_key(session_id, message_id, role) for role in ("person", "guest", "twin"))
-        turns = [await self._dependencies.journal.find(self._stream, key) for key in keys]
-        self.memory.mailbox.read(turn for turn in turns if turn is not None)
-        if not self.memory.mailbox.has_message(session_id, message_id):
+                        answer = await self._answer(question)
+                    if question.event.message_id == message_id:
+                        return answer
+        if (stored := await self._dependencies.journal.find(self._stream, key)) is None:
             raise RetrievalError(f"no message {message_id} in session {session_id}")
+        return stored.narrow(MessageAnswered).event.answer
 
-    async def _answer(self, question: Episode[MessageSent]) -> None:
+    async def _answer(self, question: Episode[MessageSent]) -> Answer:
         await self.memory.index_backlog()
         record = partial(self.memory.record_message, question)
         with collect_costs(costs := list[Cost]()):
@@ -114,6 +109,8 @@ class Twin:
         draft = build_answer_draft(question, answer, self._dependencies.clock.now())
         commit = self.editor.commit if changes else self.memory.commit
         await commit([draft, *changes], question.transaction_id)
+        self._fold.state.unanswered.pop(draft.key, None)  # An import may have its answer before it.
+        return answer
 
     async def examine(self, fact: GoldenFact) -> GoldenFactResult:
         """Test whether the twin retrieves a known fact and uses it in its answer. Nothing is journaled."""

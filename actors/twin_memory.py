@@ -8,7 +8,6 @@ from contextlib import suppress
 from actors.chat.retraction import load_restored
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import Principal, TwinDependencies
-from actors.mailbox import Mailbox
 from actors.profile.fold import FoldState, ProfileFold
 from actors.profile.memories import (
     build_profile_memory,
@@ -29,7 +28,7 @@ from parley.llm.deadline import wait_for_llm
 from parley.profile.account import describe_account
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.withheld import remove_withheld
-from parley.records import Evidence, Fence, Memory, Value
+from parley.records import Evidence, Fence, Memory
 from parley.style import StyleTally, describe_style
 from parley.text.quotation import sanitise_name
 
@@ -38,13 +37,6 @@ log = logging.getLogger(__name__)
 _BATCH_SIZE = 1000
 _SNAPSHOT_INTERVAL = 200  # events
 _SNAPSHOT_SCHEMA = "profile-14"  # Change it when the fold changes, so that older snapshots are ignored.
-
-
-class _Snapshot(Value):
-    """The fold's state, and the keys of the unanswered messages."""
-
-    fold: FoldState
-    unanswered: tuple[str, ...]
 
 
 class TwinMemory:
@@ -57,7 +49,6 @@ class TwinMemory:
         self.principal, self._dependencies = principal, dependencies
         self._stream = twin_address(principal.uid)
         self.fold = ProfileFold(principal.uid, principal.name, principal.timezone)
-        self.mailbox = Mailbox()
         self.recorder, self._extraction_lock = Recorder(principal, dependencies, self.fold), asyncio.Lock()
         self.retrieval = Retrieval(principal, dependencies)
         self._read_lock, self._projection_lock = asyncio.Lock(), asyncio.Lock()
@@ -72,7 +63,9 @@ class TwinMemory:
         """Claim the lease for the host `owner`, restore the last snapshot and read the newer events."""
         epoch, self._position = await self._dependencies.leases.claim(self._stream, owner)
         self._fence = Fence(address=self._stream, epoch=epoch)
-        await self._restore_snapshot()
+        if stored := await self._dependencies.snapshots.load(self._stream, _SNAPSHOT_SCHEMA):
+            self.fold.restore(FoldState.model_validate_json(stored))
+            self._snapshot_position = self._skipped_to = self.fold.position
         await self.catch_up()
 
     @property
@@ -82,49 +75,28 @@ class TwinMemory:
             raise SyncError(f"{self._stream} was not activated")
         return self._fence
 
-    async def _restore_snapshot(self) -> None:
-        stored = await self._dependencies.snapshots.load(self._stream, _SNAPSHOT_SCHEMA)
-        if stored is None:
-            return
-        state = _Snapshot.model_validate(stored[1])
-        self.fold.restore(state.fold)
-        self._snapshot_position = state.fold.position
-        for key in state.unanswered:
-            if (message := await self._dependencies.journal.find(self._stream, key)) is not None:
-                self.mailbox.read([message])
-        self._skipped_to = state.fold.position
-
     async def _save_snapshot(self) -> None:
         """Save a snapshot if enough events have been read since the last one. A larger one is saved less often."""
-        folded = self.fold.state
-        size = sum(map(len, (folded.statements, folded.decisions, folded.busy, folded.bookings)))
-        if self.fold.position - self._snapshot_position >= max(_SNAPSHOT_INTERVAL, size // 4):
-            state = _Snapshot(fold=self.fold.state, unanswered=tuple(each.key for each in self.mailbox.unanswered))
-            self._snapshot_position = state.fold.position
-            await self._dependencies.snapshots.save(
-                self.fence, self._snapshot_position, _SNAPSHOT_SCHEMA, state.model_dump(mode="json")
-            )
+        state, snapshots = self.fold.state, self._dependencies.snapshots
+        size = sum(map(len, (state.statements, state.decisions, state.busy, state.bookings)))
+        if state.position - self._snapshot_position >= max(_SNAPSHOT_INTERVAL, size // 4):
+            self._snapshot_position = state.position
+            await snapshots.save(self.fence, state.position, _SNAPSHOT_SCHEMA, state.model_dump_json())
 
     # --- journal
 
     async def catch_up(self) -> None:
         """Reload the person's name, time zone and projects' titles, and fold the unread journal events."""
-        person = await self._dependencies.people.get_person(self.principal.uid)
-        name = sanitise_name(person.name, self.principal.uid)  # The twin would repeat a sentence that poses as a name.
-        if (name, person.aliases, person.timezone) != (
-            self.principal.name,
-            self.principal.aliases,
-            self.principal.timezone,
-        ):
-            self.principal.name, self.principal.aliases, self.principal.timezone = name, person.aliases, person.timezone
+        principal, journal = self.principal, self._dependencies.journal
+        person = await self._dependencies.people.get_person(principal.uid)
+        name = sanitise_name(person.name, principal.uid)  # The twin would repeat a sentence that poses as a name.
+        if (name, person.aliases, person.timezone) != (principal.name, principal.aliases, principal.timezone):
+            principal.name, principal.aliases, principal.timezone = name, person.aliases, person.timezone
             self.fold.rename(name, person.timezone)
         async with self._read_lock:
             while True:
-                self._apply_events(
-                    episodes := await self._dependencies.journal.read(
-                        self._stream, after=self.fold.position, limit=_BATCH_SIZE
-                    )
-                )
+                episodes = await journal.read(self._stream, after=self.fold.position, limit=_BATCH_SIZE)
+                self._apply_events(episodes)
                 if len(episodes) < _BATCH_SIZE:
                     break
         if projects := self.fold.state.scoped_to:
@@ -153,10 +125,8 @@ class TwinMemory:
         await self.catch_up()
 
     def _apply_events(self, episodes: Sequence[Episode]) -> None:
-        if episodes:
-            self.fold.read(episodes)
-            self.mailbox.read(episodes)
-            self.unprojected += [episode for episode in episodes if episode.version > self._position]
+        self.fold.read(episodes)
+        self.unprojected += [episode for episode in episodes if episode.version > self._position]
 
     async def _retract_unposted(self) -> None:
         if self.fold.state.unposted:
@@ -261,7 +231,7 @@ class TwinMemory:
             SyncError: A store is unavailable, or the journal does not have the batch yet. Retry later.
         """
         await self.refresh()
-        in_chat = {str(each.id) for each in self.mailbox.unanswered}  # Their answer tells whether they state anything.
+        in_chat = {str(each.id) for each in self.fold.state.unanswered.values()}  # They are read when answered.
         if waiting := [id for id in self.fold.state.unextracted if id not in in_chat]:
             await self._dependencies.queue_messages(self.principal.uid, waiting)
         if batch and batch[-1].version > self.fold.position:

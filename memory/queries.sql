@@ -483,14 +483,14 @@ WITH ended AS (
 TABLE ended;
 
 -- name: load_snapshot
-SELECT n, version, state
+SELECT n, state
 FROM unnest(%(address)s::text[], %(shape)s::text[]) WITH ORDINALITY AS call (address, shape, n)
 JOIN snapshot USING (address, shape);
 
 -- Only the current owner may save, and an older snapshot never replaces a newer one.
 -- name: save_snapshot
 INSERT INTO snapshot (address, version, shape, state, transaction_id)
-SELECT l.address, %(version)s, %(shape)s, %(state)s::jsonb, %(transaction_id)s
+SELECT l.address, %(version)s, %(shape)s, %(state)s, %(transaction_id)s
 FROM lease l WHERE l.address = %(address)s AND l.epoch = %(epoch)s FOR SHARE
 ON CONFLICT (address) DO UPDATE SET
     version = excluded.version, shape = excluded.shape, state = excluded.state, transaction_id = excluded.transaction_id

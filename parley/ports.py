@@ -97,15 +97,15 @@ class Leases(Protocol):
 class Snapshots(Protocol):
     """Saved state of a stream's owner. Without a snapshot, the stream is replayed from its start."""
 
-    async def load(self, address: str, schema: str) -> tuple[int, dict[str, Any]] | None:
-        """Return the stream version and state last saved with this schema ID, or None.
+    async def load(self, address: str, schema: str) -> str | None:
+        """Return the JSON last saved with this schema ID, or None.
 
         Args:
             address: The address of a journal stream, such as "twin/ana".
             schema: The ID of the state's format, such as "profile-2".
         """
 
-    async def save(self, fence: Fence, version: int, schema: str, state: dict[str, Any]) -> bool:
+    async def save(self, fence: Fence, version: int, schema: str, state: str) -> bool:
         """Save the state at `version`. Return False if the fence is stale or the stored state is as new.
 
         Args:

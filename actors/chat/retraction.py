@@ -4,6 +4,8 @@ A background job erases their targets once undo is no longer possible.
 """
 
 from collections.abc import Iterable, Sequence
+from copy import deepcopy
+from itertools import chain
 
 from actors.dependencies import ChatJournal
 from actors.profile.fold import ProfileFold
@@ -46,8 +48,10 @@ def preview_drafts(fold: ProfileFold, message: Episode, drafts: Iterable[Draft])
         draft.to_episode(version=version, recorded_at=message.recorded_at, transaction_id=message.transaction_id)
         for version, draft in enumerate(own, fold.position + 1)
     ]
-    after = ProfileFold(fold.person, fold.name, fold.timezone)
-    after.restore(fold.state.model_copy(deep=True))
+    state, profile = fold.state, fold.profile
+    stored = chain(*(each.values() for each in (state.statements, state.decisions, state.busy, state.bookings)))
+    immutable = (profile, *profile.entries, *profile.busy, *stored)
+    after = deepcopy(fold, memo={id(each): each for each in immutable})
     after.read(events)
     return after, events
 

@@ -37,6 +37,7 @@ from parley.events.twin import (
     VerdictRemembered,
     WordsPosted,
 )
+from parley.identity import make_chat_key
 from parley.journal import Episode
 from parley.profile.bookings import Booking
 from parley.profile.calendars import CalendarSpan, KnownBusy
@@ -125,6 +126,7 @@ class FoldState(BaseModel):
     scoped_to: set[str] = Field(default_factory=set)  # the projects to which a statement was ever limited
     documents: int = 0
     chat_turns: int = 0
+    unanswered: dict[str, Episode] = Field(default_factory=dict)  # messages, oldest first, by their answer's key
     decisions: dict[str, Decision] = Field(default_factory=dict)
     replaced: _Replaced = Field(default_factory=_Replaced)
     corrected: dict[str, Change] = Field(default_factory=dict)
@@ -378,6 +380,10 @@ class ProfileFold:
                 state.forgotten_version = episode.version
             case DocumentImported():
                 state.documents += 1
+            case MessageAnswered():
+                state.unanswered.pop(episode.key, None)
+        if isinstance(event, MessageSent):
+            state.unanswered[make_chat_key(event.session_id, event.message_id, "twin")] = episode
         state.chat_turns += isinstance(event, MessageSent | MessageAnswered)
         if isinstance(event, ProjectScoped) and event.project:
             state.shared_with.add(event.project)

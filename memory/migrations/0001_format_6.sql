@@ -314,7 +314,7 @@ CREATE TABLE snapshot (
     address        text PRIMARY KEY REFERENCES stream (address),
     version        bigint NOT NULL,
     shape          text NOT NULL,
-    state          jsonb NOT NULL,
+    state          text NOT NULL, -- jsonb would lose the order of keys
     transaction_id text NOT NULL
 );
 

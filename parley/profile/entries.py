@@ -307,8 +307,8 @@ class Profile(Value):
         return tuple(entry for entry in self.current if entry.value.is_soft_limit)
 
     def excerpt(self, ids: Collection[str]) -> Self:
-        """Keep no appointment, and only these entries with their history, and these decisions by ID or subject."""
+        """Keep these entries with their history, the unused ones, these decisions (or subjects), and no appointment."""
         keys = {each.key for each in self.entries if each.id in ids}
-        entries = [each for each in self.entries if keys and each.key in keys]
+        entries = [each for each in self.entries if each.unused or (keys and each.key in keys)]
         decisions = {id: each for id, each in self.decisions.items() if id in ids or each.subject in ids}
         return self.replace(entries=entries, decisions=decisions, busy=())

@@ -131,7 +131,7 @@ async def list_disclosures(
 async def list_notices(replica: Replica, access: Access, uid: Uid) -> list[Notice]:
     """List the decisions that went against your veto or an unused constraint."""
     await replica.adapters.registry.get_person(uid)
-    profile = await replica.twin(uid).call(TwinMemory.profile)
+    profile = await replica.twin(uid).call(TwinMemory.profile, ())
     journal, notices = replica.adapters.journal, list[Notice]()
     for room in await query_rooms(journal, "rooms_of_person", person=uid, limit=_MAX_CHECKED_ROOMS, offset=0):
         if room.closings and room.is_current(replica.adapters.clock.now()):
@@ -195,7 +195,7 @@ async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, repli
     if uid in closing.not_attending:
         record = RoomHistory(await read_listed_room(replica.adapters.journal, room.stream)).decision
         if record and uid in record.list_vetoers(winner):
-            notices.append(_report_overruled(uid, record, proposal, winner, descriptions))
+            notices.append(await _report_overruled(uid, record, proposal, winner, replica))
     for entry in await replica.twin(uid).call(Twin.check_unused, proposal, winner):
         text = (
             f"The room chose “{format_option(winner, proposal.issues)}”, which may conflict with "
@@ -208,12 +208,13 @@ async def _list_room_notices(uid: str, room: ListedRoom, profile: Profile, repli
     return notices
 
 
-def _report_overruled(
-    uid: str, record: RoundRecord, proposal: Proposal, winner: Option, descriptions: dict[str, str]
+async def _report_overruled(
+    uid: str, record: RoundRecord, proposal: Proposal, winner: Option, replica: Replica
 ) -> Notice:
     ballot = record.counted.get(uid)
     rating = ballot and ballot.find_rating(winner.id)
     entry = rating.veto.evidence_id if rating and rating.veto else ""
+    descriptions = _describe_entries(await replica.twin(uid).call(TwinMemory.profile, [entry]))
     cause = f" (“{descriptions[entry]}”)" if entry in descriptions else ""
     text = (
         f"On “{sanitize_title(proposal.question, 'a question')}”, "
