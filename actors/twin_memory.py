@@ -67,6 +67,7 @@ class TwinMemory:
             self.fold.restore(FoldState.model_validate_json(stored))
             self._snapshot_position = self._skipped_to = self.fold.position
         await self.catch_up()
+        await self._save_snapshot()
 
     @property
     def fence(self) -> Fence:

@@ -155,8 +155,7 @@ FROM event cited, LATERAL (
     (SELECT * FROM event WHERE cited.kind = 'preference_stated'
         AND subject_of(stream, kind, payload) = subject_of(cited.stream, cited.kind, cited.payload) AND version < cited.version)
     UNION ALL
-    SELECT * FROM event WHERE kind IN ('retracted', 'forgotten', 'corrected')
-        AND ((payload -> 'ids') || coalesce(payload -> 'restores', '[]')) ? cited.id::text
+    SELECT * FROM with_marks(ARRAY['ruling/' || cited.id])
     OFFSET 0) e
 WHERE cited.id = %(id)s::text::uuid AND e.stream = cited.stream
 ORDER BY e.version;
@@ -263,55 +262,10 @@ ORDER BY u.uploaded_at DESC, f.number DESC LIMIT %(limit)s OFFSET %(offset)s;
 -- name: list_invited
 SELECT person FROM invitation WHERE project = %(project)s ORDER BY person;
 
--- See `TextQuery` and `FoundText` in parley/posts.py. The stream's length stands for the number of its texts.
 -- name: search_texts
-WITH call AS MATERIALIZED (
-    SELECT address, head, %(scope)s::text AS scope, %(reader)s::text AS reader, %(limit)s::int AS most,
-           %(ids)s::text[]::uuid[] AS ids, terms_of(%(text)s) AS terms
-    FROM stream WHERE address = 'project/' || %(project)s
-), readable AS NOT MATERIALIZED (
-    SELECT * FROM project_text
-    WHERE kind <> 'passage_shared' OR id = (copies_of(stream, payload, %(reader)s))[1].id
-), ranked AS (
-    SELECT version, sum(weight * rarity) AS score
-    FROM call, unnest(terms) asked,
-         LATERAL (SELECT cardinality(asked.positions) * ln((head + 1) / (count(*) + 0.5::float)) AS rarity
-                  FROM project_term WHERE stream = address AND term = lexeme) idf,
-         LATERAL (SELECT version, weight FROM project_term WHERE stream = address AND term = lexeme AND rarity > 0 AND CASE scope
-                      WHEN 'own' THEN author = reader
-                      WHEN 'passages' THEN kind = 'passage_shared'
-                      WHEN 'heard' THEN kind = 'message_posted' AND author IS DISTINCT FROM reader
-                      ELSE true END OFFSET 0) posting
-    GROUP BY version ORDER BY score DESC, version DESC OFFSET 0
-), candidate AS (
-    (SELECT version, score FROM ranked
-     WHERE (SELECT true FROM readable WHERE stream = (SELECT address FROM call) AND version = ranked.version)
-     LIMIT (SELECT most FROM call))
-    UNION ALL
-    SELECT version, 0 FROM call, LATERAL (
-        (SELECT version FROM readable WHERE stream = address AND scope = 'all' ORDER BY version DESC LIMIT most)
-        UNION ALL
-        (SELECT version FROM readable WHERE stream = address AND scope = 'own' AND author_of(payload) = reader
-         ORDER BY version DESC LIMIT most)
-        UNION ALL
-        (SELECT version FROM readable WHERE stream = address AND scope = 'passages' AND kind = 'passage_shared'
-         ORDER BY version DESC LIMIT most)
-        UNION ALL
-        SELECT version FROM unnest(ids) wanted, LATERAL (SELECT * FROM project_text WHERE id = wanted LIMIT 1) named
-        WHERE stream = address) unranked
-), best AS (
-    SELECT version, max(score) AS score FROM candidate
-    GROUP BY version ORDER BY score DESC, version DESC LIMIT (SELECT most FROM call)
-)
-SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload, score, authors > 1,
-       ARRAY(SELECT jsonb_array_elements_text(fingerprints) FROM (
-           SELECT DISTINCT ON (payload -> 'cause') payload -> 'fingerprints' AS fingerprints FROM event
-           WHERE kind = 'sentences_withheld' AND payload ->> 'person' = ANY(sharers || (e.payload ->> 'by'))
-           ORDER BY payload -> 'cause', stream = e.stream DESC, recorded_at DESC, version DESC) latest)
-FROM call, best, LATERAL (SELECT * FROM event WHERE stream = address AND version = best.version LIMIT 1) e,
-     LATERAL (SELECT array_agg(payload ->> 'person') AS sharers, count(DISTINCT author_of(payload)) AS authors
-              FROM unnest(copies_of(e.stream, e.payload, reader)) WHERE e.kind = 'passage_shared') copies
-ORDER BY score DESC, e.version DESC;
+SELECT (hit).stream, (hit).version, (hit).kind, (hit).key, (hit).occurred_at, (hit).recorded_at, (hit).transaction_id,
+       (hit).payload, score, is_common, withheld
+FROM search_texts('project/' || %(project)s, %(scope)s, %(limit)s, %(text)s, %(reader)s, %(ids)s::text[]::uuid[]);
 
 -- name: latest_messages
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload FROM event

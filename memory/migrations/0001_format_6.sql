@@ -214,6 +214,56 @@ BEGIN
         ORDER BY CASE WHEN payload ->> 'person' = reader THEN -version ELSE version END);
 END $$;
 
+-- See `TextQuery` and `FoundText` in parley/posts.py. The stream's length stands for the number of its texts.
+-- Planning it costs more than most searches, so that is done once.
+CREATE FUNCTION search_texts(address text, scope text, most int, words text, reader text, ids uuid[])
+RETURNS TABLE (hit event, score float, is_common boolean, withheld text[]) LANGUAGE sql STABLE
+SET enable_seqscan = off SET jit = off SET plan_cache_mode = force_generic_plan AS $$
+WITH readable AS NOT MATERIALIZED (
+    SELECT * FROM project_text
+    WHERE kind <> 'passage_shared' OR id = (copies_of(stream, payload, reader))[1].id
+), ranked AS (
+    SELECT version, sum(weight * rarity) AS score
+    FROM (SELECT head FROM stream WHERE address = $1) whole, unnest(terms_of(words)) asked,
+         LATERAL (SELECT cardinality(asked.positions) * ln((head + 1) / (count(*) + 0.5::float)) AS rarity
+                  FROM project_term WHERE stream = address AND term = lexeme) idf,
+         LATERAL (SELECT version, weight FROM project_term WHERE stream = address AND term = lexeme AND rarity > 0 AND CASE scope
+                      WHEN 'own' THEN author = reader
+                      WHEN 'passages' THEN kind = 'passage_shared'
+                      WHEN 'heard' THEN kind = 'message_posted' AND author IS DISTINCT FROM reader
+                      ELSE true END OFFSET 0) posting
+    GROUP BY version ORDER BY score DESC, version DESC OFFSET 0
+), candidate AS (
+    (SELECT version, score FROM ranked
+     WHERE (SELECT true FROM readable WHERE stream = address AND version = ranked.version)
+     LIMIT most)
+    UNION ALL
+    SELECT version, 0 FROM (
+        (SELECT version FROM readable WHERE stream = address AND scope = 'all' ORDER BY version DESC LIMIT most)
+        UNION ALL
+        (SELECT version FROM readable WHERE stream = address AND scope = 'own' AND author_of(payload) = reader
+         ORDER BY version DESC LIMIT most)
+        UNION ALL
+        (SELECT version FROM readable WHERE stream = address AND scope = 'passages' AND kind = 'passage_shared'
+         ORDER BY version DESC LIMIT most)
+        UNION ALL
+        SELECT version FROM unnest(ids) wanted, LATERAL (SELECT * FROM project_text WHERE id = wanted LIMIT 1) named
+        WHERE stream = address) unranked
+), best AS (
+    SELECT version, max(score) AS score FROM candidate
+    GROUP BY version ORDER BY score DESC, version DESC LIMIT most
+)
+SELECT ROW(e.*)::event, score, authors > 1,
+       ARRAY(SELECT jsonb_array_elements_text(fingerprints) FROM (
+           SELECT DISTINCT ON (payload -> 'cause') payload -> 'fingerprints' AS fingerprints FROM event
+           WHERE kind = 'sentences_withheld' AND payload ->> 'person' = ANY(sharers || (e.payload ->> 'by'))
+           ORDER BY payload -> 'cause', stream = e.stream DESC, recorded_at DESC, version DESC) latest)
+FROM best, LATERAL (SELECT * FROM event WHERE stream = address AND version = best.version LIMIT 1) e,
+     LATERAL (SELECT array_agg(payload ->> 'person') AS sharers, count(DISTINCT author_of(payload)) AS authors
+              FROM unnest(copies_of(e.stream, e.payload, reader)) WHERE e.kind = 'passage_shared') copies
+ORDER BY score DESC, e.version DESC;
+$$;
+
 -- Events that await projection. Times are the database's, so that a fixed clock (PARLEY_NOW) does not stop retries.
 CREATE TABLE outbox (
     id             bigserial PRIMARY KEY,
@@ -610,8 +660,6 @@ RETURN stream || ' ' || CASE kind
 CREATE INDEX event_subject ON event (subject_of(stream, kind, payload)) WHERE subject_of(stream, kind, payload) IS NOT NULL;
 CREATE INDEX event_answer ON event ((stream || ' ' || (payload #>> '{decision,answer,room}'))) WHERE kind = 'choice_made';
 CREATE INDEX event_input_time ON event (stream, occurred_at) WHERE kind IN ('choice_made', 'words_posted');
-CREATE INDEX event_revising ON event USING gin (((payload -> 'ids') || coalesce(payload -> 'restores', '[]')))
-    WITH (fastupdate = off) WHERE kind IN ('retracted', 'forgotten', 'corrected');
 
 -- Feedback is read across streams, without activating a twin.
 CREATE INDEX event_feedback ON event (kind, stream, version)
