@@ -5,7 +5,7 @@ becomes an unknown constraint, so the audit cannot make a result firm. Whether t
 the twin's judgement, which the audit never overrules.
 """
 
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Sequence
 from datetime import datetime
 from typing import NamedTuple, Protocol
 from uuid import UUID
@@ -14,7 +14,7 @@ from parley.ballots import Ballot, Clash, Rating, Veto
 from parley.events.imports import AppointmentImported
 from parley.events.twin import ChoiceMade, Corrected, Forgotten, PreferenceStated, Retracted, TimeBooked
 from parley.identity import twin_address
-from parley.journal import Draft, Episode, select, select_events
+from parley.journal import Episode, select, select_events
 from parley.messages import Message
 from parley.night import NIGHT_EVIDENCE
 from parley.options import Candidate
@@ -25,9 +25,6 @@ from parley.profile.decisions import Decision
 from parley.profile.entries import Statement
 from parley.proposals import Proposal
 from parley.rooms.debate import Opening
-
-type EventLookup = Callable[[str], Awaitable[Draft | None]]
-"""Returns the event with a journal ID, or None."""
 
 
 class AuditSource(Protocol):
@@ -109,7 +106,7 @@ class AuditedParticipant:
 
     async def _read(self, id: str) -> _Evidence | None:
         if id not in self._evidence:
-            trail = await self._records.read_trail(id) if _is_journal_id(id) else ()
+            trail = await self._records.read_trail(id) if is_journal_id(id) else ()
             self._evidence[id] = _read_evidence(
                 id, [each for each in trail if each.stream == twin_address(self.person)]
             )
@@ -147,14 +144,9 @@ def _is_retracted(id: str, trail: Sequence[Episode]) -> bool:
     return retracted or ended
 
 
-def _is_journal_id(text: str) -> bool:
+def is_journal_id(text: str) -> bool:
+    """Return whether a piece of evidence can be looked up. A person's own veto cites no event."""
     try:
         return str(UUID(text)) == text
     except ValueError:
         return False
-
-
-async def find_own_event(person: str, evidence_id: str, look_up: EventLookup) -> Draft | None:
-    """Return the event with this ID if it is in the person's own stream, otherwise None."""
-    event = await look_up(evidence_id) if _is_journal_id(evidence_id) else None
-    return event if event is not None and event.stream == twin_address(person) else None

@@ -1,25 +1,21 @@
 """Operations for disclosure settings, the disclosure log and private notices."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from functools import partial
 
-from actors.profile.citations import cite_statement
 from actors.profile.disclosure import DisclosureOut
 from actors.profile_editor import ProfileEditor
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
-from negotiation.audit import find_own_event
+from negotiation.audit import is_journal_id
 from negotiation.state import RoomHistory, RoundRecord
 from parley.ballots import Rating
 from parley.disclosure import BRIEF_PREFIX, DisclosureChange
-from parley.events.imports import AppointmentImported
-from parley.events.twin import Disclosed, PreferenceStated, TimeBooked
+from parley.events.twin import Disclosed
 from parley.identity import new_transaction, room_address, sanitize_title
-from parley.journal import Draft, Episode
+from parley.journal import Episode
 from parley.options import Option
 from parley.profile.entries import Profile
 from parley.proposals import Proposal, format_option
-from parley.records import Evidence
 from serving.auth.access import Access
 from serving.auth.rules import is_self
 from serving.replica import Replica
@@ -90,25 +86,9 @@ async def list_own_vetoes(view: RoomView, uid: str, replica: Replica) -> list[Ow
     hidden = {each.id for each in counted.options if view.shown.publish_option(each) is None}
     hidden.update(view.history.find_lost_candidates(counted))
     own = [each for each in counted.verdict.certificate.vetoes if each.person == uid and each.option not in hidden]
-    evidence = {}
-    for id in {record.veto.evidence_id for record in own}:
-        evidence[id] = _cite_veto(await find_own_event(uid, id, replica.adapters.journal.find_by_id))
-    return [OwnVeto(option=each.option, label=each.label, evidence=evidence[each.veto.evidence_id]) for each in own]
-
-
-def _cite_veto(cited: Draft | None) -> Evidence | None:
-    if cited is None:
-        return None
-    cite_calendar = partial(Evidence, id=str(cited.id), source="calendar", whose="record")
-    match cited.event:
-        case PreferenceStated(statement=statement):
-            return cite_statement(str(cited.id), statement)
-        case AppointmentImported(busy=busy):
-            return cite_calendar(quote=busy.title, source_file=busy.source_file, valid_from=busy.start, span=busy.span)
-        case TimeBooked(booking=booking):
-            return cite_calendar(quote=booking.title)
-        case _:
-            return None
+    ids = filter(is_journal_id, {each.veto.evidence_id for each in own})
+    evidence = {each.id: each for each in await load_evidence(replica.adapters, uid, ids)}
+    return [OwnVeto(option=each.option, label=each.label, evidence=evidence.get(each.veto.evidence_id)) for each in own]
 
 
 @operation(is_self("uid"))
