@@ -130,6 +130,29 @@ SELECT address, before, (
     WHERE stream = address AND kind NOT IN ('message_sent', 'message_answered', 'extraction_finished') LIMIT 1
 ) FROM moved;
 
+-- name: room_events
+-- A result lasts if it closed the room or is the latest. `counted_at` is the next such one.
+WITH marked AS (
+    SELECT *, payload #>> '{ballot,person}' AS voter,
+           min(version) FILTER (WHERE kind = 'verdict' AND (payload ->> 'closed_by' IS NOT NULL
+               OR version = (SELECT result_version FROM room WHERE stream = %(stream)s)))
+               OVER (ORDER BY version DESC) AS counted_at
+    FROM event WHERE stream = %(stream)s
+), ranked AS (
+    SELECT *, max(version) OVER (PARTITION BY kind, voter, counted_at) AS last_alike FROM marked
+)
+SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id,
+       CASE WHEN kind = 'verdict' AND version < counted_at
+            THEN jsonb_set((payload - 'summary') #- '{verdict,blind_questions}', '{verdict,questions}',
+                           jsonb_path_query_array(payload, '$.verdict.questions[*] ? (@.kind != "rating")'))
+            ELSE payload END
+FROM ranked WHERE kind <> 'counted' OR version = last_alike ORDER BY version;
+
+-- name: room_is_counting
+SELECT status NOT IN ('draft', 'closed')
+       AND (summary_version >= changed_version AND summary::jsonb ->> 'phase' = 'done') IS NOT true
+FROM room WHERE stream = %(stream)s;
+
 -- name: events_by_key
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM unnest(%(streams)s::text[], %(keys)s::text[]) AS wanted (stream, key)

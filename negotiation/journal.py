@@ -112,11 +112,14 @@ class RoomJournal:
         """Claim the lease, which fences any previous owner, and replay the stream."""
         epoch, self._position = await self._leases.claim(self._address, self._owner)
         self._fence = Fence(address=self._address, epoch=epoch)
-        await self.catch_up()
+        self._apply_new(await self._journal.read_room(self._address))
 
     async def catch_up(self) -> None:
         """Read the events appended since the last read, such as submissions from the API."""
-        for episode in await self._journal.read(self._address, after=self.history.version, limit=sys.maxsize):
+        self._apply_new(await self._journal.read(self._address, after=self.history.version, limit=sys.maxsize))
+
+    def _apply_new(self, episodes: Sequence[Episode]) -> None:
+        for episode in episodes:
             if episode.version > self.history.version:  # or a concurrent call has read it
                 apply_event(self.history, episode)
 

@@ -48,6 +48,12 @@ class Journal(Protocol):
             stream: The address of a journal stream, such as "twin/ana".
         """
 
+    async def read_room(self, stream: str) -> list[Episode]:
+        """Return the events that a room's present state needs, oldest first.
+
+        Of a count that neither closed it nor is the latest, the counted ballots, cards and summary may be missing.
+        """
+
     async def head(self, stream: str) -> int:
         """Return the version of the stream's last event, or 0 if it has none."""
 

@@ -125,6 +125,10 @@ class VolatileJournal:
         """
         return self._streams.get(stream, [])[after : after + limit]
 
+    async def read_room(self, stream: str) -> list[Episode]:
+        """Return all of a room's events."""
+        return await self.read(stream, limit=sys.maxsize)
+
     async def head(self, stream: str) -> int:
         """Return a stream's latest version, or 0 if it is empty."""
         return len(self._streams.get(stream, []))

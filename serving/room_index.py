@@ -1,6 +1,7 @@
 """Read many rooms at once, each from its row in the table `room`."""
 
 import logging
+import sys
 from collections.abc import AsyncIterator, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
@@ -32,7 +33,6 @@ from parley.rooms.summary import Closing, Standing
 
 log = logging.getLogger(__name__)
 
-_EVENTS_PER_READ = 1000
 _CLOSINGS, _QUESTIONS = TypeAdapter(tuple[Closing, ...]), TypeAdapter(tuple[Question, ...])
 
 
@@ -141,12 +141,7 @@ async def read_stream(journal: Journal, stream: str) -> list[Episode]:
     Args:
         stream: The address of a journal stream, such as "twin/ana".
     """
-    episodes: list[Episode] = []
-    while page := await journal.read(stream, after=episodes[-1].version if episodes else 0, limit=_EVENTS_PER_READ):
-        episodes += page
-        if len(page) < _EVENTS_PER_READ:
-            break
-    return episodes
+    return await journal.read(stream, limit=sys.maxsize)
 
 
 async def read_listed_room(journal: Journal, stream: str) -> list[Episode]:

@@ -184,6 +184,14 @@ class PostgresJournal:
         rows = await self._postgres.fetch_batched("events_after", stream=stream, after=after, limit=limit)
         return list(map(parse_episode, rows))
 
+    async def read_room(self, stream: str) -> list[Episode]:
+        """Return a room's events without the counted ballots, cards and summaries of superseded counts."""
+        return await self.query_events("room_events", stream=stream)
+
+    async def is_counting(self, stream: str) -> bool:
+        """Return whether there is a room at this address with input that its latest result lacks."""
+        return bool(await self._postgres.fetch_value("room_is_counting", stream=stream))
+
     async def read_kinds[E: JournalEvent](self, stream: str, kinds: Sequence[type[E]]) -> list[Episode[E]]:
         """Return all events of these classes in a stream such as "twin/ana", oldest first."""
         tags = [kind.get_kind() for kind in kinds]

@@ -897,9 +897,8 @@ CREATE FUNCTION index_input(e event) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
     change text := e.payload #>> '{submission,kind}';
 BEGIN
-    UPDATE room
-    SET input_version = e.version, changed_version = CASE WHEN change = 'comment' THEN changed_version ELSE e.version END
-    WHERE stream = e.stream;
+    UPDATE room SET input_version = e.version, changed_version = e.version
+    WHERE stream = e.stream AND change IS DISTINCT FROM 'comment';
     IF change = 'understanding' THEN
         UPDATE room SET status = 'open', stage = 'open', stage_at = e.occurred_at WHERE stream = e.stream AND status = 'draft';
     ELSIF change = 'reopen' THEN

@@ -41,7 +41,7 @@ async def get_proposal_status(
     if not rooms:
         raise RequestError(f"There is no proposal {pid!r}.", 404, "Open a room: POST /rooms.")
     asked = rooms[0].asked
-    view = await load_room(asked.room, replica, access, person)
+    view = await load_room(asked.room, replica, access, person, with_past=as_of is not None)
     at = as_of or max(replica.adapters.clock.now(), view.episodes[-1].occurred_at)
     state = view.rewind_to(max((x.version for x in view.episodes if x.occurred_at <= at), default=1)).build_state()
     facts = []

@@ -11,7 +11,6 @@ from parley.rooms.submissions import NoteCorrected, PassRequested
 from serving.auth.access import Access
 from serving.auth.rules import ANY_PERSON, if_present, in_room, is_self
 from serving.replica import Replica
-from serving.room_index import read_stream
 from serving.schemas.base import Uid
 from serving.schemas.messages import MessageIn, PositionIn, RoomNoteIn
 from serving.services.operation import operation
@@ -39,7 +38,7 @@ async def withdraw_room_message(replica: Replica, access: Access, id: Uid, messa
 
     What an LLM wrote after it is hidden too, and the record is written again. Votes and an adopted decision stay.
     """
-    history = RoomHistory(await read_stream(replica.adapters.journal, room_address(id)))
+    history = RoomHistory(await replica.adapters.journal.read_room(room_address(id)))
     await _append(write_withdrawal(history, message, access.caller.person), history, replica)
 
 
@@ -102,4 +101,5 @@ async def _append(
     except ClosingConflict:
         await _append(said, await load_history(room, replica), replica)
     else:
-        await replica.hosts.start_room(room)
+        if said.kind != "comment":  # That waits for the next pass.
+            await replica.hosts.start_room(room)

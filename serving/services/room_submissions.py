@@ -136,7 +136,10 @@ def parse_posted_reason(history: RoomHistory, uid: str, body: VoteIn) -> Message
 async def answer_room(replica: Replica, access: Access, id: Uid, uid: Uid, body: AnswerIn) -> SubmissionOut:
     """Answer a room's question, or change an answer. This reopens a closed room."""
     history = (await load_own_room(uid, id, replica)).history
-    question = history.find_question(body.question.removeprefix(f"{id}:"))
+    asked = body.question.removeprefix(f"{id}:")
+    if history.find_question(asked) is None:  # It may be the card of a superseded count.
+        history = RoomHistory(await load_room_events(id, replica, with_past=True))
+    question = history.find_question(asked)
     if question is None or question.person != uid:
         raise RequestError(f"{uid} was asked no such question.", 404, f"See GET /people/{uid}/questions.")
     submitted = await submit(_parse_answer(history, question, body), history, replica)
@@ -163,8 +166,7 @@ async def load_room_to_vote(person: str, id: str, replica: Replica, vote: VoteIn
 
     A new member first gets a seat. If they have to wait for one, their `vote` is kept.
     """
-    episodes = await load_room_events(id, replica)
-    history = RoomHistory(episodes)
+    history = await load_history(id, replica)
     config, registry = history.get_config(), replica.adapters.registry
     if config.admits(person) and config.proposal.project in await registry.get_memberships(person):
         await seat_member(person, id, replica, is_approved=False, vote=vote)

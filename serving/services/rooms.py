@@ -11,7 +11,7 @@ from pydantic import BaseModel, Field
 
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request
 from negotiation.journal import build_opening
-from negotiation.state import RoomHistory, apply_event
+from negotiation.state import RoomHistory
 from negotiation.understanding import describe_understanding
 from negotiation.visibility import Reader
 from parley.errors import RequestError
@@ -147,7 +147,7 @@ async def get_room(
     if wait_s:
         async with access.hold_stream():
             await wait_for_room(replica, access, id, wait_s)
-    view = await load_room(id, replica, access, person)
+    view = await load_room(id, replica, access, person, with_past=as_of is not None)
     if as_of:
         if not (versions := [episode.version for episode in view.episodes if episode.occurred_at <= as_of]):
             raise RequestError(f"The room {id!r} did not exist at that time.", 404, "Give a later as_of, or none.")
@@ -220,28 +220,29 @@ async def wait_for_room(replica: Replica, access: Access, id: str, seconds: floa
         access: The caller's rights, which are checked again after waiting.
 
     Raises:
-        RequestError: There is no such room (404), or the caller has lost access meanwhile (403).
+        RequestError: The caller has lost access meanwhile (403).
     """
     if not seconds:
         return
     now, journal, address = asyncio.get_running_loop().time, replica.adapters.journal, room_address(id)
-    deadline, history = now() + seconds, await load_history(id, replica)
+    deadline = now() + seconds
     async with aclosing(replica.notifier.watch(address, min(seconds, 5))) as changes:
         async for _ in changes:
-            for episode in await journal.read(address, after=history.version):
-                apply_event(history, episode)
-            if history.is_settled or now() >= deadline or not await journal.head(address):  # or it was deleted
+            if now() >= deadline or not await journal.is_counting(address):
                 break
     await access.require(in_room("id"), id=id)
 
 
-async def load_room(id: str, replica: Replica, access: Access, person: str | None = None) -> RoomView:
+async def load_room(
+    id: str, replica: Replica, access: Access, person: str | None = None, *, with_past: bool = False
+) -> RoomView:
     """Return a room as the caller may see it. Raises RequestError (403, 404).
 
     Args:
         person: Read the room as this person. Only the owner of a server without sign-in may name somebody else.
+        with_past: Also load superseded counts in full, to show the room as it was.
     """
-    view = RoomView(await load_room_events(id, replica))
+    view = RoomView(await load_room_events(id, replica, with_past=with_past))
     view.reader = await identify_reader(view.history.get_config(), access, person)
     return view
 
@@ -259,9 +260,10 @@ async def load_history(id: str, replica: Replica) -> RoomHistory:
     return RoomHistory(await load_room_events(id, replica))
 
 
-async def load_room_events(id: str, replica: Replica) -> list[Episode]:
-    """Return all of a room's events, unfiltered and oldest first. Raises RequestError (404)."""
-    episodes = await read_stream(replica.adapters.journal, room_address(id))
+async def load_room_events(id: str, replica: Replica, *, with_past: bool = False) -> list[Episode]:
+    """Return the events of `Journal.read_room` or, `with_past`, all of them. Raises RequestError (404)."""
+    journal, address = replica.adapters.journal, room_address(id)
+    episodes = await (read_stream(journal, address) if with_past else journal.read_room(address))
     if not episodes:
         raise RequestError(f"There is no room {id!r}.", 404, "Open one: POST /rooms.")
     return episodes

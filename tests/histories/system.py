@@ -51,7 +51,7 @@ class _Journal:
 
     def __init__(self, world: TwinWorld, writes_left: int | None = None) -> None:
         self._journal, self._writes_left = world.journal, writes_left
-        self.read = world.journal.read
+        self.read, self.read_room = world.journal.read, world.journal.read_room
 
     async def append(self, drafts: Sequence[Draft], transaction: str, *, fence: Fence | None = None) -> list[Episode]:
         if self._writes_left == 0:

@@ -20,7 +20,6 @@ from memory.journal.registry import Person
 from memory.postgres import Connection
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
-from parley.journal import Episode
 from parley.rooms.submissions import PassRequested
 from parley.settings import REPOSITORY
 from serving.auth.access import Access
@@ -206,15 +205,15 @@ async def test_losing_access_ends_streams_and_waits(replica: Replica, monkeypatc
     streams = [await stream_room_events(replica, each, room, 0) for each in readers]
     assert [(await anext(each)).kind for each in streams] == ["opened"] * 3
 
-    async def remove_readers_during_wait(*_: object) -> list[Episode]:
+    async def remove_readers_during_wait(*_: object) -> bool:
         await remove_planner(replica, owner, CLUB, "bot")
         for uid in ("guest", "member"):
             await leave_project(replica, owner, CLUB, uid)
-        return await load_room_events(room, replica)
+        return False
 
-    monkeypatch.setattr("serving.services.rooms.load_room_events", remove_readers_during_wait)
+    monkeypatch.setattr(replica.adapters.journal, "is_counting", remove_readers_during_wait)
     with pytest.raises(RequestError, match="restricted"):
-        await wait_for_room(replica, readers[-1], room, 1e-9)
+        await wait_for_room(replica, readers[-1], room, 50)
     assert [await anext(each, None) for each in streams] == [None] * 3
 
 

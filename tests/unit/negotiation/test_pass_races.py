@@ -47,7 +47,7 @@ async def test_no_twin_checks_a_draft_that_a_withdrawal_has_hidden() -> None:
 
 async def test_a_pass_that_is_wanted_replaces_an_interrupted_one() -> None:
     room = Outing(EXPLANATION, wait_for_people=True)
-    journal = RoomJournal("r1", CrashingJournal(room, lives=5, after=False), room.leases, room.clock, "test")
+    journal = RoomJournal("r1", CrashingJournal(room, lives=3, after=False), room.leases, room.clock, "test")
     with pytest.raises(SimulatedCrash):
         await Room(room.config, {each.person: each for each in room.twins}, journal, take_turns).run()
     await room.run(GuestsAdmitted())
