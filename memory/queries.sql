@@ -150,7 +150,7 @@ FROM ranked WHERE kind <> 'counted' OR version = last_alike ORDER BY version;
 
 -- name: room_is_counting
 SELECT status NOT IN ('draft', 'closed')
-       AND (summary_version >= changed_version AND summary::jsonb ->> 'phase' = 'done') IS NOT true
+       AND (summary_version >= input_version AND summary::jsonb ->> 'phase' = 'done') IS NOT true
 FROM room WHERE stream = %(stream)s;
 
 -- name: events_by_key

@@ -18,7 +18,7 @@ from negotiation.debate import Pass
 from negotiation.journal import RoomJournal, RoomSuspended, RoundSuperseded, is_transient
 from negotiation.lifecycle import find_close_reason
 from negotiation.mediator import Mediator, Review, brief_mediator, review_draft
-from negotiation.panel import Panel
+from negotiation.panel import Panel, WakeTwin
 from negotiation.round_context import ProjectRecords, RoundContext
 from negotiation.summary import summarise_room
 from negotiation.tally import Count
@@ -54,6 +54,7 @@ class Room:
         mediator: Writes the decision and its record. Without one, the count decides and code writes the record.
         project: Supplies the project's current context and its earlier rooms.
         load_twins: Supplies the twins again when the participants have changed.
+        wake_twin: Loads a person's twin before it is first asked, so that its start does not count as a late answer.
         is_llm_available: Set if the twins use an LLM. Tells whether a count that met an outage is worth repeating.
     """
 
@@ -67,13 +68,14 @@ class Room:
         *,
         project: ProjectRecords | None = None,
         load_twins: Callable[[RoomConfig], Awaitable[Mapping[str, Participant]]] | None = None,
+        wake_twin: WakeTwin | None = None,
         is_llm_available: Callable[[], Awaitable[bool]] | None = None,
     ) -> None:
         self._config, self._participants = config, participants
         self._journal, self._history = journal, journal.history
         self._chat, self._mediator = chat, mediator
         self._context = RoundContext(journal, project)
-        self._load_twins, self._is_llm_available = load_twins, is_llm_available
+        self._load_twins, self._wake_twin, self._is_llm_available = load_twins, wake_twin, is_llm_available
 
     # A pass
 
@@ -176,7 +178,7 @@ class Room:
         """Count what is new, after a pass if one is due. A vote alone calls no twin, unless it closes the room."""
         history, debate = self._history, self._history.debate
         await self._context.load()
-        twins = Panel(self._participants, self._journal, self._context)
+        twins = Panel(self._participants, self._journal, self._context, self._wake_twin)
         is_due = debate.running or debate.is_pass_wanted or (debate.is_postponed and is_closing(history))
         if self._config.has_debate and is_due:
             await self._hold_pass(twins, PassStarted(is_closing=is_closing(history)))

@@ -2,7 +2,7 @@
 
 -- The summary is NULL unless it includes all of the room's input.
 -- name: listed_rooms
-SELECT stream, asked, CASE WHEN summary_version >= changed_version THEN summary END, closings, questions,
+SELECT stream, asked, CASE WHEN summary_version >= input_version THEN summary END, closings, questions,
        result_version, evidence_id::text, evidence_at
 FROM unnest(%(streams)s::text[]) WITH ORDINALITY AS wanted (address, place),
      LATERAL (SELECT * FROM room WHERE stream = address LIMIT 1) found

@@ -811,11 +811,10 @@ CREATE TABLE room (
     period          tstzrange,
     -- A twin has voted while its person's files were being read.
     met_import      boolean NOT NULL DEFAULT false,
-    -- Stream versions: its latest input, and how far it had read when it last stopped;
+    -- Stream versions: its latest input other than a comment, and how far it had read when it last stopped;
     input_version   bigint NOT NULL,
     handled_version bigint NOT NULL DEFAULT 0,
-    -- its latest input that can change the summary, and how much the summary includes;
-    changed_version bigint NOT NULL DEFAULT 0,
+    -- how much the summary includes;
     summary_version bigint,
     -- and the events from which `summary` and `closings`, and `questions`, are copied.
     summary_source  bigint,
@@ -897,8 +896,7 @@ CREATE FUNCTION index_input(e event) RETURNS void LANGUAGE plpgsql AS $$
 DECLARE
     change text := e.payload #>> '{submission,kind}';
 BEGIN
-    UPDATE room SET input_version = e.version, changed_version = e.version
-    WHERE stream = e.stream AND change IS DISTINCT FROM 'comment';
+    UPDATE room SET input_version = e.version WHERE stream = e.stream AND change IS DISTINCT FROM 'comment';
     IF change = 'understanding' THEN
         UPDATE room SET status = 'open', stage = 'open', stage_at = e.occurred_at WHERE stream = e.stream AND status = 'draft';
     ELSIF change = 'reopen' THEN

@@ -4,13 +4,13 @@ import asyncio
 import logging
 import os
 import time
-from collections.abc import AsyncGenerator, Iterable
+from collections.abc import AsyncGenerator
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
 from functools import partial
 from zlib import crc32
 
-from actors.directory import Directory, TwinHandle
+from actors.directory import Directory
 from actors.ray_calls import ActorUnavailable, log_unexpected_errors
 from actors.runtime import Actor, get_actor
 from actors.tracing import span
@@ -143,8 +143,9 @@ class ProjectorHost(RoomHost):
 
     async def _wake_rooms(self, adapters: Adapters) -> None:
         for address in await adapters.leases.list_abandoned(_ABANDONED_S):
-            log.info("resuming an abandoned room", extra={"room": address})
-            await self._hosts.start_room(parse_owner(address))
+            if parse_owner(address) not in self._woken:  # or it is about to claim its lease
+                log.info("resuming an abandoned room", extra={"room": address})
+                await self._hosts.start_room(parse_owner(address))
 
 
 def build_projector_dependencies(adapters: Adapters, twins: Directory) -> ProjectorDependencies:
@@ -209,6 +210,7 @@ async def _build_room(config: RoomConfig, adapters: Adapters, twins: Directory, 
         mediator=build_mediator(model),
         project=ProjectContextService(adapters),
         load_twins=load_twins,
+        wake_twin=partial(_wake_twin, twins, config),
         is_llm_available=partial(_is_llm_available, adapters, config) if model else None,
     )
 
@@ -221,16 +223,14 @@ async def _is_llm_available(adapters: Adapters, config: RoomConfig) -> bool:
 async def _load_twins(adapters: Adapters, twins: Directory, config: RoomConfig) -> dict[str, AuditedParticipant]:
     """The twin of somebody who has lost access is never called."""
     readers = await SeatStore(adapters.postgres).list_readers(config.proposal.project, config.proposal.room)
-    participants = {person: twins.twin(person) for person in config.proposal.participants if person in readers}
-    await _preload_twins(participants.values(), config.deadline_s)  # This also starts the hosts.
-    return {person: AuditedParticipant(twin, adapters.journal) for person, twin in participants.items()}
+    seated = (person for person in config.proposal.participants if person in readers)
+    return {person: AuditedParticipant(twins.twin(person), adapters.journal) for person in seated}
 
 
-async def _preload_twins(participants: Iterable[TwinHandle], deadline_s: float) -> None:
-    """Load the twins in advance, so that start-up does not count against their response time."""
-    waking = asyncio.gather(*(participant.call(Twin.ready) for participant in participants), return_exceptions=True)
-    with suppress(TimeoutError):
-        await asyncio.wait_for(waking, min(deadline_s / 2, _MAX_TWIN_LOAD_S))
+async def _wake_twin(twins: Directory, config: RoomConfig, person: str) -> None:
+    """A failure shows in the call that follows."""
+    with suppress(Exception):
+        await asyncio.wait_for(twins.call(person, Twin.ready), min(config.deadline_s / 2, _MAX_TWIN_LOAD_S))
 
 
 _ALWAYS_RESTART = {"max_restarts": -1, "max_task_retries": -1}

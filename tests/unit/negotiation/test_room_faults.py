@@ -1,6 +1,7 @@
 """Invalid ballots, redaction, and resuming after a crash."""
 
 from collections.abc import Sequence
+from unittest.mock import AsyncMock
 
 import pytest
 
@@ -116,3 +117,11 @@ async def test_resume_rejects_different_config() -> None:
     with pytest.raises(RequestError, match="different configuration") as refused:
         await harness.room(*make_voters()).run()
     assert refused.value.status == 409
+
+
+async def test_twins_are_woken_once_for_a_pass_and_not_for_a_vote() -> None:
+    harness, wake = RoomHarness(make_config(PEOPLE, {"issues": FILMS, "wait_for_people": True})), AsyncMock()
+    await harness.room(*make_voters(), wake_twin=wake).run()
+    await harness.submit(harness.paper.parse_vote("ana", "a", {}))
+    await harness.room(*make_voters(), wake_twin=wake).run()
+    assert [call.args[0] for call in wake.await_args_list] == list(PEOPLE)

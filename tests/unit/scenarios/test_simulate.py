@@ -1,6 +1,7 @@
 """`parley simulate`: populations, variants and resuming."""
 
 import csv
+import re
 from pathlib import Path
 
 import pytest
@@ -38,7 +39,7 @@ def test_variants_share_people_and_only_missing_batches_rerun(
     assert page.count("<svg") == 4 and "&lt;A study&gt;" in page
     min((tmp_path / "out" / "batches").iterdir()).unlink()
     simulate(tmp_path, **study)
-    assert "Simulated 1 rooms" in capsys.readouterr().err
+    assert re.search(r"Simulated 1 rooms .* a second, [\d.]+ per CPU second", capsys.readouterr().err)
     assert (tmp_path / "out" / "report.html").read_text() == page
 
 

@@ -1,0 +1,48 @@
+"""Postgres reads a room without its superseded counts, and knows whether it is counting."""
+
+from uuid import uuid4
+
+import pytest
+
+from memory.journal.events import PostgresJournal
+from negotiation.options.opinions import make_unknown_rating
+from negotiation.state import RoomHistory
+from negotiation.visibility import Reader
+from parley.ballots import Rating
+from parley.events.room import BallotCounted, ResultReached
+from parley.journal import select_events
+from parley.rooms.submissions import CloseRequested, Reopened, RoomCancelled
+from serving.views.room_view import RoomView
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
+
+PEOPLE = ("ana", "ben", "cleo")
+
+
+class Guessing(ScriptedTwin):
+    def _rating(self, about: str, candidates: object) -> Rating:
+        return make_unknown_rating(about)
+
+
+@pytest.mark.parametrize("is_secret", [False, True])
+async def test_a_room_reads_the_same_without_its_superseded_counts(journal: PostgresJournal, is_secret: bool) -> None:
+    request = {"issues": [issue("film", "up", "heat")], "expected": 4, "secret": is_secret}
+    room = RoomHarness(make_config(PEOPLE, request, room=uuid4().hex))
+    twins = [Guessing(person) for person in PEOPLE]
+    votes = [room.paper.parse_vote("ana", film, {}) for film in ("up", "heat", "up", "heat")]
+    await room.room(*twins).run()
+    for submission in (*votes[:2], CloseRequested(), Reopened(stays_open=True), *votes[2:], RoomCancelled()):
+        await room.submit(submission)
+        await room.room(*twins).run()
+
+    for episode in await room.events():
+        await journal.append([episode], "t")
+        whole, brief = await journal.read(episode.stream), await journal.read_room(episode.stream)
+        assert await journal.is_counting(episode.stream) != RoomHistory(whole).is_settled
+        for reader in (Reader("ana", insider=True), Reader("ben", insider=True)):
+            assert RoomView(brief, reader).build_state() == RoomView(whole, reader).build_state()
+        assert RoomHistory(brief).closings == RoomHistory(whole).closings
+
+    assert [each.ballot.person for each in select_events(brief, BallotCounted)].count("ana") == 2
+    full, cut = ([x for x in select_events(events, ResultReached) if not x.closed_by] for events in (whole, brief))
+    assert any(question.kind == "rating" for each in full for question in each.verdict.questions) != is_secret
+    assert not any(each.summary or each.verdict.questions for each in cut)
