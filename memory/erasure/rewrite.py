@@ -1,5 +1,6 @@
 """Rewrites the journal for an erasure. Nothing else changes stored events."""
 
+import sys
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable
 from pathlib import Path
@@ -30,10 +31,11 @@ class JournalRewrite:
     Attributes:
         transaction_id: The correlation ID of the rows written.
         touched: The kind of each blanked or replaced event, by stream and former ID.
-        restored: The same for events whose retraction is erased. Only the projections change.
+        restored: By stream, the IDs of unchanged events that the projections must write again.
         blanked: The former IDs of blanked events.
         blanked_keys: The keys of the statements among them.
         versions: The version of each touched event, by ID.
+        since: The `ordinal` of the oldest erased event. Nothing written before it can derive from what is erased.
         replaced: The new version of each replaced event, by ID.
         removed: Row counts for the receipt.
         fenced: Addresses whose owners hold stale state.
@@ -43,10 +45,11 @@ class JournalRewrite:
         self._connection = connection
         self.transaction_id = new_transaction()
         self.touched = defaultdict[str, dict[str, str]](dict)
-        self.restored = defaultdict[str, dict[str, str]](dict)
+        self.restored = defaultdict[str, set[str]](set)
         self.blanked: set[str] = set()
         self.blanked_keys: set[str] = set()
         self.versions: dict[str, int] = {}
+        self.since = sys.maxsize
         self.replaced: dict[str, Episode] = {}
         self.removed = Counter[str]()
         self.fenced: set[str] = set()
@@ -78,6 +81,13 @@ class JournalRewrite:
             return []
         return [parse_episode(row) for row in await self.fetch_all("episodes", ids=list(ids))]
 
+    async def find_file_events(
+        self, person: str, files: Iterable[str], kind: str | None = None, transactions: Iterable[str] = ()
+    ) -> list[str]:
+        """Return the IDs of a person's events from these files or importing transactions, with projects' copies."""
+        refs = [f"file/{each}" for each in files] + [f"import/{each}" for each in transactions]
+        return await self.fetch_ids("file_events", person=person, refs=refs, kind=kind)
+
     async def lock(self, addresses: Iterable[str]) -> None:
         """Block appends to these streams until the commit. Leases are locked first, as in an append."""
         values = {"addresses": sorted(addresses)}
@@ -101,8 +111,8 @@ class JournalRewrite:
         await self.run("drop_messages", ids=erased)
         statements = parse_valid_episodes(await self.fetch_all("statements_among", ids=erased))
         self.blanked_keys.update(each.statement.key for each in select_events(statements, PreferenceStated))
-        for stream, version, id, kind in await self.fetch_all("blank", ids=erased):
-            self.touched[stream][id], self.versions[id] = kind, version
+        for stream, version, ordinal, id, kind in await self.fetch_all("blank", ids=erased):
+            self.touched[stream][id], self.versions[id], self.since = kind, version, min(self.since, ordinal)
             self.blanked.add(id)
             self.removed["journal"] += 1
 
@@ -111,10 +121,10 @@ class JournalRewrite:
         if event == original.event:
             return
         updated = original.replace(event=normalise_event(event))
-        if await self.run("replace", id=original.id, payload=encode_payload(event)):
-            self.touched[original.stream][str(original.id)] = original.event.kind
-            self.versions[str(original.id)] = original.version
-            self.replaced[str(original.id)] = updated
+        rows = await self.fetch_all("replace", id=original.id, payload=encode_payload(event))
+        for stream, version, ordinal, id, kind in rows:
+            self.touched[stream][id], self.versions[id], self.since = kind, version, min(self.since, ordinal)
+            self.replaced[id] = updated
             self.removed["journal_redacted"] += 1
 
     async def delete_personal_rows(self, person: str) -> None:

@@ -38,10 +38,10 @@ SET kind = 'erased', key = 'erased:' || gen_random_uuid(), id = gen_random_uuid(
     occurred_at = e.recorded_at
 FROM unnest(%(ids)s::uuid[]) AS target (id) JOIN event was USING (id)
 WHERE e.id = target.id
-RETURNING e.stream, e.version, target.id::text, was.kind;
+RETURNING e.stream, e.version, e.ordinal, target.id::text, was.kind;
 
 -- name: replace
-UPDATE event SET payload = %(payload)s::jsonb WHERE id = %(id)s;
+UPDATE event SET payload = %(payload)s::jsonb WHERE id = %(id)s RETURNING stream, version, ordinal, id::text, kind;
 
 -- A snapshot from before the first changed event has nothing of it.
 -- name: drop_snapshot
@@ -53,7 +53,7 @@ DELETE FROM model_answer WHERE person = ANY(%(people)s);
 -- name: drop_room
 WITH waiting AS (DELETE FROM outbox WHERE stream = %(stream)s),
      deliveries AS (DELETE FROM webhook_delivery WHERE event IN (SELECT id FROM event WHERE stream = %(stream)s))
-DELETE FROM event WHERE stream = %(stream)s;
+DELETE FROM event WHERE stream = %(stream)s RETURNING ordinal;
 
 -- name: drop_stream
 WITH owner AS (DELETE FROM lease WHERE address = %(stream)s)
@@ -95,16 +95,25 @@ FROM event WHERE id = ANY(%(ids)s::uuid[]) AND kind = 'preference_stated';
 -- name: statements_of
 SELECT id FROM event WHERE stream = %(stream)s AND kind = 'preference_stated';
 
+-- Earlier explanations of a ballot would show in place of the latest, so they go with it.
 -- name: reasoned_events
-SELECT stream, id::text FROM unnest(%(addresses)s::text[]) AS address, referring_to('reasoning/' || address);
+WITH later AS (
+    SELECT stream, id, payload ->> 'room' AS room FROM event
+    WHERE kind IN ('explained', 'values_written') AND stream = 'twin/' || %(person)s AND ordinal >= %(since)s
+    UNION
+    SELECT stream, id, payload ->> 'room' FROM event
+    WHERE kind IN ('explained', 'recommended') AND ordinal >= %(since)s
+      AND coalesce(payload ->> 'project', payload #>> '{recommendation,request,project}') = ANY(%(projects)s))
+SELECT stream, id::text FROM later
+UNION SELECT stream, id::text FROM referring_to(VARIADIC ARRAY(SELECT DISTINCT stream || '/' || room FROM later WHERE room IS NOT NULL))
+UNION SELECT stream, id::text FROM referring_to('advice/' || %(person)s);
 
 -- name: file_events
-SELECT id FROM referring_to(VARIADIC ARRAY(
-    SELECT 'file/' || unnest(%(files)s::text[]) UNION SELECT 'import/' || unnest(%(transactions)s::text[])))
+SELECT id FROM referring_to(VARIADIC %(refs)s::text[])
 WHERE (stream = 'twin/' || %(person)s OR 'author/' || %(person)s = ANY(refs)) AND kind = coalesce(%(kind)s, kind);
 
 -- name: sharings_of_files
-SELECT id FROM unnest(%(files)s::text[]) AS file, referring_to('file/' || file) WHERE kind = 'document_shared';
+SELECT stream, id::text FROM unnest(%(files)s::text[]) AS file, referring_to('file/' || file) WHERE kind = 'document_shared';
 
 -- name: project_contributions
 SELECT id FROM referring_to('author/' || %(person)s);

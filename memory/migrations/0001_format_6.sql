@@ -53,7 +53,8 @@ CREATE TABLE stream (
 --   person/UID            whom the input of a room may name, and who heard a disclosure
 --   note/MD5              a project's note that a room was opened with
 --   room/ID               the room that a twin's event is about
---   reasoning/ADDRESS     the twins and the project that a twin's reasoning may draw on
+--   advice/UID            whom a recommendation is for
+--   twin/UID/ID           the room in which a twin explains its ballot
 --   twin/UID/MD5          the key of a value that a statement supersedes
 CREATE FUNCTION list_refs(stream text, kind text, transaction_id text, payload jsonb) RETURNS text[]
 LANGUAGE plpgsql IMMUTABLE AS $$
@@ -86,10 +87,11 @@ BEGIN
         refs := refs || ('room/' || coalesce(payload ->> 'room', payload #>> '{booking,room}'));
     ELSIF kind = 'choice_made' THEN
         refs := refs || substring(payload #>> '{decision,subject}' FROM '^room/[^#]+');
-    ELSIF kind IN ('recommended', 'explained', 'values_written') THEN
-        refs := refs || ('reasoning/' || stream)
-                     || ('reasoning/project/' || coalesce(payload ->> 'project', payload #>> '{recommendation,request,project}'))
-                     || ARRAY(SELECT 'reasoning/twin/' || (jsonb_path_query(payload, '$.recommendation.request.members[*]') #>> '{}'));
+    ELSIF kind = 'recommended' THEN
+        refs := refs || ('advice/' || split_part(stream, '/', 2))
+                     || ARRAY(SELECT 'advice/' || (jsonb_path_query(payload, '$.recommendation.request.members[*]') #>> '{}'));
+    ELSIF kind = 'explained' THEN
+        refs := refs || (stream || '/' || (payload ->> 'room'));
     ELSIF kind IN ('preference_stated', 'corrected') AND payload @? '$.**.supersedes[0]' THEN
         refs := refs || ARRAY(
             SELECT stream || '/' || md5(split_part(jsonb_path_query(payload, '$.**.supersedes[*]') #>> '{}', '|', 1)));
@@ -107,6 +109,8 @@ CREATE TABLE event (
     recorded_at    timestamptz NOT NULL,
     transaction_id text NOT NULL,
     payload        jsonb NOT NULL,
+    -- Across streams, an event has a higher one than all that its writer can have read.
+    ordinal        bigserial,
     -- Stored, so that rewriting the table does not compute them again.
     refs           text[] GENERATED ALWAYS AS (list_refs(stream, kind, transaction_id, payload)) STORED,
     PRIMARY KEY (stream, version),
@@ -701,6 +705,10 @@ SET enable_seqscan = off SET jit = off AS $$
     FROM unnest(names) AS name, LATERAL (SELECT * FROM event WHERE refs @> ARRAY[name] OFFSET 0) AS e
 $$;
 
+CREATE INDEX event_own_reasoning ON event (stream, ordinal) WHERE kind IN ('explained', 'values_written');
+CREATE INDEX event_project_reasoning ON event (coalesce(payload ->> 'project', payload #>> '{recommendation,request,project}'), ordinal)
+    WHERE kind IN ('explained', 'recommended');
+CREATE INDEX event_erased ON event (stream, version) WHERE kind = 'erased';
 CREATE INDEX event_awaiting_erasure ON event (stream) WHERE payload -> 'awaits_erasure' = 'true';
 
 -- Hashes of erased streams, transactions and sources. They reject writes that were in progress during the erasure.

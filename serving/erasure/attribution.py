@@ -45,13 +45,12 @@ async def _list_wrong_events(
     if not names or (has_items and before.needs_answer):  # Nothing was learned or shared, so reading it is enough.
         return []
     if not has_items:
-        return await rewrite.fetch_ids("file_events", person=person, files=[sha256], kind=None, transactions=[])
+        return await rewrite.find_file_events(person, [sha256])
     if SELF in names or UNNAMED in names:
         names.append("")
     ids = await rewrite.fetch_ids("events_of_speakers", person=person, file=sha256, names=names)
     if not after.own_names:  # The fields of a profile go with its author.
-        kind = PreferenceStated.get_kind()
-        ids += await rewrite.fetch_ids("file_events", person=person, files=[sha256], kind=kind, transactions=[])
+        ids += await rewrite.find_file_events(person, [sha256], PreferenceStated.get_kind())
     return ids
 
 
@@ -70,9 +69,7 @@ async def restore_replaced(rewrite: JournalRewrite, person: str, erased: Collect
             inherited[event.item] = inherited.get(event.item, set()).union(event.ids).difference(event.restores)
         elif event.item and event.ids and event.item in inherited:
             await rewrite.replace(episode, event.replace(ids=sorted(inherited.pop(event.item).union(event.ids))))
-    corrections = await rewrite.fetch_ids("corrections_of", ids=list(affected))
-    for episode in await rewrite.load_events([*affected, *corrections]):
-        rewrite.restored[stream][str(episode.id)] = episode.event.kind
+    rewrite.restored[stream].update(affected, await rewrite.fetch_ids("corrections_of", ids=list(affected)))
     for link in select(rulings, FilesLinked):
         if str(derive_id("episode", stream, f"document:{link.event.earlier}")) in erased:
             await rewrite.blank([str(link.id)])

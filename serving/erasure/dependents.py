@@ -1,6 +1,6 @@
 """Erases what derives from erased events: answers, summaries and reasons given in rooms."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 
 from memory.erasure.rewrite import JournalRewrite
 from parley.answers import Answer
@@ -43,15 +43,15 @@ async def erase_dependents(rewrite: JournalRewrite) -> None:
                 await rewrite.replace(episode, stripped)
 
 
-async def erase_reasoning(rewrite: JournalRewrite, person: str, projects: Collection[str]) -> None:
-    """Erase what twins wrote for a person, and for anybody in the projects at these addresses.
+async def erase_reasoning(rewrite: JournalRewrite, person: str, projects: list[str]) -> None:
+    """Erase a person's advice, and what twins wrote for them or in these projects after the oldest erased event.
 
     That is advice, explanations and the person's account of values, because an LLM's sentence
     may use more than it cites. Cached responses go too, also those that were never journaled.
     """
-    twins = [twin_address(person), *await rewrite.fetch_ids("twins_in", projects=list(map(parse_owner, projects)))]
+    twins = [twin_address(person), *await rewrite.fetch_ids("twins_in", projects=projects)]
     await rewrite.fence(twins)  # They may be writing more of it.
-    found = await rewrite.fetch_all("reasoned_events", addresses=[twin_address(person), *projects])
+    found = await rewrite.fetch_all("reasoned_events", person=person, projects=projects, since=rewrite.since)
     await rewrite.blank([id for _, id in found])
     people = [parse_owner(stream) for stream in {stream for stream, _ in found}.union(twins)]
     rewrite.removed["model_answer"] += await rewrite.run("drop_cached_responses", people=people)

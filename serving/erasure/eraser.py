@@ -27,7 +27,6 @@ from memory.erasure.compaction import compact
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.rows import InvalidEventError
 from parley.errors import RequestError, SyncError, TwinError, translate_errors
-from parley.events.imports import ChunkImported, ItemImported
 from parley.identity import parse_owner, person_group, twin_address
 from parley.ports import FactGraph, Recall
 from parley.processes import copy_environment
@@ -45,7 +44,6 @@ _TICK_S = 2.0
 _RETRY_DELAY_S = 10.0
 _REBUILD_STEP_S = 2.0
 _ZERO_COUNTS = {"journal": 0, "mem0": 0, "graph": 0, "originals": 0}
-_KINDS_WITHOUT_FACTS = (ChunkImported.get_kind(), ItemImported.get_kind())
 _REMAINS_IN_NEO4J = "The graph's files, until it is emptied and rebuilt: see PARLEY_ERASURE__EMPTY_GRAPH."
 
 
@@ -132,6 +130,9 @@ class Eraser:
             )
             parameters = {"receipt": receipt.model_dump_json(), "pending": pending.model_dump_json()}
             await rewrite.run("begin_erasure", target=target.key, person=pending.person, **parameters)
+
+    async def _run(self, statement: str, /, **parameters: object) -> None:
+        await self._transact(lambda rewrite: rewrite.run(statement, **parameters))
 
     async def _fetch(self, statement: str, /, **parameters: object) -> list[tuple[Any, ...]]:
         return await self._transact(lambda rewrite: rewrite.fetch_all(statement, **parameters))
@@ -220,8 +221,7 @@ class Eraser:
 
     async def _save_progress(self, number: int, receipt: ErasureReceipt, pending: PendingErasure | None) -> None:
         remaining = pending.model_dump_json(exclude_defaults=True) if pending else None
-        parameters = {"number": number, "receipt": receipt.model_dump_json(), "pending": remaining}
-        await self._transact(lambda rewrite: rewrite.run("advance_erasure", **parameters))
+        await self._run("advance_erasure", number=number, receipt=receipt.model_dump_json(), pending=remaining)
 
     async def _erase_projections(self, pending: PendingErasure) -> Counter[str]:
         removed = Counter[str]()
@@ -232,21 +232,18 @@ class Eraser:
                 removed["graph"] += await self.graph.clear(person_group(pending.person))
                 stream = twin_address(pending.person)  # The uid may be in use again by now.
                 await self._reproject(stream, [str(id) for (id,) in await self._fetch("stream_events", stream=stream)])
-            for stream, kinds in pending.streams.items():
+            for stream, ids in pending.streams.items():
                 owner = parse_owner(stream)
-                with_facts = [id for id, kind in kinds.items() if kind not in _KINDS_WITHOUT_FACTS]
                 voice = [make_style_memory_id(owner)] if owner == pending.person else []
-                removed["mem0"] += await self.recall.forget(owner, [*kinds, *voice, make_account_memory_id(owner)])
-                removed["graph"] += await self.graph.retract(person_group(owner), with_facts)
-                await self._reproject(stream, list(kinds))
+                removed["mem0"] += await self.recall.forget(owner, [*ids, *voice, make_account_memory_id(owner)])
+                removed["graph"] += await self.graph.retract(person_group(owner), ids)
+                await self._reproject(stream, ids)
             for project, changed in pending.projects.items():
                 await self.projector.repair_project(parse_owner(project), changed)
             await self._unload_twins(pending.twins)  # A twin loaded meanwhile has read stale projections.
         await self.clear_vectors()
         clear_caches()
-        await self._transact(
-            lambda rewrite: rewrite.run("redeliver_last_erased", stream=twin_address(pending.person or ""))
-        )
+        await self._run("redeliver_last_erased", stream=twin_address(pending.person or ""))
         return removed
 
     async def _unload_twins(self, twins: list[str]) -> None:

@@ -27,7 +27,7 @@ from parley.events.twin import (
     VerdictRemembered,
     WordsPosted,
 )
-from parley.identity import project_address, room_address, twin_address
+from parley.identity import parse_owner, project_address, room_address, twin_address
 from parley.journal import Draft, Episode, select, select_events
 from parley.posts import derive_post_id
 from parley.profile.claims import fingerprint_claim
@@ -125,13 +125,13 @@ class JournalErasure:
         for stream in (*self._list_touched("project/"), *self._list_touched("room/")):
             [project] = await rewrite.fetch_ids("projects_of_rooms", rooms=[stream]) or [stream]
             pending.projects.setdefault(project, {})[stream] = [*rewrite.touched[stream], *rewrite.restored[stream]]
-        await erase_reasoning(rewrite, self._person, pending.projects)
+        await erase_reasoning(rewrite, self._person, list(map(parse_owner, pending.projects)))
         await erase_dependents(rewrite)
         await remove_erased_keys(rewrite, self._person)
         await rewrite.fence(rewrite.touched)
         for stream in self._list_touched("twin/"):
             kinds = rewrite.touched[stream]
-            pending.streams[stream] = rewrite.restored[stream] | kinds
+            pending.streams[stream] = [*rewrite.restored[stream], *kinds]
             if folded := [rewrite.versions[id] for id, kind in kinds.items() if kind not in _KINDS_NOT_IN_SNAPSHOTS]:
                 rewrite.removed["snapshot"] += await rewrite.run("drop_snapshot", address=stream, since=min(folded))
         pending.person = self._person or None
@@ -177,7 +177,9 @@ class JournalErasure:
         await rewrite.blank([str(each.id) for each in twin_events if isinstance(each.event, _WRITTEN_BY_ROOMS)])
         await erase_answers(rewrite, ids)
         await rewrite.blank(await rewrite.fetch_ids("links_to_room", project=self._projects[0], room=room))
-        rewrite.removed["journal"] += await rewrite.run("drop_room", stream=stream)
+        dropped = await rewrite.fetch_all("drop_room", stream=stream)
+        rewrite.since = min(ordinal for (ordinal,) in dropped)
+        rewrite.removed["journal"] += len(dropped)
         await rewrite.run("drop_stream", stream=stream)
         if any(not isinstance(each.event, _WRITTEN_BY_ROOMS) for each in twin_events):
             self.remains.append(_KEPT_BY_TWINS)
@@ -224,7 +226,7 @@ class JournalErasure:
         if await rewrite.run("update_held_documents", person=person, files=files):
             self.remains.append(_KEPT_IN_OTHER_UPLOADS)
         kept = await rewrite.fetch_ids("files_imported_by_others", person=person, files=files)
-        events = await self._list_file_events([each for each in files if each not in kept], transactions=transactions)
+        events = await rewrite.find_file_events(person, set(files) - set(kept), transactions=transactions)
         incomplete = {*overlapping, *inherited, *await rewrite.fetch_ids("files_of_events", ids=events)}
         await restore_replaced(rewrite, person, events)
         await rewrite.blank(events)
@@ -234,21 +236,14 @@ class JournalErasure:
         """Delete the uploads' files. Return their transaction IDs, which are blocked from further writes."""
         rewrite = self._rewrite
         self._pending.files = await rewrite.fetch_ids("files_of", uploads=uploads)
-        for sharing in await rewrite.fetch_events("sharings_of_files", files=self._pending.files):
-            rewrite.restored[sharing.stream][str(sharing.id)] = sharing.event.kind  # The graph gets a name that stays.
+        for stream, id in await rewrite.fetch_all("sharings_of_files", files=self._pending.files):
+            rewrite.restored[stream].add(id)  # The file's node in the graph gets the name of a copy that stays.
         dropped = await rewrite.fetch_ids("drop_files", uploads=uploads)
         transactions = await rewrite.fetch_ids("drop_uploads", uploads=uploads)
         await rewrite.run("drop_unheld_documents", person=self._person, files=self._pending.files)
         await rewrite.run("add_tombstones", names=transactions)
         rewrite.removed.update(upload=len(transactions), upload_file=len(dropped))
         return transactions
-
-    async def _list_file_events(
-        self, files: list[str], kind: str | None = None, transactions: Iterable[str] = ()
-    ) -> list[str]:
-        return await self._rewrite.fetch_ids(
-            "file_events", person=self._person, files=files, kind=kind, transactions=list(transactions)
-        )
 
     async def _load_own_events(self, ids: Iterable[str]) -> list[Episode]:
         found = await self._rewrite.load_events([id for id in map(get_event_id, ids) if _UUID.fullmatch(id)])
@@ -321,7 +316,9 @@ class JournalErasure:
                 text = await self._originals.read_text(file)
                 if spans := await asyncio.to_thread(sentences.find_spans, text, near=file == origin):
                     holes[file] = spans
-        tagged = await rewrite.load_events(await self._list_file_events(list(holes), EntitiesFound.get_kind()))
+        tagged = await rewrite.load_events(
+            await rewrite.find_file_events(self._person, holes, EntitiesFound.get_kind())
+        )
         for episode in select(tagged, EntitiesFound):
             spans, mentions = holes[episode.event.sha256], episode.event.mentions
             kept = [mention for mention in mentions if not any(start <= mention.start < end for start, end in spans)]
@@ -340,6 +337,8 @@ class JournalErasure:
             self._forgotten_ids += final.ids
             forgotten = await self._load_own_events(final.ids)
             from_chat = [each for each in forgotten if not (get_file_hash(each.event) or _find_post(each))]
+            if final.silenced or from_chat != forgotten or select(from_chat, Forgotten):
+                rewrite.since = 0  # The words may be older than any event that changes.
             await rewrite.blank([str(each.id) for each in from_chat if not isinstance(each.event, Forgotten)])
             for earlier in select(from_chat, Forgotten):  # What it silenced must stay silenced.
                 await rewrite.replace(earlier, earlier.event.replace(remainders=()))

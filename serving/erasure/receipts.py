@@ -52,7 +52,7 @@ class PendingErasure(BaseModel):
 
     Attributes:
         gone: Whether `person` is erased entirely.
-        streams: For each twin stream, the kind of each changed event by ID.
+        streams: For each twin stream, the IDs of its changed events.
         twins: Addresses of the twins to unload.
         projects: The IDs of the other changed or deleted events, by their project's address and their stream.
         files: SHA-256 hashes of the files to delete.
@@ -62,7 +62,7 @@ class PendingErasure(BaseModel):
 
     person: str | None = None
     gone: bool = False
-    streams: dict[str, dict[str, str]] = {}
+    streams: dict[str, list[str]] = {}
     twins: list[str] = []
     projects: dict[str, dict[str, list[str]]] = {}
     files: list[str] = []

@@ -152,14 +152,10 @@ async def _collect_workers(replica: Replica, store: MetricsStore) -> AsyncIterat
     yield _build_gauge("view_lag_events", "Events not yet projected", lag.rows)
     yield _build_gauge("view_lag_seconds", "Age of the oldest event not yet projected", lag.oldest_s)
     yield _build_labelled_gauge("jobs", "Jobs in the queue", "state", jobs.model_dump())
-    yield _build_gauge("dead_letters", "Permanently failed jobs", await adapters.documents.count_dead_letters())
     letters = await store.count_dead_letters()
-    yield _build_labelled_gauge(
-        "routine_dead_letters",
-        "Permanently failed periodic jobs",
-        "task",
-        {task: letters.get(task, 0) for task in PERIODIC_TASKS},
-    )
+    yield _build_gauge("dead_letters", "Permanently failed jobs", sum(letters.values()))
+    routines = {task: letters.get(task, 0) for task in PERIODIC_TASKS}
+    yield _build_labelled_gauge("routine_dead_letters", "Permanently failed periodic jobs", "task", routines)
     times = {task: at.timestamp() for task, at in (await store.get_last_successes()).items()}
     yield _build_labelled_gauge("last_success_timestamp_seconds", "When a periodic task last succeeded", "task", times)
     try:

@@ -15,6 +15,7 @@ from memory.erasure.rewrite import JournalRewrite
 from memory.postgres import Connection
 from parley.clock import FixedClock
 from parley.errors import RequestError, SyncError
+from parley.events.twin import Explained
 from parley.identity import person_group, project_group, twin_address
 from parley.journal import Draft
 from parley.ports import FactGraph
@@ -126,6 +127,23 @@ async def test_a_snapshot_is_deleted_only_if_it_has_read_what_is_erased(harness:
     ]
     assert (await eraser.erase(old)).removed["snapshot"] == 1
     assert not (await (await harness.activate(uid)).memory.profile()).entries
+
+
+async def test_explanations_go_only_if_their_twin_knew_what_is_erased(harness: TwinHarness) -> None:
+    stream, journal = twin_address(await harness.person("why")), harness.adapters.journal
+
+    async def explain(room: str, key: str) -> None:
+        event = Explained(project="p", room=room, explanations={})
+        await journal.append([Draft(stream=stream, key=key, occurred_at=NOW, event=event)], key)
+
+    await explain("closed", "earlier")
+    await explain("open", "outdated")
+    [target] = await state_facts(harness, "why", ["I fear geese"])
+    await explain("open", "later")
+    await make_eraser(harness, rewrite_after_s=3600).erase(target)
+    await harness.activate("why")
+
+    assert [each.key for each in await journal.read_kinds(stream, [Explained])] == ["earlier"]
 
 
 async def test_a_shared_file_loses_the_name_that_an_erased_person_gave_it(harness: TwinHarness) -> None:
