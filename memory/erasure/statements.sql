@@ -180,11 +180,11 @@ SELECT id FROM event WHERE stream = %(stream)s;
 
 -- A room's events in twins' streams: its verdicts and people's own votes.
 -- name: twin_events_of_room
-SELECT id FROM referring_to(%(stream)s) WHERE stream = ANY(%(twins)s);
+SELECT id FROM referring_to(%(stream)s) WHERE stream IN (SELECT 'twin/' || person FROM room_participant WHERE stream = %(stream)s);
 
 -- A file restores only what a file has replaced, so each kind of removal has its own last word.
 -- name: unretracted_events
-SELECT unnest(%(ids)s::text[])
+SELECT id::text FROM (SELECT id, stream FROM event WHERE id = ANY(%(ids)s::uuid[]) OFFSET 0) AS e WHERE stream = %(stream)s
 EXCEPT
 SELECT target
 FROM referring_to(VARIADIC %(ids)s::text[]) AS e, unnest(ARRAY['ids', 'restores']) AS list,
@@ -216,7 +216,8 @@ WHERE e.payload -> 'awaits_erasure' = 'true' AND (e.recorded_at < %(now)s - inte
             = (split_part(e.stream, '/', 2), answer.payload ->> 'session_id', answer.payload ->> 'message_id', 'person'))))
   AND NOT EXISTS (
     SELECT FROM referring_to(e.id::text) AS undo
-    WHERE undo.payload ->> 'undoes' = e.id::text AND undo.version > (SELECT position FROM lease WHERE address = e.stream));
+    WHERE undo.stream = e.stream AND undo.payload ->> 'undoes' = e.id::text
+      AND undo.version > (SELECT position FROM lease WHERE address = e.stream));
 
 -- ─────────────────────────────────────────────────────── projects and uploads ──
 

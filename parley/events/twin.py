@@ -163,7 +163,7 @@ class UnreadDismissed(Event):
 
 
 class ValuesWritten(Event):
-    """An LLM wrote a new version of the person's values. Any erasure of their data erases it.
+    """An LLM wrote a new version of the person's values. Erasing any of their earlier data erases it.
 
     Attributes:
         seen: Every event that the LLM was shown, cited or not.

@@ -173,7 +173,7 @@ class JournalErasure:
         twins = await rewrite.fetch_ids("twins_of_room", stream=stream)
         await rewrite.lock([*twins, stream])
         await rewrite.run("add_tombstones", names=[stream])
-        twin_events = await rewrite.fetch_events("twin_events_of_room", stream=stream, twins=twins)
+        twin_events = await rewrite.fetch_events("twin_events_of_room", stream=stream)
         await rewrite.blank([str(each.id) for each in twin_events if isinstance(each.event, _WRITTEN_BY_ROOMS)])
         await erase_answers(rewrite, ids)
         await rewrite.blank(await rewrite.fetch_ids("links_to_room", project=self._projects[0], room=room))

@@ -37,7 +37,8 @@ async def erase_participant(rewrite: JournalRewrite, stream: str, person: str) -
     pseudonym = Pseudonym(history, person, new_pseudonym())
     withdrawal = Withdrawal(person=person, sources=tuple(sorted(_collect_ids(history, person))))
     await _withdraw(rewrite, stream, withdrawal, erased=person)
-    for episode in (*await _load_room(rewrite, stream), *await _load_copies(rewrite, stream)):
+    copies = await rewrite.fetch_events("twin_events_of_room", stream=stream)
+    for episode in (*await _load_room(rewrite, stream), *copies):
         await _replace(rewrite, episode, pseudonym.apply(episode.event))
 
 
@@ -77,7 +78,7 @@ async def _withdraw(rewrite: JournalRewrite, stream: str, withdrawal: Withdrawal
     hidden = HiddenWords(RoomHistory(room), erased)
     for episode in room[1:]:
         await rewrite.replace(episode, hidden.redact(episode))
-    for episode in await _load_copies(rewrite, stream):
+    for episode in await rewrite.fetch_events("twin_events_of_room", stream=stream):
         await rewrite.replace(episode, hidden.remove_options(episode.event))
     await erase_answers(rewrite, [str(each.id) for each in room])
 
@@ -90,11 +91,6 @@ def _collect_ids(history: RoomHistory, person: str) -> set[str]:
 async def _load_room(rewrite: JournalRewrite, stream: str) -> list[Episode]:
     await rewrite.lock([stream])
     return await rewrite.fetch_events("stream_events", stream=stream)
-
-
-async def _load_copies(rewrite: JournalRewrite, stream: str) -> list[Episode]:
-    twins = await rewrite.fetch_ids("twins_of_room", stream=stream)
-    return await rewrite.fetch_events("twin_events_of_room", stream=stream, twins=twins)
 
 
 async def _replace(rewrite: JournalRewrite, episode: Episode, event: JournalEvent) -> None:

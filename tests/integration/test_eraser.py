@@ -15,7 +15,7 @@ from memory.erasure.rewrite import JournalRewrite
 from memory.postgres import Connection
 from parley.clock import FixedClock
 from parley.errors import RequestError, SyncError
-from parley.events.twin import Explained
+from parley.events.twin import Explained, Retracted
 from parley.identity import person_group, project_group, twin_address
 from parley.journal import Draft
 from parley.ports import FactGraph
@@ -144,6 +144,20 @@ async def test_explanations_go_only_if_their_twin_knew_what_is_erased(harness: T
     await harness.activate("why")
 
     assert [each.key for each in await journal.read_kinds(stream, [Explained])] == ["earlier"]
+
+
+async def test_a_forged_retraction_restores_nothing_of_another_person(harness: TwinHarness) -> None:
+    [secret] = await state_facts(harness, await harness.person("victim"), ["I collect ocarinas"])
+    file = await harness.upload(await harness.person("forger"), "export.md", "Nothing here.")
+    forged = Retracted(ids=[secret.name], sha256=file.sha256)
+    await harness.adapters.journal.append([Draft(stream="twin/forger", key="k", occurred_at=NOW, event=forged)], "t")
+    [id] = await harness.adapters.postgres.run(lambda x: JournalRewrite(x).fetch_ids("uploads_of", person="forger"))
+
+    await make_eraser(harness, rewrite_after_s=3600).erase(ErasureTarget(what="upload", name=id))
+    for uid in ("victim", "forger"):
+        await harness.activate(uid)
+
+    assert await harness.recall.list_memories("forger") == []
 
 
 async def test_a_shared_file_loses_the_name_that_an_erased_person_gave_it(harness: TwinHarness) -> None:
