@@ -5,6 +5,7 @@ import signal
 from collections.abc import Iterator
 from contextlib import closing
 from threading import Event
+from typing import override
 
 import psutil
 import pytest
@@ -21,32 +22,34 @@ pytestmark = pytest.mark.slow
 ANA, BEN = "ana-dinner", "ben-dinner"
 
 
-class PausedModel(Model):
+class PausedModel(ModelEndpoint):
     """Holds back the twins' replies in a debate, which keeps their actors busy, until `resume` is set."""
 
     def __init__(self) -> None:
         self.replies, self.resume = list[Request](), Event()
+        super().__init__(Model())
 
-    def __call__(self, request: Request) -> Reply:
+    @override
+    def reply_to(self, request: Request) -> Reply:
         if request.schema_name == "Speech" and '"debate"' in request.prompt:
             self.replies.append(request)
             self.resume.wait()
-        return super().__call__(request)
+        return super().reply_to(request)
 
 
 @pytest.fixture(scope="module")
-def model() -> PausedModel:
-    return PausedModel()
+def model() -> Iterator[PausedModel]:
+    with PausedModel() as model:
+        yield model
+        model.resume.set()
 
 
 @pytest.fixture(scope="module")
 def actor_server(model: PausedModel, tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServer]:
     settings = {"PARLEY_RAY__TWINS_PER_ACTOR": "1", "PARLEY_RAY__TWIN_IDLE_S": "10", **NO_ENTITIES, **NO_COMPACTION}
-    with ModelEndpoint(model) as endpoint:
-        settings |= {"OPENAI_BASE_URL": endpoint.base_url, "OPENAI_API_KEY": "sk-scripted"}
-        with running_server(tmp_path_factory.mktemp("actors"), **settings) as server:
-            yield server
-        model.resume.set()
+    settings |= {"OPENAI_BASE_URL": model.base_url, "OPENAI_API_KEY": "sk-scripted"}
+    with running_server(tmp_path_factory.mktemp("actors"), **settings) as server:
+        yield server
 
 
 @pytest.fixture(scope="module")
