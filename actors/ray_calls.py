@@ -61,7 +61,8 @@ class RayActor[T]:
     ) -> None:
         self._class, self._arguments, self._turn = actor_class, arguments, turn
         self._options = {"name": name, **_OPTIONS, **options}
-        self._handle: Any = None
+        self._handle: Any = None  # until the actor is found dead
+        self._last_handle: Any = None
         self._first_ping: Future[None] = Future()
         self._start_deadline = 0.0
         self._connect_once = SingleFlight(self._connect)
@@ -101,11 +102,11 @@ class RayActor[T]:
         getattr(self._handle or self._connect(), method.__name__).remote(*args, **kwargs)
 
     async def kill(self) -> None:
-        """End the actor's process, if this handle is connected to it."""
+        """End the actor. That also frees the name of a dead one (findings/ray-keeps-the-name-of-a-dead-actor.sh)."""
         import ray
 
-        if self._handle:
-            await asyncio.to_thread(ray.kill, self._handle)
+        if self._last_handle:
+            await asyncio.to_thread(ray.kill, self._last_handle)
 
     def _connect(self) -> Any:
         """Look the actor up, creating it if necessary. Blocks."""
@@ -117,7 +118,7 @@ class RayActor[T]:
         handle: Any = remote_class.options(**options).remote(*self._arguments)
         self._first_ping = handle.ping.options(concurrency_group=_PING_GROUP).remote().future()
         self._start_deadline = time.monotonic() + _START_TIMEOUT_S
-        self._handle = handle
+        self._handle = self._last_handle = handle
         return handle
 
     async def _ping(self) -> None:

@@ -52,11 +52,18 @@ def span(name: str, parent: str, *, root: bool = False) -> Generator[Span]:
     with _record_span(name, parent, SpanKind.SERVER, root) as current:
         carrier: dict[str, str] = {}
         _W3C.inject(carrier, set_span_in_context(current, Context()))
-        token = _parent.set(carrier.get("traceparent", ""))
-        try:
+        with continue_trace(carrier.get("traceparent", "")):
             yield current
-        finally:
-            _parent.reset(token)
+
+
+@contextmanager
+def continue_trace(traceparent: str) -> Generator[None]:
+    """Make the span with this W3C `traceparent` value the parent of the spans inside the block."""
+    token = _parent.set(traceparent)
+    try:
+        yield
+    finally:
+        _parent.reset(token)
 
 
 @contextmanager

@@ -12,7 +12,7 @@ from uuid import UUID
 from actors.dependencies import Principal, TwinDependencies
 from actors.ray_calls import ActorUnavailable, RayActor, log_unexpected_errors, place_on_this_node
 from actors.remote import AbandonedCalls, Invocation
-from actors.tracing import get_traceparent, span
+from actors.tracing import continue_trace, get_traceparent
 from actors.twin import Twin
 from parley.errors import Fenced
 from parley.identity import twin_address
@@ -45,7 +45,7 @@ class TwinActor:
         with (
             bind_scope(twin=self._twin.principal.uid),
             log_unexpected_errors("twin"),
-            span("twin.actor", traceparent),
+            continue_trace(traceparent),
             end_llm_time_on(self._abandoned.watch(invocation.id)),
         ):
             return await invocation.run(self._twin)

@@ -18,7 +18,7 @@ from actors.batched_calls import BatchItem, BatchServer
 from actors.local_stores import BuildStores, LocalStores, StoreName
 from actors.ray_calls import log_unexpected_errors
 from actors.remote import AbandonedCalls, Invocation
-from actors.tracing import span, start_tracing
+from actors.tracing import continue_trace, span, start_tracing
 from parley.errors import Fenced, TwinError
 from parley.liveness import AsyncLazy
 from parley.log import LogScope, bind_scope
@@ -90,9 +90,9 @@ class TwinHost:
         """Call a method of one of this host's stores for another process."""
         return await self._stores.invoke(store, invocation)
 
-    async def call_factory(self, invocation: Invocation, scope: LogScope) -> Any:
+    async def call_factory(self, invocation: Invocation, scope: LogScope, traceparent: str) -> Any:
         """Use the factory's connections for a twin that is its own actor."""
-        with bind_scope(*scope), log_unexpected_errors(invocation.method):
+        with bind_scope(*scope), continue_trace(traceparent), log_unexpected_errors(invocation.method):
             return await invocation.run(await self._factory())
 
     async def ask(self, person: str, invocation: Invocation, traceparent: str = "") -> Any:

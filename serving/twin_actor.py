@@ -10,7 +10,7 @@ from actors.dependencies import TwinDependencies
 from actors.matching.job import build_matcher
 from actors.remote import Invocation
 from actors.runtime import Actor
-from actors.tracing import TracedModel, start_tracing
+from actors.tracing import TracedModel, get_traceparent, start_tracing
 from actors.twin_host import TwinHost
 from ingestion.extraction.job import build_extractor
 from parley.llm.cached import CachedModel
@@ -22,7 +22,7 @@ from parley.settings import Settings
 from parley.text.caches import start_cache_sweeper
 from serving.runtime.twin_hosts import build_twin_hosts
 
-_TRAFFIC_POLL_S = 0.25
+_TRAFFIC_POLL_S = 0.5
 
 
 @dataclass(frozen=True)
@@ -38,12 +38,12 @@ class _Proxy:
     async def __call__(self, *args: object, **kwargs: object) -> Any:
         *part, method = self._path
         invocation = Invocation(method, args, kwargs, ".".join(part))
-        return await self._host.call(TwinHost.call_factory, invocation, current_scope())
+        return await self._host.call(TwinHost.call_factory, invocation, current_scope(), get_traceparent())
 
 
 class _TrafficProxy(_Proxy):
     async def watch(self, name: str, notify: Callable[[], None]) -> None:
-        """Poll while a request waits in the LLM's queue, because the host cannot call a function of this process."""
+        """Poll while LLM requests are under way, because the host cannot call a function of this process."""
         while True:
             notify()
             await asyncio.sleep(_TRAFFIC_POLL_S)
