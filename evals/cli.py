@@ -506,6 +506,14 @@ def footprint(
     return Benchmark(partial(run, baseline, with_llm=scripted_llm))
 
 
+@register
+def hosting() -> Benchmark:
+    """Compare the cost of twins in a shared host with that of one Ray actor for each."""
+    from evals.hosting import run
+
+    return Benchmark(run)
+
+
 @app.command()
 def chaos(
     minutes: Annotated[float, Option(min=0, help="Duration. 0 kills each kind of process once.")] = 10,
