@@ -5,7 +5,7 @@ from collections.abc import Awaitable, Callable, Collection
 
 from negotiation.bookings import book_result
 from negotiation.deadline import find_deadline, find_retry, has_noted_deadline
-from negotiation.journal import RoomJournal, RoundSuperseded, is_transient
+from negotiation.journal import RoomJournal, RoundSuperseded
 from negotiation.lifecycle import find_close_reason, list_lasting_questions, waits_only_for
 from negotiation.questions import keep_most_urgent
 from negotiation.record import state_result
@@ -15,7 +15,7 @@ from negotiation.tally import Count, build_blank_result
 from parley.ballots import CountedBallot
 from parley.errors import BookingConflict, ClosingConflict, RequestError, TwinError
 from parley.events.room import BallotCounted, PoolBuilt, ResultReached, RoomEvent, RoundFailed, Submitted
-from parley.events.twin import Retracted, VerdictRemembered
+from parley.events.twin import VerdictRemembered
 from parley.identity import is_pseudonym, twin_address
 from parley.journal import Draft
 from parley.results import Result
@@ -29,11 +29,11 @@ _OUTAGE_POLL_S = 30.0
 
 
 async def commit_result(
-    journal: RoomJournal, result: Result, members: Collection[str], count: Count | None = None, *, remember: bool = True
+    journal: RoomJournal, result: Result, members: Collection[str], count: Count | None = None
 ) -> None:
     """Write a round's result with the room's summary, after what has changed in its `count`.
 
-    One that closes the room commits together with the bookings of `members` and, with `remember`, their memories.
+    One that closes the room commits together with the bookings and memories of `members`.
 
     Raises:
         RoundSuperseded: A submission arrived before the room could close, or another room took the time first.
@@ -48,7 +48,7 @@ async def commit_result(
         return
     final = result.replace(questions=keep_most_urgent(list_lasting_questions(result, closed_by)))
     related = book_result(history, final, members)
-    if remember:
+    if final.outcome != "failed":
         related += build_result_memories(history, final, members)
     closing = ResultReached(round=record.number, verdict=final, closed_by=closed_by, checked_version=history.version)
     try:
@@ -57,7 +57,7 @@ async def commit_result(
         await journal.catch_up()
         if history.has_new_submissions:
             raise RoundSuperseded from conflict
-        await commit_result(journal, result, members, remember=remember)
+        await commit_result(journal, result, members)
     except BookingConflict as conflict:
         await journal.write(Submitted(submission=CountRetried()))
         raise RoundSuperseded from conflict
@@ -85,14 +85,7 @@ async def record_failure(journal: RoomJournal, error: Exception, members: Collec
     if journal.history.current.failures.count(failure) < MAX_FAILURES:
         return False
     log.error("room aborted after repeated failures", exc_info=error)
-    failed = build_blank_result(journal.history, "failed")
-    try:
-        await commit_result(journal, failed, members)
-    except Exception as cause:
-        if is_transient(cause) or isinstance(cause, RoundSuperseded):
-            raise
-        log.exception("room aborted without writing memories")
-        await commit_result(journal, failed, members, remember=False)
+    await commit_result(journal, build_blank_result(journal.history, "failed"), members)
     return True
 
 
@@ -127,27 +120,12 @@ async def unseat_erased(journal: RoomJournal) -> None:
 def build_result_memories(history: RoomHistory, result: Result, members: Collection[str]) -> list[Draft]:
     """Build the events to append with a result that closes the room. Only `members` with access get a memory.
 
-    It retracts that of the result before. No search finds it, since only the decision log knows what holds.
+    It is for their export. No search finds it, since only the decision log knows what holds.
     Reasons are left out, because their owners could not withdraw them from another twin's memory.
     """
-    config, earlier = history.get_config(history.current), history.closings
-    proposal = config.proposal
-    outcome = state_result(history, result, is_open=False)
-    text = f"We were asked: {quote_text(proposal.question)} {outcome}"
+    proposal, earlier = history.get_config(history.current).proposal, len(history.closings)
+    text = f"We were asked: {quote_text(proposal.question)} {state_result(history, result, is_open=False)}"
     event = VerdictRemembered(project=proposal.project, room=proposal.room, text=text)
-    item = f"verdict:{proposal.room}"
-
-    def remember(person: str, number: int) -> Draft:
-        key, at = f"{item}:{number + 1}" if number else item, proposal.asked_at
-        return Draft(stream=twin_address(person), key=key, occurred_at=at, event=event)
-
-    def retract(person: str) -> Draft:
-        old = remember(person, len(earlier) - 1)
-        retraction = Retracted(ids=(str(old.id),), room=proposal.room)
-        return Draft(stream=old.stream, key=f"retracted:{old.key}", occurred_at=old.occurred_at, event=retraction)
-
-    drafts = [remember(person, len(earlier)) for person in proposal.participants if person in members]
-    if earlier:
-        before = history.get_config(earlier[-1]).proposal.participants
-        drafts += [retract(person) for person in before if not is_pseudonym(person)]
-    return drafts
+    key = f"verdict:{proposal.room}:{earlier + 1}" if earlier else f"verdict:{proposal.room}"
+    streams = (twin_address(person) for person in proposal.participants if person in members)
+    return [Draft(stream=stream, key=key, occurred_at=proposal.asked_at, event=event) for stream in streams]

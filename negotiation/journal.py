@@ -19,7 +19,6 @@ from parley.messages import Withdrawal
 from parley.ports import Clock, Journal, Leases
 from parley.processes import ServerFailed
 from parley.records import Fence
-from parley.resilience import Backoff
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Left, Reopened, Submission
 
@@ -27,7 +26,6 @@ log = logging.getLogger(__name__)
 
 HEARTBEAT_INTERVAL_S = 5.0
 POLL_INTERVAL_S = 1.0
-_BACKOFF = Backoff(retries=3, initial_s=0.2)  # covers a short database restart
 
 
 class RoundSuperseded(Exception):
@@ -163,14 +161,12 @@ class RoomJournal:
         for place, event in enumerate(events, self.history.version + 1):
             at = next_timestamp(self.clock, at)
             drafts.append(Draft(stream=self._address, key=f"{event.kind}:{place}", occurred_at=at, event=event))
-        drafts += [draft.replace(occurred_at=at) for draft in related]
-        for episode in (await self._append(drafts))[: len(events)]:
-            await self._apply(episode)
+        await self._append(drafts, [draft.replace(occurred_at=at) for draft in related])
 
     async def write_config(self, config: RoomConfig) -> None:
         """Append the room's configuration event if the stream is still empty."""
         if self.history.last is None:
-            await self._apply((await self._append([build_opening(config)]))[0])
+            await self._append([build_opening(config)])
 
     async def begin_round(self) -> None:
         """Start a new round that includes all submissions so far."""
@@ -222,22 +218,13 @@ class RoomJournal:
             except SyncError as cause:
                 log.warning("the room's heartbeat is late: %s", cause, extra={"room": self._address})
 
-    async def _append(self, drafts: Sequence[Draft]) -> list[Episode]:
-        for attempt in range(_BACKOFF.retries + 1):
-            try:
-                return await self._journal.append(drafts, self._transaction, fence=self._fence)
-            except SyncError as cause:
-                if isinstance(cause, Fenced) or not cause.retryable or attempt == _BACKOFF.retries:
-                    raise
-                log.warning("journal unavailable, retrying: %s", cause, extra={"room": self._address})
-                await asyncio.sleep(_BACKOFF.compute_delay(attempt))
-        raise AssertionError("unreachable")
-
-    async def _apply(self, written: Episode) -> None:
-        if written.version == self.history.version + 1:
-            apply_event(self.history, written)
-        elif written.version > self.history.version:
-            await self.catch_up()
+    async def _append(self, drafts: Sequence[Draft], related: Sequence[Draft] = ()) -> None:
+        written = await self._journal.append([*drafts, *related], self._transaction, fence=self._fence)
+        for episode in written[: len(drafts)]:
+            if episode.version == self.history.version + 1:
+                apply_event(self.history, episode)
+            elif episode.version > self.history.version:
+                await self.catch_up()
 
 
 async def _cancel(task: asyncio.Task[Any]) -> None:

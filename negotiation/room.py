@@ -7,10 +7,9 @@ Every answer is journalled as it arrives, so a restarted room goes on where it s
 
 import asyncio
 import logging
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
-from typing import override
 
 from negotiation.closing import cancel_room, commit_result, record_failure, unseat_erased, watch_deadline
 from negotiation.deadline import find_llm_time, is_closing
@@ -53,7 +52,7 @@ class Room:
         chat: Orders the turns of a debate. By default, an AutoGen team does.
         mediator: Writes the decision and its record. Without one, the count decides and code writes the record.
         project: Supplies the project's current context and its earlier rooms.
-        load_twins: Supplies the twins again when the participants have changed.
+        load_twins: Takes person IDs, and supplies the `participants` anew for each round.
         wake_twin: Loads a person's twin before it is first asked, so that its start does not count as a late answer.
         is_llm_available: Set if the twins use an LLM. Tells whether a count that met an outage is worth repeating.
     """
@@ -67,7 +66,7 @@ class Room:
         mediator: Mediator | None = None,
         *,
         project: ProjectRecords | None = None,
-        load_twins: Callable[[RoomConfig], Awaitable[Mapping[str, Participant]]] | None = None,
+        load_twins: Callable[[Iterable[str]], Awaitable[Mapping[str, Participant]]] | None = None,
         wake_twin: WakeTwin | None = None,
         is_llm_available: Callable[[], Awaitable[bool]] | None = None,
     ) -> None:
@@ -266,8 +265,9 @@ class Room:
             is_edited = history.get_submissions().version != edits
             return history.is_cancelled or is_edited or is_closing(history) != was_closing
 
-        if self._load_twins and config.proposal.participants != self._config.proposal.participants:
-            self._participants = {**self._participants, **await self._load_twins(config)}
+        if self._load_twins:
+            people = (*self._config.proposal.participants, *config.proposal.participants)
+            self._participants = await self._load_twins(people)
         if history.is_cancelled:
             await cancel_room(self._journal, self._participants)
         elif self._is_llm_available:
@@ -276,15 +276,3 @@ class Room:
         else:
             with limit_llm_time(None):
                 await self._decide()
-
-
-class FailingRoom(Room):
-    """A room whose set-up failed. It raises `error` when run, so that repeated failures abort it."""
-
-    def __init__(self, config: RoomConfig, journal: RoomJournal, error: Exception) -> None:
-        super().__init__(config, {}, journal)
-        self._error = error
-
-    @override
-    async def _run_round(self) -> None:
-        raise self._error

@@ -72,7 +72,7 @@ class AccountState(BaseModel):
                 self.own[event_id] = event.text
             case ValueRejected():
                 self._reject(event)
-            case Retracted(room=None):
+            case Retracted():
                 self.own = {id: text for id, text in self.own.items() if id not in event.ids}
                 self.epoch += 1  # A version that is being written may have seen them.
             case PreferenceStated() if isinstance(event.statement.value, Leaning):

@@ -100,7 +100,6 @@ class Retracted(Event):
 
     Attributes:
         item: Set if they were a revision of this imported item.
-        room: Set if they were a result of this room.
         sha256: Set if this file replaced them. Erasing it brings them back.
         restores: Events that a file had replaced, and that count again.
     """
@@ -108,7 +107,6 @@ class Retracted(Event):
     kind: Literal["retracted"] = "retracted"
     ids: tuple[EventId, ...]
     item: str | None = None
-    room: str | None = None
     sha256: str | None = None
     restores: tuple[EventId, ...] = ()
 

@@ -1,8 +1,7 @@
-"""Random negotiation games with additive utilities, and the welfare of their outcomes."""
+"""Random negotiation games with additive utilities."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from functools import cached_property, reduce
 
 import numpy as np
 from numpy.typing import NDArray
@@ -11,16 +10,8 @@ from parley.questions.request import IssueRequest
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.room import build_choice_issue
 
-type Deal = tuple[int, ...]
-"""The index of the chosen value for each issue."""
-
 SIZE = 5
 _ISSUES = "ABCDE"
-
-
-def compute_deal_utilities(rows: Sequence[Sequence[float]] | NDArray[np.float64]) -> NDArray[np.float64]:
-    """Sum `rows[issue][value]` for every possible deal. The result has one axis per issue."""
-    return reduce(np.add.outer, (np.asarray(row, dtype=np.float64) for row in rows))
 
 
 def build_utility_table(rows: Sequence[Sequence[float]]) -> dict[str, dict[str, float]]:
@@ -62,21 +53,6 @@ class Game:
         for person, (issue, value) in self.dealbreakers.items():
             people[person].rule_out(_ISSUES[issue], str(value))
         return people
-
-    @cached_property
-    def utilities(self) -> NDArray[np.float64]:
-        """Utilities from 0 to 1, indexed as `[person, *deal]`. 0 where the person's dealbreaker is violated."""
-        utilities = np.stack([compute_deal_utilities(points) for points in self.points])
-        for person, (issue, value) in self.dealbreakers.items():
-            np.moveaxis(utilities[person], issue, 0)[value] = 0.0
-        return utilities
-
-    def compute_nash_welfare(self, deal: Deal | None) -> float:
-        """Return the geometric mean of utilities as a share of the best possible; 0 for no deal."""
-        if deal is None:
-            return 0.0
-        welfare = self.utilities.prod(axis=0) ** (1 / len(self.points))
-        return float(welfare[deal] / (welfare.max() or 1.0))
 
 
 def generate_game(people: int, seed: int, number: int) -> Game:

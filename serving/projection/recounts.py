@@ -177,10 +177,10 @@ def may_affect_rooms(event: Event) -> bool:
     match event:
         case ChoiceMade(decision=decision):
             return not decision.subject.startswith("room/")
-        case ValueStated() | ValueRejected() | ResultReached() | Submitted(submission=Joined() | Left() | Removed()):
+        case Retracted() | ValueStated() | ValueRejected():
             return True
-        case Retracted(room=room):
-            return room is None
+        case ResultReached() | Submitted(submission=Joined() | Left() | Removed()):
+            return True
         case _:
             return isinstance(event, _AFFECTS_ROOMS)
 

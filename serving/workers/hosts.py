@@ -4,7 +4,7 @@ import asyncio
 import logging
 import os
 import time
-from collections.abc import AsyncGenerator
+from collections.abc import AsyncGenerator, Iterable
 from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
 from functools import partial
@@ -17,9 +17,9 @@ from actors.tracing import span
 from actors.twin import Twin
 from memory.accounts.seats import SeatStore
 from negotiation.audit import AuditedParticipant
-from negotiation.journal import RoomJournal, find_opening, is_transient
+from negotiation.journal import RoomJournal, find_opening
 from negotiation.mediator_llm import build_mediator
-from negotiation.room import FailingRoom, Room
+from negotiation.room import Room
 from negotiation.room_actor import RoomHost
 from parley.errors import Fenced, SyncError
 from parley.identity import parse_owner, room_address
@@ -176,7 +176,7 @@ class HostedRoomFactory:
 
     @asynccontextmanager
     async def __call__(self, room: str) -> AsyncGenerator[Room]:
-        """Yield the room with this ID, ready to run. If it can never be built, yield one that records why.
+        """Yield the room with this ID, ready to run.
 
         Raises:
             Fenced: The room was deleted.
@@ -186,33 +186,23 @@ class HostedRoomFactory:
         opening = await find_opening(adapters.journal, room_address(room))
         if opening is None:  # The config is written before a room is started
             raise Fenced(f"the room {room} was deleted")
+        config = opening.event.config
         with (
             bind_scope(room=room, transaction=opening.transaction_id),
-            bind_cause(build_room_cause(opening.event.config)),
+            bind_cause(build_room_cause(config)),
             span("room", "", root=True),
         ):
             journal = RoomJournal(room, adapters.journal, adapters.leases, adapters.clock, owner=f"pid-{os.getpid()}")
-            try:
-                instance = await _build_room(opening.event.config, adapters, twins, journal)
-            except Exception as error:
-                if is_transient(error):
-                    raise
-                instance = FailingRoom(opening.event.config, journal, error)
-            yield instance
-
-
-async def _build_room(config: RoomConfig, adapters: Adapters, twins: Directory, journal: RoomJournal) -> Room:
-    model, load_twins = adapters.model, partial(_load_twins, adapters, twins)
-    return Room(
-        config,
-        await load_twins(config),
-        journal,
-        mediator=build_mediator(model),
-        project=ProjectContextService(adapters),
-        load_twins=load_twins,
-        wake_twin=partial(_wake_twin, twins, config),
-        is_llm_available=partial(_is_llm_available, adapters, config) if model else None,
-    )
+            yield Room(
+                config,
+                {},
+                journal,
+                mediator=build_mediator(adapters.model),
+                project=ProjectContextService(adapters),
+                load_twins=partial(_load_twins, adapters, twins, config),
+                wake_twin=partial(_wake_twin, twins, config),
+                is_llm_available=partial(_is_llm_available, adapters, config) if adapters.model else None,
+            )
 
 
 async def _is_llm_available(adapters: Adapters, config: RoomConfig) -> bool:
@@ -220,11 +210,12 @@ async def _is_llm_available(adapters: Adapters, config: RoomConfig) -> bool:
     return state.status != "down" and await adapters.ledger.has_budget(build_room_cause(config))
 
 
-async def _load_twins(adapters: Adapters, twins: Directory, config: RoomConfig) -> dict[str, AuditedParticipant]:
+async def _load_twins(
+    adapters: Adapters, twins: Directory, config: RoomConfig, people: Iterable[str]
+) -> dict[str, AuditedParticipant]:
     """The twin of somebody who has lost access is never called."""
     readers = await SeatStore(adapters.postgres).list_readers(config.proposal.project, config.proposal.room)
-    seated = (person for person in config.proposal.participants if person in readers)
-    return {person: AuditedParticipant(twins.twin(person), adapters.journal) for person in seated}
+    return {person: AuditedParticipant(twins.twin(person), adapters.journal) for person in people if person in readers}
 
 
 async def _wake_twin(twins: Directory, config: RoomConfig, person: str) -> None:

@@ -3,13 +3,14 @@
 from contextlib import suppress
 from datetime import timedelta
 from typing import Any
+from unittest.mock import AsyncMock
 
 import pytest
 
 from negotiation.closing import MAX_FAILURES
 from negotiation.deadline import find_deadline
 from negotiation.journal import RoomJournal, RoomSuspended
-from negotiation.room import FailingRoom
+from negotiation.room import Room
 from negotiation.state import RoomHistory
 from parley.clock import FixedClock
 from parley.errors import RequestError
@@ -208,7 +209,7 @@ async def fail_count(room: Rehearsal) -> None:
     for _ in range(MAX_FAILURES):
         journal = RoomJournal("r1", room.journal, room.leases, room.clock, "broken")
         with suppress(ValueError):
-            await FailingRoom(room.config, journal, ValueError()).run()
+            await Room(room.config, {}, journal, load_twins=AsyncMock(side_effect=ValueError)).run()
 
 
 @pytest.mark.parametrize("wait_for_people", [True, False])

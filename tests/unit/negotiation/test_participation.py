@@ -6,7 +6,7 @@ from negotiation.people.ballot_form import BallotForm
 from negotiation.people.participation import apply_submissions, check_can_remove
 from parley.ballots import Rating
 from parley.errors import RequestError
-from parley.events.twin import Retracted, VerdictRemembered
+from parley.events.twin import VerdictRemembered
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Joined, Left, Submission
 from serving.erasure.redaction import Pseudonym
@@ -42,7 +42,7 @@ async def test_leaving_withdraws_scores_but_keeps_earlier_rounds() -> None:
     assert (await harness.room(*twins).run()).winner.label == "a" and not twins[2].asked
     history = await harness.history()
     assert [len(history.get_config(each).proposal.participants) for each in history.rounds] == [3, 2]
-    assert [type(each.event) for each in await harness.journal.read("twin/cleo")] == [VerdictRemembered, Retracted]
+    assert [type(each.event) for each in await harness.journal.read("twin/cleo")] == [VerdictRemembered]
     with pytest.raises(RequestError, match="Too few"):
         check_can_remove(history.get_config(), "ben")
 
