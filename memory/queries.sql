@@ -127,7 +127,8 @@ WITH given AS (
 )
 SELECT address, before, (
     SELECT pg_notify('journal', address) FROM given
-    WHERE stream = address AND kind NOT IN ('message_sent', 'message_answered', 'extraction_finished') LIMIT 1
+    WHERE stream = address AND kind NOT IN ('message_sent', 'message_answered', 'extraction_finished', 'disclosed',
+                                            'explained', 'project_context', 'ballot', 'pool', 'counted') LIMIT 1
 ) FROM moved;
 
 -- name: room_events

@@ -41,8 +41,12 @@ def list_search_texts(proposal: Proposal) -> list[str]:
     """Return a question with the options that it does not name, or a plan's title and each of its items."""
     if proposal.plan:
         return [proposal.issues[0].name, *(each.description for each in proposal.plan.items)]
-    unnamed = [each for each in proposal.list_labels() if each.casefold() not in proposal.question.casefold()]
-    return [" ".join([proposal.question, *unnamed])]
+    return [add_unnamed(proposal.question, proposal.list_labels())]
+
+
+def add_unnamed(question: str, labels: Iterable[str]) -> str:
+    """Return a question, followed by the labels that it lacks."""
+    return " ".join([question, *(each for each in labels if each.casefold() not in question.casefold())])
 
 
 async def select_sources(log: ProjectLog, query: DecisionQuery) -> list[DecisionSource]:

@@ -279,7 +279,7 @@ class PostgresJournal:
         return select(parse_valid_episodes(await self._postgres.fetch_all("ballots_awaiting_import")), BallotCast)
 
     def listen(self) -> AsyncGenerator[str]:
-        """Yield a stream's address after each append but a chat turn's, and "" whenever some may have been missed."""
+        """Yield a stream's address after each append that somebody may wait for, and "" if any may have been missed."""
         return self._postgres.listen("journal")
 
     async def query_events(self, name: str, **parameters: object) -> list[Episode]:

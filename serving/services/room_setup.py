@@ -23,7 +23,7 @@ from parley.identity import room_address
 from parley.proposals import Proposal
 from parley.questions.request import PlanRequest
 from parley.rooms.config import RoomConfig
-from serving.decision_sources import DecisionQuery
+from serving.decision_sources import DecisionQuery, add_unnamed
 from serving.replica import Replica
 from serving.room_index import read_stream
 
@@ -88,7 +88,8 @@ def require_group(request: RoomRequest) -> RoomRequest:
 
 async def _load_sources(request: RoomRequest, environment: RoomEnvironment, replica: Replica) -> list[ContextSource]:
     absent = environment.names.keys() - set(request.participants)
-    query = DecisionQuery([request.question], cited=request.supersedes, absent=absent, with_unsettled=True)
+    text = add_unnamed(request.question, (each.label for issue in request.issues for each in issue.options))
+    query = DecisionQuery([text], cited=request.supersedes, absent=absent, with_unsettled=True)
     sources = await replica.context.load_sources(request.project, request.question, query)
     if UNCHECKED_DECISIONS not in sources and not set(request.supersedes).issubset(list_decision_ids(sources)):
         raise RequestError(
