@@ -156,9 +156,10 @@ class Panel:
 
         async def cast() -> None:
             async with self._voting:
-                await self._cast_ballots([each for each in self._people if each not in apart_from], self._ask())
+                await self._cast_ballots(silent, self._ask())
 
-        await run_together([cast(), debate])
+        silent = [each for each in self._people if each not in apart_from]
+        await (run_together([cast(), debate]) if silent else debate)
 
     async def count(self, draft: Option | None = None, *, afresh: bool = False) -> Count:
         """Collect the ballots that are missing or out of date, and count them with people's own votes.

@@ -1,5 +1,7 @@
 """Build candidates from labels, and compare their names."""
 
+from functools import lru_cache
+
 from parley.attributes import OptionAttributes
 from parley.options import Candidate
 from parley.text.foods import translate_food
@@ -17,6 +19,7 @@ def build_candidate(label: str, attributes: OptionAttributes | None = None) -> C
     return Candidate(id=derive_candidate_id(label), label=label, attributes=attributes or OptionAttributes())
 
 
+@lru_cache(maxsize=4096)
 def derive_candidate_id(label: str) -> str:
     """Return the stems of a label's content words, joined by hyphens."""
     return ("-".join(map(stem, list_content_words(translate_food(label)))) or label.casefold())[:128]

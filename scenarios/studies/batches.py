@@ -22,6 +22,7 @@ from parley.proposals import Proposal
 from parley.records import Value
 from parley.rooms.debate import Opening, Text
 from parley.settings import Settings
+from parley.threads import scores_inline
 from scenarios.simulation.policy import LIES, Liar, TwinPolicy
 from scenarios.simulation.room import simulate_room
 from scenarios.studies.condition import StudyCondition
@@ -70,6 +71,7 @@ def run_batch(batch: StudyBatch, responses: ResponseStore) -> FinishedBatch:
 
 async def _simulate_rooms(batch: StudyBatch, responses: ResponseStore) -> TableBuilder:
     condition, tables, model = batch.condition, TableBuilder(batch.condition.metrics), None
+    scores_inline.set(True)
     population = load_population(condition.population, condition.seed, condition.now)
     async with AsyncExitStack() as stack:
         if condition.llm and batch.settings:
