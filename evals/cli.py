@@ -432,6 +432,7 @@ def growth(
     messages: Annotated[int, Option(min=0, help="Messages in its conversation.")] = 20_000,
     memories: Annotated[int, Option(min=0, help="Chat messages that one member has imported.")] = 50_000,
     repeats: Annotated[int, Option(min=1, help="Samples of each visit, whose median is reported.")] = 3,
+    twice: Annotated[bool, Option("--twice", help="Compare the aged project with one twice as old.")] = False,
     stepped: Annotated[bool, Option("--stepped", help="Count exactly: one process, no polling, no batches.")] = False,
     statements: Annotated[bool, Option("--statements", help="List the SQL statements that have grown.")] = False,
 ) -> Benchmark:
@@ -447,7 +448,7 @@ def growth(
         raise BadParameter("A baseline cannot be stepped.")
     options = {"only": only or (["everyday"] if baseline else []), "baseline": baseline, "repeats": repeats}
     sizes = {"rooms": rooms, "messages": messages, "memories": memories}
-    flags = {"stepped": stepped, "statements": statements}
+    flags = {"twice": twice, "stepped": stepped, "statements": statements}
     return Benchmark(runner.run, Path(), print_growth, options | sizes | flags, has_failed)
 
 

@@ -10,9 +10,10 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 from itertools import batched, cycle
 from typing import Any
+from zlib import crc32
 
 from evals.growth.team import ANA, PAGE, PEOPLE, PROJECT, Team
-from evals.scale.chat_export import FILE_NAME, OWNER, generate_export
+from evals.scale.chat_export import FILE_NAME, OWNER, RECENT_CONSTRAINT, generate_export
 from evals.scale.load import print_progress
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
@@ -78,7 +79,10 @@ def age_project(team: Team, rooms: int, messages: int, memories: int, *, at_once
         team.send("chat", message=team.prose.make_question(), **session)
     if memories:
         print_progress(f"importing {memories:,} messages")
-        export = generate_export(memories, SystemClock().now() - timedelta(days=1))
+        export = generate_export(
+            memories, SystemClock().now() - timedelta(days=1), crc32(team.prose.make_word().encode())
+        )
+        export = export.replace(RECENT_CONSTRAINT.encode(), b"See you soon.")  # An allergy would change every room.
         team.send("upload", person=ANA, files={"files": (FILE_NAME, export)})
     team.meter.settle()
 
@@ -90,7 +94,9 @@ async def _append_posts(conninfo: str, posts: Iterable[tuple[str, str]]) -> None
         for batch in batched(posts, 100):
             drafts = []
             for uid, text in batch:
-                message = MessagePosted(message=compose_message(PROJECT, uid, text, None, str(len(ids)), None), by=uid)
+                message = MessagePosted(
+                    message=compose_message(PROJECT, uid, text, None, new_transaction(), None), by=uid
+                )
                 posted, copy = build_message_drafts(PROJECT, message, clock.now(), ids[-CONTEXT_MESSAGES:])
                 drafts += [posted, copy]
                 ids.append(str(posted.id))

@@ -36,7 +36,9 @@ UNION SELECT 'projections' WHERE EXISTS (SELECT FROM outbox) OR EXISTS (SELECT F
 UNION SELECT 'erasures' FROM erasure WHERE pending ->> 'person' IS NOT NULL
 UNION SELECT 'notifications' FROM notification_outbox WHERE next_at <= now()
 """
-_SEARCH = re.compile(r"(<=>|ts_rank).*LIMIT", re.DOTALL)  # A fresh project has fewer `hits` than a search asks for.
+_SEARCH = re.compile(
+    r"(<=>|ts_rank|terms_of).*LIMIT", re.DOTALL
+)  # A fresh project has fewer `hits` than a search asks for.
 _IDLE_S = 10
 
 

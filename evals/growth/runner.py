@@ -6,6 +6,7 @@ import threading
 import traceback
 from collections.abc import Callable, Generator, Mapping, Sequence
 from contextlib import closing, contextmanager
+from functools import partial
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
@@ -79,10 +80,13 @@ def _measure_checkout(checkout: Installation, bench: Bench) -> dict[str, Figures
         team = Team(
             http, meter, state if has_sign_in else None, site, ProseGenerator(bench.seed), 1 if is_stepped else 5
         )
-        found_project(team)
-        fresh, failed = _take_tours(team, tours, options["repeats"])
         sizes = options["rooms"], options["messages"], options["memories"]
-        age_project(team, *sizes, at_once=1 if is_stepped else 6, is_baseline=checkout != Installation())
+        age = partial(age_project, team, *sizes, at_once=1 if is_stepped else 6, is_baseline=checkout != Installation())
+        found_project(team)
+        if options["twice"]:
+            age()
+        fresh, failed = _take_tours(team, tours, options["repeats"])
+        age()
         aged, failed_later = _take_tours(team, tours, options["repeats"])
     figures: dict[str, Figures] = {name: {"failed": 1} for name in failed + failed_later}
     for name in (each for each in fresh if each in aged):

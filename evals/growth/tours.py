@@ -27,9 +27,9 @@ SEARCHES = {
 }  # fmt: skip
 WHOLE_HISTORY = {
     "export_person": "returns all of a person's history",
-    "get_profile": "returns all entries",
-    "get_disclosure": "returns all entries",
-    "change_disclosure": "returns all entries",
+    "change_disclosure": "withdraws the twin's words from every room",
+    "add_entries: a hard limit": "checks every standing decision",
+    "correct_entry: a hard limit": "ends its conflict with every standing decision",
 }
 """The visits whose cost may grow, and why."""
 
@@ -91,12 +91,12 @@ def twin(team: Team) -> None:
     advice = team.visit("recommend", person=ANA, project=PROJECT, context="What shall I eat?", options=["Stew", "Pie"])
     team.visit("get_recommendation", id=advice["id"])
     team.visit("answer_recommendation", id=advice["id"], option="Stew", answer="yes")
-    team.visit("choose", id=advice["id"], option="Stew")
     room = _open_poll(team)
     question = team.visit("list_room_questions", id=room)[0]
     team.visit("answer_question", question=question["id"], answer=question["answers"][0])
     team.call("change_room", id=room, cancelled=True)
-    team.visit("correct_entry", entry=entry["id"], change="not_any_more")
+    team.visit("correct_entry: a hard limit", entry=entry["id"], change="not_any_more")
+    team.visit("choose", id=advice["id"], option="Stew")
     team.visit("change_disclosure", mode="show_me_first")
     team.call("change_disclosure", mode="speak_for_me")
 
@@ -218,6 +218,7 @@ def erasure(team: Team) -> None:
     team.visit("erase_upload", id=upload["upload_id"])
     liking = {"type": "preference", "subject": team.prose.make_word(), "score": 1}
     [entry] = team.visit("add_entries", entries=[{"value": liking}])["entries"]
+    team.visit("correct_entry", entry=entry["id"], change="weaker")
     team.visit("erase_memory", id=entry["id"])
     team.visit("chat: after an erasure", message=team.prose.make_question())
     team.visit("export_person")
