@@ -27,7 +27,8 @@ _STATEMENTS = "SELECT query, calls, rows, shared_blks_hit + shared_blks_read FRO
 _DUE_WORK = """
 SELECT 'rooms' FROM stream s LEFT JOIN lease l USING (address)
 WHERE address LIKE 'room/%' AND head > 0 AND CASE WHEN released IS NOT true THEN true WHEN head > position THEN
-    EXISTS (SELECT FROM event WHERE stream = address AND version > position AND kind IN ('submission', 'supersession'))
+    EXISTS (SELECT FROM event WHERE stream = address AND version > position AND kind IN ('submission', 'supersession')
+            AND NOT payload @> '{"submission": {"kind": "comment"}}')
 END
 UNION SELECT 'sources' FROM source_connection WHERE next_at <= now()
 UNION SELECT 'jobs' FROM procrastinate_jobs
@@ -36,9 +37,8 @@ UNION SELECT 'projections' WHERE EXISTS (SELECT FROM outbox) OR EXISTS (SELECT F
 UNION SELECT 'erasures' FROM erasure WHERE pending ->> 'person' IS NOT NULL
 UNION SELECT 'notifications' FROM notification_outbox WHERE next_at <= now()
 """
-_SEARCH = re.compile(
-    r"(<=>|ts_rank|terms_of).*LIMIT", re.DOTALL
-)  # A fresh project has fewer `hits` than a search asks for.
+# What a search returns is counted as `hits`, not as `rows`: a young project has fewer than the search asks for.
+_SEARCH = re.compile(r"(<=>|ts_rank|terms_of).*LIMIT", re.DOTALL)
 _IDLE_S = 10
 
 

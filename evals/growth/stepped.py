@@ -52,7 +52,7 @@ DELETE FROM procrastinate_jobs WHERE id = (
 ) RETURNING task_name, args
 """
 _WORKERS = ("rooms", "sources", "jobs", "projections", "erasures", "notifications")
-_MAX_STEPS = 1_000
+_MAX_STEPS = 500
 # Timers send these: the check for a new LLM, and the set-up of a pool's next connection.
 _TIMED_STATEMENT = re.compile(r"llm_connection|^SET TIME ZONE|^SELECT \?$|^DEALLOCATE")
 
