@@ -432,10 +432,12 @@ WITH held AS (
         SELECT call.*
         FROM unnest(%(address)s::text[], %(epoch)s::bigint[], %(before)s::bigint[], %(after)s::bigint[])
              AS call (address, epoch, before, after)
-        JOIN lease USING (address, epoch) WHERE position IN (before, after) ORDER BY address FOR UPDATE OF lease
+        JOIN lease USING (address, epoch) WHERE lease.address = ANY(%(address)s) AND position IN (before, after)
+        ORDER BY address FOR UPDATE OF lease
     ) locked
 ), moved AS (
-    UPDATE lease SET position = after, beat_at = clock_timestamp() FROM held WHERE lease.address = held.address
+    UPDATE lease SET position = after, beat_at = clock_timestamp()
+    FROM held WHERE lease.address = held.address AND lease.address = ANY(%(address)s)
 )
 SELECT n FROM unnest(%(address)s, %(epoch)s, %(after)s) WITH ORDINALITY AS call (address, epoch, after, n)
 JOIN held USING (address, epoch, after);
