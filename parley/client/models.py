@@ -653,7 +653,7 @@ class Faithfulness(Model):
     calibration_error: float | None
     """Expected calibration error of the probability that the top option is chosen."""
     likeness: float | None
-    """Correlation with other twins' scores in the same rooms."""
+    """Correlation with other twins' scores, as of the nightly self-test."""
     drift: float | None
     """Earlier minus recent top-1 agreement."""
     alerts: list[str]

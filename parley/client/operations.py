@@ -957,7 +957,7 @@ class Operations:
 
     @operation("GET", "/people/{uid}/questions", query=["room"])
     def list_questions(self, uid: str, *, room: str | None = NOT_GIVEN) -> list[parley.outcomes.Question]:
-        """List what waits for you in your latest 50 rooms, 10 uploads and your profile, or in one `room`."""
+        """List what waits for you in up to 50 rooms, your latest 10 uploads and your profile, or in one `room`."""
 
     @operation("POST", "/people/{uid}/answers")
     def answer_question(
