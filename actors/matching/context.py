@@ -5,7 +5,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import NamedTuple
 
-from actors.prediction.precedents import list_precedents
 from parley.llm.answers import compose_prompt
 from parley.matching import PLAN_EVIDENCE_SCALE, MatchOption, MatchRequest, Passage
 from parley.ports import ChatMessage
@@ -64,7 +63,7 @@ def select_evidence(request: MatchRequest, options: Sequence[MatchOption], share
     retrieved = "\n".join(passage.evidence.quote for passage in request.passages)
     entries = [*hard, *_take_closest(soft, topic, ENTRY_CHARS * scale, retrieved)]
     passages = _take_within(_present_passages(request, entries), PASSAGE_CHARS * scale)
-    choices = [_present_choice(id, each, request.timezone) for id, each in list_precedents(profile).items()]
+    choices = [_present_choice(id, each, request.timezone) for id, each in profile.precedents.items()]
     return [
         *(_drop_repeated_words(each, passages) for each in entries),
         *_present_account(profile),

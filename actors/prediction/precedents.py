@@ -23,18 +23,13 @@ _REASONS = {1: "chose it before", 0: "was undecided about it before", -1: "passe
 _BARE_ANSWERS = frozenset(["yes", "no", "maybe", "agree", "disagree", "pass", "abstain", "option", "ja", "nein"])
 
 
-def list_precedents(profile: Profile) -> dict[str, Decision]:
-    """Return the current choices and votes by journal ID, oldest first, without answers about constraints."""
-    return {id: each for id, each in profile.decisions.items() if each.valid_until is None and each.answer is None}
-
-
 def list_earlier_choices(profile: Profile, question: str) -> list[str]:
     """Return what the person chose for this question, or after advice on the same kind of thing, newest first.
 
     A choice with a date is left out, since it would come back unchecked.
     """
     labels, kinds = list[str](), find_categories(question) - {"place"}  # "where" names no kind
-    for decision in reversed(list_precedents(profile).values()):
+    for decision in reversed(profile.precedents.values()):
         if len(labels) == _MAX_EARLIER_CHOICES:
             break
         label = decision.best.label
@@ -94,7 +89,7 @@ def apply_same_decisions(estimate: Estimate, profile: Profile, question: str, la
 
 def _find_precedents(profile: Profile, question: str, label: str, carries_over: bool) -> Iterator[_Precedent]:
     """Yield those for the same question and then, if the option `carries_over`, the others, each newest first."""
-    decisions, stems, words = list_precedents(profile), collect_stems(question), split_words(question)
+    decisions, stems, words = profile.precedents, collect_stems(question), split_words(question)
     similar = (id for id, each in reversed(decisions.items()) if collect_stems(each.question) == stems)
     same = dict.fromkeys(id for id in similar if split_words(decisions[id].question) == words)
     others = (id for id, each in reversed(decisions.items()) if each.goal == "take" and id not in same)

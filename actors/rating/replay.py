@@ -4,7 +4,6 @@ from dataclasses import replace
 from datetime import datetime
 
 from actors.prediction.faithfulness import measure_top1
-from actors.prediction.precedents import list_precedents
 from actors.rating.evaluation import Evaluator
 from parley.profile.entries import Profile
 from parley.proposals import Proposal
@@ -16,7 +15,7 @@ async def replay_votes(evaluator: Evaluator, profile: Profile, proposal: Proposa
     Raises:
         LlmError: Nothing was measured.
     """
-    own = {each.subject: each for each in list_precedents(evaluator.fold.profile).values()}
+    own = {each.subject: each for each in evaluator.fold.profile.precedents.values()}
     votes = {}
     for issue in proposal.issues:
         vote, labels = own.get(f"room/{proposal.room}#{issue.name}"), {each.label for each in issue.candidates}

@@ -306,6 +306,11 @@ class Profile(Value):
         """The current limits that lower the rating of an option that exceeds them, but never rule it out."""
         return tuple(entry for entry in self.current if entry.value.is_soft_limit)
 
+    @property
+    def precedents(self) -> dict[str, Decision]:
+        """The current choices and votes by journal ID, oldest first, without answers about constraints."""
+        return {id: each for id, each in self.decisions.items() if each.valid_until is None and each.answer is None}
+
     def excerpt(self, ids: Collection[str]) -> Self:
         """Keep these entries with their history, the unused ones, these decisions (or subjects), and no appointment."""
         keys = {each.key for each in self.entries if each.id in ids}
