@@ -280,6 +280,8 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
         ana, http = club.uid("ana"), club.ana.http
         club.speak_of("zorblatt")
         club.ben.api.add_context(club.project, text="We meet outdoors.")
+        upload = club.ana.post_upload(ana, {"uncited.md": "The gate is mauve."}).json()
+        club.ana.wait_for_upload(upload["upload_id"])
         room = club.decide("Sushi", "Pizza")
         asked = {"person": ana, "project": club.project, "context": "What shall we do?"}
         advice = club.ana.api.recommend(**asked)
@@ -307,8 +309,6 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
         assert "plimsor" in http.get(paths[0]).text.lower() and "plimsor" not in club.read_everything([room])
 
         if removal == "file":
-            upload = club.ana.post_upload(ana, {"uncited.md": "The gate is mauve."}).json()
-            club.ana.wait_for_upload(upload["upload_id"])
             http.delete(f"/uploads/{upload['upload_id']}").raise_for_status()
         elif removal == "note":
             club.ben.http.delete(f"/projects/{club.project}/context/{note.id}").raise_for_status()
