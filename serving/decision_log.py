@@ -1,7 +1,7 @@
 """The decision log: listed from Postgres, and searched in the graph."""
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from itertools import batched
 from math import sumprod
@@ -18,7 +18,7 @@ from negotiation.state import RoomHistory, RoundRecord
 from parley.context import ProjectDecision
 from parley.decisions import LogEntry, LoggedDecision, Supersession
 from parley.events.project import NoteAdded
-from parley.identity import project_group, room_address
+from parley.identity import derive_id, project_group, room_address
 from parley.journal import Episode, select
 from parley.ports import Embedder, FactGraph
 from parley.proposals import Proposal
@@ -28,6 +28,7 @@ from parley.results import Result
 from parley.succession import END_OF_TIME, LinkedDecision
 
 _BATCH_DECISIONS = 50
+_MAX_RANKINGS = 1000
 _FACTS_PER_RESULT = 6  # Several facts can stand for one decision: its items, and those that it superseded.
 _SEARCHED = (Relation.DECIDED, Relation.INCLUDES)
 
@@ -39,11 +40,13 @@ class DecisionLog:
     store: DecisionStore
     graph: FactGraph
     embedder: Embedder
+    _rankings: dict[str, list[str]] = field(default_factory=dict)
 
     async def open(self, project: str) -> "ProjectLog":
         """Return a project's log, with every closing and erasure that has been committed."""
-        unprojected = await self.store.catch_up(project)
-        return ProjectLog(project, list(unprojected.values()), self.store, self.graph, self.embedder)
+        revision, unprojected = await self.store.catch_up(project)
+        waiting = list(unprojected.values())
+        return ProjectLog(project, revision, waiting, self.store, self.graph, self.embedder, self._rankings)
 
     async def find_for_chat(self, project: str, query: str, at: datetime) -> list[FoundDecision]:
         """Return the decisions that held at a time and may answer a question, best first.
@@ -72,12 +75,12 @@ class DecisionLog:
 
     async def write_facts(self, project: str) -> None:
         """Write the decisions that have changed to the graph. Only one call per project may run at a time."""
-        unprojected = await self.store.catch_up(project)
-        for changes in batched(unprojected, _BATCH_DECISIONS):
-            decisions = [unprojected[each] for each in changes]
+        _, unprojected = await self.store.catch_up(project)
+        for revisions in batched(unprojected, _BATCH_DECISIONS):
+            decisions = [unprojected[each] for each in revisions]
             await self.graph.retract(project_group(project), [each.id for each in decisions])
             await self.graph.put_facts([fact for each in decisions for fact in build_decision_facts(project, each)])
-            await self.store.postgres.execute("mark_decisions_projected", project=project, changes=list(changes))
+            await self.store.postgres.execute("mark_decisions_projected", project=project, revisions=list(revisions))
 
     async def forget_facts(self, project: str | None, ids: list[str] | None = None) -> None:
         """Record that the graph lacks these decisions of a project, so that they are still found. None means all."""
@@ -89,10 +92,12 @@ class ProjectLog:
     """Reads one project's log. The graph has yet to get the current facts of the `unprojected` decisions."""
 
     project: str
+    revision: int
     unprojected: Sequence[LinkedDecision]
     store: DecisionStore
     graph: FactGraph
     embedder: Embedder
+    _rankings: dict[str, list[str]]
 
     async def find(self, ids: Collection[str]) -> list[LinkedDecision]:
         """Return those of the project's decisions that have these IDs."""
@@ -125,6 +130,17 @@ class ProjectLog:
             if len(rows) == limit or len(more) < count:
                 break
         return {LinkedDecision.model_validate_json(found): [facts[x].text for x in places] for found, places in rows}
+
+    async def search_standing(self, query: str, limit: int) -> list[LinkedDecision]:
+        """Search the standing decisions. A room asks again with each vote, so the IDs found at a revision are kept."""
+        key = derive_id("ranking", self.project, str(self.revision), str(limit), query).hex
+        if ids := self._rankings.get(key):
+            return sorted(await self.find(ids), key=lambda each: ids.index(each.id))
+        found = list(await self.search(query, END_OF_TIME, limit))
+        if len(self._rankings) >= _MAX_RANKINGS:
+            self._rankings.clear()
+        self._rankings[key] = [each.id for each in found]
+        return found
 
     async def _search_facts(self, query: str, at: datetime | None, limit: int) -> list[Fact]:
         """Search the facts that held at a time, or all. With unprojected decisions, only similarity ranks them all."""

@@ -66,7 +66,7 @@ async def select_sources(log: ProjectLog, query: DecisionQuery) -> list[Decision
 
 
 async def _search(log: ProjectLog, text: str, query: DecisionQuery) -> list[list[DecisionSource]]:
-    return _cite_standing(await log.search(text, END_OF_TIME, 2 * _MATCHES_PER_QUERY), query)[:_MATCHES_PER_QUERY]
+    return _cite_standing(await log.search_standing(text, 2 * _MATCHES_PER_QUERY), query)[:_MATCHES_PER_QUERY]
 
 
 def _cite_standing(found: Iterable[LinkedDecision], query: DecisionQuery) -> list[list[DecisionSource]]:

@@ -1,6 +1,7 @@
 -- name: decision_status
 SELECT EXISTS (SELECT FROM decision_backlog WHERE project = %(project)s),
-       coalesce(json_object_agg(transaction_id, linked ORDER BY number), '{}')
+       (SELECT coalesce(max(revision), 0) FROM decision WHERE project = %(project)s),
+       coalesce(json_object_agg(revision, linked ORDER BY number), '{}')
 FROM linked_decision WHERE project = %(project)s AND NOT is_projected;
 
 -- name: lock_decisions
@@ -68,12 +69,12 @@ WHERE thread = ANY(ARRAY(SELECT thread FROM joined EXCEPT SELECT min(thread) FRO
 
 -- name: set_decision_periods
 UPDATE decision SET held = %(held)s, ends_at = coalesce(%(ends_at)s::timestamptz, 'infinity'), is_projected = false,
-                    transaction_id = %(transaction_id)s
+                    revision = DEFAULT, transaction_id = %(transaction_id)s
 WHERE id = %(id)s;
 
 -- name: mark_decisions_projected
 UPDATE decision SET is_projected = true
-WHERE project = %(project)s AND NOT is_projected AND transaction_id = ANY(%(changes)s);
+WHERE project = %(project)s AND revision = ANY(%(revisions)s);
 
 -- name: mark_decisions_unprojected
 UPDATE decision SET is_projected = false

@@ -30,12 +30,12 @@ class DecisionStore:
     postgres: Postgres
     derive: Callable[[Sequence[Episode]], list[LogEntry]]
 
-    async def catch_up(self, project: str) -> dict[str, LinkedDecision]:
-        """Work off a project's backlog. Return the decisions that the graph lacks, by the ID of their last change."""
+    async def catch_up(self, project: str) -> tuple[int, dict[int, LinkedDecision]]:
+        """Work off a project's backlog. Return its latest revision, and the unprojected decisions by theirs."""
         while True:
-            [(has_backlog, unprojected)] = await self.postgres.fetch_all("decision_status", project=project)
+            [(has_backlog, latest, unprojected)] = await self.postgres.fetch_all("decision_status", project=project)
             if not has_backlog:
-                return {change: LinkedDecision.model_validate_json(each) for change, each in unprojected.items()}
+                return latest, {int(key): LinkedDecision.model_validate_json(each) for key, each in unprojected.items()}
             await self.postgres.run(partial(self._index_next, project))
 
     async def read(self, name: str, **parameters: object) -> list[LinkedDecision]:

@@ -484,6 +484,7 @@ CREATE TABLE decision (
     project        text NOT NULL,
     source         text NOT NULL,
     number         bigserial, -- orders those of one instant
+    revision       bigserial, -- rises with each change
     thread         bigserial, -- shared by those that replace one another as a whole
     valid_at       timestamptz NOT NULL,
     ends_at        timestamptz NOT NULL DEFAULT 'infinity',
@@ -497,6 +498,7 @@ CREATE TABLE decision (
     transaction_id text NOT NULL
 );
 CREATE INDEX decision_source ON decision (source);
+CREATE INDEX decision_revision ON decision (project, revision);
 CREATE INDEX decision_made ON decision (project, valid_at, number);
 CREATE INDEX decision_standing ON decision (project, valid_at, number) WHERE ends_at = 'infinity';
 CREATE INDEX decision_ended ON decision (project, ends_at) WHERE ends_at < 'infinity';

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import timedelta
+from unittest.mock import patch
 
 import pytest
 
@@ -116,3 +117,14 @@ async def test_each_item_of_a_plan_meets_its_decision(trip: Trip) -> None:
     wanted = [str(n) for n in range(0, 192, 12)]
     sources = await select_sources(log, DecisionQuery([f"Build feature{n}x" for n in wanted]))
     assert {each.source for each in sources} >= set(wanted) and len(sources) < 200
+
+
+@ON_FALKORDB
+async def test_a_room_searches_again_only_after_a_change(trip: Trip, graph: GraphitiGraph) -> None:
+    await trip.decide(make_entry("a", "Who pays?", 1), make_entry("b", "Require a photo?", 1))
+    with patch.object(graph, "search", wraps=graph.search) as search:
+        for _ in range(2):
+            assert [each.id for each in await (await trip.decide()).search_standing("photo", 2)] == ["b", "a"]
+        assert search.call_count == 1
+    log = await trip.decide(make_entry("c", "Keep pictures optional?", 2, "b"))
+    assert [each.id for each in await log.search_standing("photo", 2)] == ["c", "a"]
