@@ -505,7 +505,8 @@ ON CONFLICT (uid) DO UPDATE SET
     transaction_id = excluded.transaction_id;
 
 -- name: person
-SELECT n, uid, name, aliases, timezone FROM unnest(%(uid)s::text[]) WITH ORDINALITY AS call (uid, n) JOIN person USING (uid);
+SELECT n, uid, name, aliases, timezone FROM unnest(%(uid)s::text[]) WITH ORDINALITY AS call (id, n),
+     LATERAL (SELECT * FROM person WHERE uid = id LIMIT 1) found;
 
 -- name: people
 SELECT uid, name, aliases, timezone FROM person WHERE %(uids)s::text[] IS NULL
@@ -514,7 +515,8 @@ SELECT uid, name, aliases, timezone FROM person WHERE uid = ANY(%(uids)s)
 ORDER BY uid;
 
 -- name: memberships
-SELECT n, project FROM unnest(%(person)s::text[]) WITH ORDINALITY AS call (person, n) JOIN project_member USING (person);
+SELECT n, project FROM unnest(%(person)s::text[]) WITH ORDINALITY AS call (uid, n),
+     LATERAL (SELECT project FROM project_member WHERE person = uid OFFSET 0) found;
 
 -- name: put_project
 INSERT INTO project (id, title, transaction_id) VALUES (%(id)s, %(title)s, %(transaction_id)s)

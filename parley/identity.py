@@ -34,7 +34,7 @@ def _is_printable(char: str) -> bool:
 
 
 def _validate_title(text: str) -> str:
-    if not all(map(_is_printable, text)):
+    if not (text.isprintable() or all(map(_is_printable, text))):
         raise ValueError("write it on one line, without control or direction characters")
     if not any(category(char)[0] in "LNPS" for char in text):
         raise ValueError("write at least one letter")
@@ -57,7 +57,7 @@ def fit_title(text: str, max_length: int) -> str:
 def sanitize_title(title: str, default: str) -> str:
     """Convert any text to a valid `Title`, or `default` if nothing visible remains."""
     try:
-        return _validate_title("".join(char if _is_printable(char) else " " for char in title))
+        return _validate_title(title if title.isprintable() else "".join(x if _is_printable(x) else " " for x in title))
     except ValueError:
         return default
 

@@ -11,14 +11,14 @@ from negotiation.state import RoomHistory
 from parley.answers import Answer, PageLink, PickList
 from parley.ballots import Rating
 from parley.errors import RequestError
-from parley.identity import derive_id, twin_address
+from parley.identity import derive_id, room_address, twin_address
 from parley.outcomes import Question
 from parley.records import Evidence
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
 from serving.composition import Adapters
 from serving.replica import Replica
-from serving.room_index import ListedRoom, load_listed_room, query_rooms
+from serving.room_index import ListedRoom, load_listed_room, load_listed_rooms, query_rooms
 from serving.schemas.notifications import NotificationOut
 from serving.schemas.people import ProjectSummary
 from serving.schemas.recommendations import ChoiceIn, Recommendation, RecommendationIn
@@ -73,7 +73,7 @@ class ChatWorkspace:
         """List the person's questions, and then one notification about each other room or invitation."""
         questions = await list_questions(self._replica, self._act_as(person), person)
         inbox = await list_notifications(self._replica, self._act_as(person), person, _MAX_NOTIFICATIONS)
-        results, seen = [await self._cite_question(each) for each in questions], {each.room for each in questions}
+        results, seen = await self._cite_questions(questions), {each.room for each in questions}
         for each in sorted(inbox.notifications, key=_needs_reply, reverse=True):
             if (each.room_id or each.project) not in seen and (_needs_reply(each) or not each.read):
                 seen.add(each.room_id or each.project)
@@ -83,7 +83,7 @@ class ChatWorkspace:
     async def report_conflicts(self, person: str, entries: Collection[str]) -> Sequence[ToolResult]:
         """List the conflicts that the entries with these IDs cause, newest room first. They then count as told."""
         questions = await report_conflicts(self._replica, self._act_as(person), person, entries)
-        return [await self._cite_question(each) for each in questions]
+        return await self._cite_questions(questions)
 
     async def recommend(self, person: str, tool: Recommend) -> Sequence[ToolResult]:
         """Say what the twin recommends, then describe each option, best first."""
@@ -117,7 +117,7 @@ class ChatWorkspace:
 
     def _act_as(self, person: str) -> Access:
         """A twin has its person's rights and no others, also on a server without sign-in."""
-        return Access(Caller(person, person), self._postgres, self._journal, self._replica.limiter)
+        return Access(Caller(person, person), self._postgres, self._replica.limiter)
 
     async def _find_project(self, person: str, id: str) -> ProjectSummary:
         for project in await list_projects(self._replica, self._act_as(person), person):
@@ -138,16 +138,10 @@ class ChatWorkspace:
         except RequestError:
             raise RequestError("You take part in no such room.", 404, "See your projects.") from None
 
-    async def _cite_question(self, question: Question) -> ToolResult:
-        """A chat keeps its answers, so it names no file or newcomer, whose erasure could not find them here."""
-        if question.room is None:
-            text = "Your twin has a question about one of your files or messages."
-            return ToolResult(text, link=PageLink(label="Inbox", fragment="#/inbox"))
-        asked = "Somebody wants to take part." if question.kind == "seat" else question.text.partition("\n")[0]
-        text = f"Question for you: “{question.title}” {asked}"
-        if question.kind == "conflict":
-            text = question.text + "".join(f" On the room's page, you can {each}." for each in question.answers)
-        return _cite_room(text, await load_listed_room(self._journal, question.room), *question.evidence)
+    async def _cite_questions(self, questions: Sequence[Question]) -> list[ToolResult]:
+        listed = await load_listed_rooms(self._journal, [*{room_address(x.room) for x in questions if x.room}])
+        rooms = {None: None} | {each.asked.room: each for each in listed}
+        return [_cite_question(each, rooms[each.room]) for each in questions if each.room in rooms]
 
     async def _cite_notification(self, notification: NotificationOut) -> ToolResult:
         text = f"{notification.heading if _needs_reply(notification) else 'Unread'}: “{notification.title}”"
@@ -164,6 +158,18 @@ class ChatWorkspace:
         is_closed = room.summary.status == "closed"
         sequel = await self._decisions.describe_sequel(room.closings[-1].proposal) if is_closed else ""
         return f"{sequel} At the time: " if sequel else ""
+
+
+def _cite_question(question: Question, room: ListedRoom | None) -> ToolResult:
+    """A chat keeps its answers, so it names no file or newcomer, whose erasure could not find them here."""
+    if room is None:
+        text = "Your twin has a question about one of your files or messages."
+        return ToolResult(text, link=PageLink(label="Inbox", fragment="#/inbox"))
+    asked = "Somebody wants to take part." if question.kind == "seat" else question.text.partition("\n")[0]
+    text = f"Question for you: “{question.title}” {asked}"
+    if question.kind == "conflict":
+        text = question.text + "".join(f" On the room's page, you can {each}." for each in question.answers)
+    return _cite_room(text, room, *question.evidence)
 
 
 def _list_words(state: RoomState) -> Iterator[str]:

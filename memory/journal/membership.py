@@ -78,7 +78,7 @@ class MembershipStore(PostgresStore):
             result = await connection.execute(statement, {"person": person, "plans": list(plans), "ids": list(ids)})
             return await result.fetchone() == (True,)
 
-        return all(id.isprintable() for id in ids) and await self._postgres.run(work)
+        return all(id.isprintable() for id in ids) and await self._postgres.run_autocommit(work)
 
     async def put_project(self, project: Project, by: str) -> list[str]:
         """Create or update a project on behalf of its owner `by`. New members are only invited; nobody is removed.

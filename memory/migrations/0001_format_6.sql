@@ -811,6 +811,8 @@ CREATE TABLE room (
     project         text NOT NULL,
     proposal        text NOT NULL,
     opened_at       timestamptz NOT NULL,
+    -- The hash of the program or local owner that opened it.
+    opener          text,
     is_plan         boolean NOT NULL,
     status          text NOT NULL,
     -- `draft`, `open`, and from its first closing on `completed`, `cancelled` or `failed`, even if it is reopened.
@@ -890,10 +892,10 @@ DECLARE
     first_status text := CASE WHEN e.payload #> '{config,confirm}' = 'true' THEN 'draft' ELSE 'open' END;
 BEGIN
     INSERT INTO room (stream, project, proposal, opened_at, is_plan, status, stage, stage_at, input_version,
-                      evidence_id, evidence_at, asked, transaction_id)
+                      evidence_id, evidence_at, opener, asked, transaction_id)
     VALUES (e.stream, given ->> 'project', given ->> 'id', e.recorded_at, given @? '$.issues[*].plan.items',
             first_status, first_status, e.occurred_at, e.version,
-            e.id, e.occurred_at, heading_of(e.payload -> 'config'), e.transaction_id);
+            e.id, e.occurred_at, e.payload #>> '{config,opener}', heading_of(e.payload -> 'config'), e.transaction_id);
     INSERT INTO room_participant (stream, person, is_current, is_opener, project, opened_at, transaction_id)
     SELECT e.stream, uid, given -> 'participants' ? uid, uid IS NOT DISTINCT FROM given ->> 'opened_by',
            given ->> 'project', e.recorded_at, e.transaction_id

@@ -30,7 +30,7 @@ ReplicaDep = Annotated[Replica, Depends(get_replica)]
 
 async def _admit_caller(connection: HTTPConnection, replica: ReplicaDep) -> Access:
     """Dependencies run before validation, so an invalid request counts against the caller's rate too."""
-    access = Access(connection.scope[CALLER_KEY], replica.adapters.postgres, replica.adapters.journal, replica.limiter)
+    access = Access(connection.scope[CALLER_KEY], replica.adapters.postgres, replica.limiter)
     if not is_public(connection.scope):
         await access.admit_request()
     return access

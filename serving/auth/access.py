@@ -9,10 +9,7 @@ from memory.accounts.sessions import SessionStore, build_suspension_error
 from memory.journal.membership import MembershipStore, PlannerStore, ResourceType
 from memory.journal.registry import Person, Project, Registry
 from memory.postgres import Postgres
-from negotiation.journal import find_opening
 from parley.errors import RequestError
-from parley.identity import room_address
-from parley.ports import Journal
 from serving.auth.rate_limits import RateLimiter, RateName
 from serving.auth.tokens import ANONYMOUS, OWNER, Caller, build_auth_error, identify_caller
 
@@ -52,8 +49,8 @@ class Access:
         caller: Who calls, with the roles that the latest check found.
     """
 
-    def __init__(self, caller: Caller, postgres: Postgres, journal: Journal, limiter: RateLimiter) -> None:
-        self.caller, self._journal = caller, journal
+    def __init__(self, caller: Caller, postgres: Postgres, limiter: RateLimiter) -> None:
+        self.caller = caller
         self._postgres, self._registry, self._limiter = postgres, Registry(postgres), limiter
         self._rate_limit_key = caller.person or f"program {caller.subject}"
         self._is_suspended = False
@@ -128,20 +125,16 @@ class Access:
 
     async def manages_room(self, room: str) -> bool:
         """Return whether the caller owns or plans for a room's project, or opened the room and is still a member."""
-        if self.caller.owner:
-            return True
-        if not await self.can_access("room", [room]):
-            return False
-        opening = await find_opening(self._journal, room_address(room))
-        if opening is None:  # deleted meanwhile
-            return False
-        caller, config = self.caller, opening.event.config
-        project = config.proposal.project
-        if project in caller.plans or await self.can_access("ownership", [project]):
-            return True
-        opened_it = caller.person is not None and caller.person == config.opened_by
-        inherited_it = caller.succeeds_owner and config.opener == identify_caller(OWNER)
-        return (opened_it or inherited_it) and await self.can_access("membership", [project])
+        return room.isprintable() and room in await self.select_managed([room])
+
+    async def select_managed(self, rooms: list[str]) -> list[str]:
+        """Return those of these room IDs for which `manages_room` holds."""
+        caller = self.caller
+        if caller.owner or not rooms:
+            return rooms
+        predecessor = identify_caller(OWNER) if caller.succeeds_owner else None
+        roles = {"person": caller.person, "plans": list(caller.plans), "predecessor": predecessor}
+        return [id for (id,) in await self._postgres.fetch_all("managed_rooms", ids=rooms, **roles)]
 
     async def is_guest(self, project: str) -> bool:
         """Return whether a caller who may read one of a project's rooms may see nothing else of the project."""

@@ -22,7 +22,7 @@ from parley.errors import RequestError, VoteError
 from parley.events.base import Event
 from parley.events.imports import AppointmentImported, CalendarCovered
 from parley.events.room import ResultReached, Submitted
-from parley.events.twin import Forgotten, PreferenceStated, Retracted, TimeBooked
+from parley.events.twin import ChoiceMade, Forgotten, PreferenceStated, Retracted, TimeBooked
 from parley.identity import is_pseudonym
 from parley.journal import Episode, select_events
 from parley.llm.cause import bind_cause
@@ -37,6 +37,7 @@ log = logging.getLogger(__name__)
 
 CHECK_S = 120.0
 """How long the check of one room waits for the LLM. The person's other checks queue behind it."""
+_CHANGES_CALENDAR = AppointmentImported | CalendarCovered | TimeBooked | Retracted | Forgotten
 
 
 @dataclass(frozen=True)
@@ -72,7 +73,8 @@ class ConflictNotifier:
         stated = [each.statement.value for each in events if isinstance(each, PreferenceStated)]
         # The hash alone would miss a limit that was erased and is stated again.
         has_new_limits = any(map(may_cause_conflict, stated)) or digest != await self.store.get_checked(person)
-        if not has_new_limits and len(stated) == len(events):
+        has_answered = any(isinstance(each, ChoiceMade) and each.decision.answer for each in events)
+        if not (has_new_limits or has_answered or any(isinstance(each, _CHANGES_CALENDAR) for each in events)):
             return
         find = partial(self.journal.find_rooms, person=person, now=self.clock.now())
         streams = [*await find("open_rooms", projects=[]), *await find("rooms_with_conflict")]
@@ -88,32 +90,24 @@ class ConflictNotifier:
 
     async def check(self, room: ListedRoom, people: Collection[str]) -> None:
         """Notify these people of new conflicts in a room, and withdraw the notifications of those that have ended."""
-        stream = room.stream
-        notified = await self.store.list_notified(stream)
-        ended = set(notified).intersection(people)
-        if room.is_current(self.clock.now()):
-            for batch in batched((each for each in people if not is_pseudonym(each)), BATCH_SIZE):
-                found = await asyncio.gather(
-                    *(self._notify(room, person, notified.get(person, ())) for person in batch)
-                )
-                ended -= {person for person, has_conflict in zip(batch, found, strict=True) if has_conflict}
-        for person in ended:
-            await self.store.remove(person, stream)
+        notified = await self.store.list_notified(room.stream)
+        for batch in batched((each for each in people if not is_pseudonym(each)), BATCH_SIZE):
+            await asyncio.gather(*(self._notify(room, person, notified.get(person, ())) for person in batch))
 
-    async def _notify(self, room: ListedRoom, person: str, told: Collection[str]) -> bool:
-        """Return whether the person has a conflict."""
-        ask_twin = partial(self.twin(person).call, Twin.find_conflicts)
+    async def _notify(self, room: ListedRoom, person: str, told: Collection[str]) -> None:
+        ask_twin, now, conflict = partial(self.twin(person).call, Twin.find_conflicts), self.clock.now(), None
         try:
-            with limit_llm_time(CHECK_S):
-                conflict = await room.find_conflict(person, ask_twin, self.journal, self.clock.now())
+            if room.is_current(now):
+                with limit_llm_time(CHECK_S):
+                    conflict = await room.find_conflict(person, ask_twin, self.journal, now)
         except (VoteError, RequestError) as error:
             if isinstance(error, VoteError) and error.retryable:
                 raise
             log.warning("a twin cannot check for conflicts", extra={"twin": person}, exc_info=error)
-            return False
         if conflict and conflict.is_news(told):
             await self.store.put(person, conflict.query.proposal, conflict.keys)
-        return conflict is not None
+        elif told and not conflict:
+            await self.store.remove(person, room.stream)
 
 
 def _list_times(event: Event) -> list[Span]:

@@ -243,7 +243,7 @@ async def write_reasons(answer: Answer, sender: str, replica: Replica, access: A
     if len(cited) > _MAX_EXPLAINED:
         return ""
     if cited and access.caller.owner and not is_planner_id(sender):
-        access = Access(Caller(sender, sender), replica.adapters.postgres, replica.adapters.journal, replica.limiter)
+        access = Access(Caller(sender, sender), replica.adapters.postgres, replica.limiter)
     text = ""
     for id in cited:
         try:

@@ -39,7 +39,7 @@ async def report_conflicts(replica: Replica, access: Access, uid: Uid, entries: 
     try:
         now = replica.adapters.clock.now()
         rooms = await query_rooms(replica.adapters.journal, "current_rooms", person=uid, now=now, limit=_AWAITED_ROOMS)
-        for batch in batched((each for each in rooms if each.is_current(now)), _CONCURRENT_ROOMS):
+        for batch in batched(rooms, _CONCURRENT_ROOMS):
             for conflict in await asyncio.gather(*(check_room(each, uid, replica) for each in batch)):
                 if conflict and any(id in entries for cause in conflict.causes for id in cause.ids):
                     caused.append(conflict)

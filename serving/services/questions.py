@@ -4,8 +4,9 @@ Nothing is stored here. A question is listed for as long as its cause lasts, and
 or `twin`, and then further parts after colons.
 """
 
+import asyncio
 import logging
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterator, Sequence
 from contextlib import suppress
 from textwrap import shorten
 from typing import get_args
@@ -56,13 +57,12 @@ async def list_questions(replica: Replica, access: Access, uid: Uid, room: Uid |
     await replica.adapters.registry.get_person(uid)
     journal = replica.adapters.journal
     if room:
-        return await _ask_in_room(await load_listed_room(journal, room), uid, replica, access, may_conflict=True)
+        listed = await load_listed_room(journal, room)
+        return await _ask_in_rooms([listed], [listed.stream], uid, replica, access)
     now = replica.adapters.clock.now()
     rooms = await query_rooms(journal, "asking_rooms", person=uid, now=now, limit=_MAX_ROOMS)
     conflicts = await journal.find_rooms("rooms_with_conflict", person=uid)
-    questions = []
-    for each in rooms:
-        questions += await _ask_in_room(each, uid, replica, access, may_conflict=each.stream in conflicts)
+    questions = await _ask_in_rooms(rooms, conflicts, uid, replica, access)
     questions += [each async for each in _ask_about_uploads(uid, replica)]
     return questions + await _ask_about_unread(uid, replica)
 
@@ -95,21 +95,28 @@ async def answer_question(replica: Replica, access: Access, uid: Uid, body: Answ
 # Asking
 
 
-async def _ask_in_room(
-    room: ListedRoom, person: str, replica: Replica, access: Access, *, may_conflict: bool
+async def _ask_in_rooms(
+    rooms: Sequence[ListedRoom], conflicts: Sequence[str], person: str, replica: Replica, access: Access
 ) -> list[Question]:
-    questions = []
-    try:
-        if may_conflict and (conflict := await check_room(room, person, replica)):
-            questions.append(await ask_about_conflict(conflict, person, replica, access))
-    except VoteError as error:
-        log.warning("questions are listed without a conflict", exc_info=error)
-    questions += [await _complete(each, room, replica) for each in room.list_questions(person)]
-    questions += [each async for each in _ask_to_send(room, person, replica)]
-    for_organiser = [each async for each in _ask_organiser(room, person, replica)]
-    if for_organiser and await access.manages_room(room.asked.room):
-        questions += for_organiser
-    return questions
+    """The twin checks only the rooms whose addresses are among `conflicts`. Concurrent reads share one statement."""
+    managed = await access.select_managed([each.asked.room for each in rooms])
+    requested = await replica.adapters.journal.find_rooms("rooms_with_request", streams=[x.stream for x in rooms])
+
+    async def ask(room: ListedRoom) -> list[Question]:
+        questions = []
+        try:
+            if room.stream in conflicts and (conflict := await check_room(room, person, replica)):
+                questions.append(await ask_about_conflict(conflict, person, replica, access))
+        except VoteError as error:
+            log.warning("questions are listed without a conflict", exc_info=error)
+        questions += [await _complete(each, room, replica) for each in room.list_questions(person)]
+        questions += [each async for each in _ask_to_send(room, person, replica)]
+        if room.asked.room in managed:
+            waiting = await name_waiting(room.asked.room, replica) if room.stream in requested else {}
+            questions += _ask_organiser(room, person, waiting)
+        return questions
+
+    return [question for asked in await asyncio.gather(*map(ask, rooms)) for question in asked]
 
 
 def _place(question: Question, room: ListedRoom) -> Question:
@@ -119,7 +126,7 @@ def _place(question: Question, room: ListedRoom) -> Question:
 async def _complete(question: Question, room: ListedRoom, replica: Replica) -> Question:
     """Add the person's own words to a question of the count. The room never holds them."""
     ids = {id for part in question.parts for id in part.evidence}.difference(get_args(PendingReason))
-    evidence = await load_evidence(replica.adapters, question.person, sorted(ids))
+    evidence = await load_evidence(replica.adapters, question.person, sorted(ids)) if ids else []
     quotes = " and ".join(dict.fromkeys(f"“{shorten(each.quote, 200, placeholder='…')}”" for each in evidence))
     text = question.text
     if question.kind == "rating":
@@ -145,11 +152,11 @@ async def _ask_to_send(room: ListedRoom, person: str, replica: Replica) -> Async
             yield _place(Question(id=id, person=person, kind="position", text=text, answers=answers), room)
 
 
-async def _ask_organiser(room: ListedRoom, person: str, replica: Replica) -> AsyncIterator[Question]:
+def _ask_organiser(room: ListedRoom, person: str, waiting: dict[str, str]) -> Iterator[Question]:
     def ask(kind: QuestionKind, key: str, text: str, *answers: str) -> Question:
         return _place(Question(id=f"{kind}:{key}", person=person, kind=kind, text=text, answers=answers), room)
 
-    for uid, name in (await name_waiting(room.asked.room, replica)).items():
+    for uid, name in waiting.items():
         yield ask("seat", uid, f"{name} wants to take part.", "approve", "decline")
     for each in room.summary.precedents:
         key = each.decision if each.item is None else f"{each.decision}:{each.item}"

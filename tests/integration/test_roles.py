@@ -99,7 +99,7 @@ def find_operations() -> dict[str, Operation[..., Any]]:
 
 def act_as(replica: Replica, caller: Caller | str) -> Access:
     caller = Caller(caller, caller) if isinstance(caller, str) else caller
-    return Access(caller, replica.adapters.postgres, replica.adapters.journal, replica.limiter)
+    return Access(caller, replica.adapters.postgres, replica.limiter)
 
 
 async def open_with_guests(replica: Replica, *guests: str) -> RoomOut:

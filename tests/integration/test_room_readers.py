@@ -1,33 +1,41 @@
 """Lists, the inbox, chat and advice read rooms from outside, and mostly from their summaries alone."""
 
 from collections.abc import AsyncIterator, Iterator
+from datetime import timedelta
 from pathlib import Path
+from typing import Any
 from unittest.mock import AsyncMock, Mock
 
 import pytest
 
 from memory import embedded_postgres
+from memory.notifications.inbox import ConflictStore
 from negotiation.journal import RoomJournal, build_submission_drafts
 from negotiation.room import Room
 from negotiation.state import RoomHistory
 from negotiation.turns import take_turns
+from parley.events.base import Event
 from parley.messages import Withdrawal
 from parley.rooms.submissions import Reopened, Submission
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
 from serving.chat_workspace import ChatWorkspace
 from serving.notifications.worker import NotificationWorker
+from serving.projection.conflicts import ConflictNotifier
 from serving.replica import Replica
 from serving.schemas.people import ProjectIn
+from serving.schemas.profiles import CorrectionIn, EntriesIn
 from serving.schemas.recommendations import RecommendationIn
 from serving.services.conflicts import report_conflicts
 from serving.services.disclosure import list_notices
 from serving.services.listings import list_own_rooms, list_rooms
 from serving.services.members import put_project
 from serving.services.notifications import list_notifications
+from serving.services.profiles import add_entries, correct_entry
 from serving.services.proposals import list_open_proposals
 from serving.services.questions import list_questions
 from serving.services.recommendations import recommend
+from tests.fakes.events import make_appointment
 from tests.fakes.room_people import ScriptedTwin, issue, make_config
 from tests.fakes.twin_handle import make_handle
 from tests.integration.twin_fixtures import TwinHarness, open_harness
@@ -40,7 +48,7 @@ class Ana:
     def __init__(self, harness: TwinHarness) -> None:
         self.adapters = adapters = harness.adapters
         replica = Replica(adapters, listens=False)
-        self.calls = replica, Access(Caller("ana", "ana"), adapters.postgres, adapters.journal, replica.limiter)
+        self.calls = replica, Access(Caller("ana", "ana"), adapters.postgres, replica.limiter)
         self.chat = ChatWorkspace(adapters)
 
     async def run_room(self, id: str, **terms: object) -> None:
@@ -127,3 +135,43 @@ async def test_advice_knows_the_description_the_decisions_and_their_open_points(
     *_, open_point, decision, description = (each.quote for each in twin.call.call_args.args[1].notes)
     assert (decision, description) == ("Which one? Not binding: up", "A film club.")
     assert open_point.startswith("Still open after “Which one?”")
+
+
+async def test_news_is_checked_against_exactly_the_decisions_that_it_can_break(ana: Ana) -> None:
+    adapters, twin, checked = ana.adapters, ana.calls[0].twin("ana"), list[str]()
+    start, hour = adapters.clock.now() + timedelta(days=400), timedelta(hours=1)
+    times = [
+        {"label": label, "start": start + n * hour, "end": start + (n + 1) * hour}
+        for n, label in enumerate(["up", "heat"])
+    ]
+    await ana.run_room("meeting", issues=[{"name": "when", "options": times}])
+
+    async def call(method: Any, *arguments: Any) -> Any:
+        checked.extend(each.proposal.room for each in arguments)
+        return await twin.call(method, *arguments)
+
+    async def list_checked(event: Event | None = None) -> set[str]:
+        checked.clear()
+        notifier = ConflictNotifier(
+            ConflictStore(adapters.postgres), adapters.journal, adapters.clock, lambda _: Mock(call=call)
+        )
+        await notifier.follow_twin("ana", [event or (await adapters.journal.read("twin/ana"))[-1].event], None)
+        return set(checked)
+
+    async def state(subject: str, score: float) -> str:
+        entry = {"value": {"type": "preference", "subject": subject, "score": score}}
+        return (await add_entries(*ana.calls, "ana", EntriesIn.model_validate({"entries": [entry]}))).entries[0].id
+
+    dislike = await state("opera", -1)
+    assert await list_checked() == {"closed", "meeting"}
+    await state("chess", 1)
+    assert await list_checked() == set()
+    assert await list_checked(make_appointment(start=start, end=start + hour, title="Dentist")) == {"meeting"}
+    assert await list_checked(make_appointment(start=start + 48 * hour, end=start + 49 * hour, title="Gym")) == set()
+    await correct_entry(*ana.calls, "ana", dislike, CorrectionIn(change="do_not_use"))
+    assert await list_checked() == {"closed", "meeting"}
+
+    later = adapters.clock.now() + timedelta(days=31)
+    for query in ("current_rooms", "asking_rooms"):
+        rooms = await adapters.journal.find_rooms(query, person="ana", now=later, limit=None)
+        assert set(rooms) == {"room/open", "room/meeting"}

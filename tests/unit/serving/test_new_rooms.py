@@ -26,7 +26,7 @@ async def test_a_caller_opens_only_so_many_rooms_a_day() -> None:
         return build_room_config(request, RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now()))
 
     async def open_room(caller: Caller, key: str) -> None:
-        await create_room(request, configure, replica, Access(caller, Mock(), world.journal, limiter), key)
+        await create_room(request, configure, replica, Access(caller, Mock(), limiter), key)
 
     ana = Caller("ana", "ana")
     for number in range(limit):
