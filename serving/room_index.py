@@ -10,7 +10,7 @@ from functools import cached_property
 
 from pydantic import BaseModel, TypeAdapter, ValidationError
 
-from memory.journal.events import PostgresJournal
+from memory.journal.events import PostgresJournal, RoomQuery
 from memory.journal.rows import InvalidEventError
 from negotiation.journal import find_opening
 from negotiation.outcomes.conflicts import (
@@ -122,7 +122,7 @@ async def load_listed_room(journal: PostgresJournal, id: str) -> ListedRoom:
     raise RequestError(f"There is no room {id!r}.", 404, "Open one: POST /rooms.")
 
 
-async def query_rooms(journal: PostgresJournal, query: str, **parameters: object) -> list[ListedRoom]:
+async def query_rooms(journal: PostgresJournal, query: RoomQuery, **parameters: object) -> list[ListedRoom]:
     """Return the rooms that a statement of `memory/journal/queries.sql` selects."""
     return await load_listed_rooms(journal, await journal.find_rooms(query, **parameters))
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
 from itertools import count
-from typing import Any, cast, get_args
+from typing import Any, Literal, cast, get_args
 
 from psycopg.errors import UniqueViolation
 from psycopg.types.json import Jsonb
@@ -51,6 +51,12 @@ type _EventKey = tuple[str, str]
 
 type EventQuery = Callable[..., Awaitable[list[Episode]]]
 """Runs a named statement that selects events, with its parameters as keywords."""
+
+type RoomQuery = (
+    Literal["rooms_of_project", "room_of_proposal", "latest_plan_room", "open_rooms", "rooms_with_request"]
+    | Literal["rooms_of_person", "rooms_to_leave", "feed_rooms", "asking_rooms"]
+    | Literal["current_rooms", "overlapping_rooms", "rooms_with_conflict"]
+)
 
 
 class PostgresJournal:
@@ -266,7 +272,7 @@ class PostgresJournal:
         """List the person, ID and last version of each chat session in which they wrote after its last summary."""
         return await self._postgres.fetch_all("sessions_to_summarise")
 
-    async def find_rooms(self, query: str, **parameters: object) -> list[str]:
+    async def find_rooms(self, query: RoomQuery, **parameters: object) -> list[str]:
         """Run a statement of `journal/queries.sql` that selects the addresses of rooms."""
         return [stream for (stream,) in await self._postgres.fetch_all(query, **parameters)]
 

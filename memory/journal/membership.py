@@ -80,6 +80,13 @@ class MembershipStore(PostgresStore):
 
         return all(id.isprintable() for id in ids) and await self._postgres.run_autocommit(work)
 
+    async def select_managed(
+        self, rooms: list[str], person: str | None, plans: Collection[str], predecessor: str | None
+    ) -> list[str]:
+        """Return the room IDs that a caller manages. They inherit those of the caller hashed as `predecessor`."""
+        roles = {"person": person, "plans": list(plans), "predecessor": predecessor}
+        return [id for (id,) in await self._postgres.fetch_all("managed_rooms", ids=rooms, **roles)]
+
     async def put_project(self, project: Project, by: str) -> list[str]:
         """Create or update a project on behalf of its owner `by`. New members are only invited; nobody is removed.
 

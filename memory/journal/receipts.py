@@ -1,5 +1,6 @@
 """Receipts of agents' messages, by which any replica recognises a repeated one. They hold no content."""
 
+from datetime import datetime
 from typing import NamedTuple
 
 from memory.postgres import PostgresStore
@@ -13,8 +14,17 @@ class MessageReceipt(NamedTuple):
     task: str
 
 
+class RoomTask(NamedTuple):
+    """A room's ID, its A2A conversation or else its project, and the `stage` of the table `room` with its start."""
+
+    id: str
+    context: str
+    stage: str
+    since: datetime
+
+
 class ReceiptStore(PostgresStore):
-    """Stores message receipts. All methods raise `SyncError` if Postgres fails."""
+    """Stores message receipts, and lists rooms as tasks. All methods raise `SyncError` if Postgres fails."""
 
     async def claim(self, key: str, digest: str) -> MessageReceipt:
         """Return a message's receipt, creating it if needed. Raises RequestError (409) if its content differs.
@@ -37,3 +47,13 @@ class ReceiptStore(PostgresStore):
             context: The ID of the A2A conversation in which it opened the room. May be empty.
         """
         await self._postgres.execute("complete_message", key=key, task=task, context=context)
+
+    async def find_task(self, room: str) -> RoomTask | None:
+        """Return the room with this ID as a task, if it exists."""
+        row = await self._postgres.fetch_one("task_of_room", room=room)
+        return RoomTask(*row) if row else None
+
+    async def list_tasks(self, projects: list[str], **filters: object) -> tuple[list[RoomTask], int]:
+        """Return a page of these projects' tasks, and their total. `filters` are for the statement `tasks`."""
+        page = [RoomTask(*row) for row in await self._postgres.fetch_all("tasks", projects=projects, **filters)]
+        return page, await self._postgres.fetch_value("count_tasks", projects=projects, **filters)

@@ -133,8 +133,7 @@ class Access:
         if caller.owner or not rooms:
             return rooms
         predecessor = identify_caller(OWNER) if caller.succeeds_owner else None
-        roles = {"person": caller.person, "plans": list(caller.plans), "predecessor": predecessor}
-        return [id for (id,) in await self._postgres.fetch_all("managed_rooms", ids=rooms, **roles)]
+        return await MembershipStore(self._postgres).select_managed(rooms, caller.person, caller.plans, predecessor)
 
     async def is_guest(self, project: str) -> bool:
         """Return whether a caller who may read one of a project's rooms may see nothing else of the project."""

@@ -1,9 +1,8 @@
 """Operations to read a room's decision record, its view for chat tools, and rooms as A2A tasks."""
 
 from collections.abc import Mapping
-from datetime import datetime
-from typing import NamedTuple
 
+from memory.journal.receipts import RoomTask
 from negotiation.record import format_markdown
 from negotiation.visibility import Reader
 from parley.events.room import RoomOpened
@@ -25,20 +24,10 @@ async def view_own_room(replica: Replica, access: Access, id: str, uid: str) -> 
     return RoomView(episodes, Reader(uid, insider=True, is_guest=is_guest))
 
 
-class RoomTask(NamedTuple):
-    """A room's ID, its A2A conversation or else its project, and the `stage` of the table `room` with its start."""
-
-    id: str
-    context: str
-    stage: str
-    since: datetime
-
-
 @operation(in_room("id"))
 async def find_room_task(replica: Replica, access: Access, id: str) -> RoomTask | None:
     """Return a room as a task, if it exists."""
-    row = await replica.adapters.postgres.fetch_one("task_of_room", room=id)
-    return RoomTask(*row) if row else None
+    return await replica.receipts.find_task(id)
 
 
 @operation(SIGNED_IN)
@@ -46,9 +35,7 @@ async def list_room_tasks(
     replica: Replica, access: Access, filters: Mapping[str, object]
 ) -> tuple[list[RoomTask], int]:
     """Return a page of the tasks in the caller's projects, and their total. `filters` are for the statement `tasks`."""
-    postgres, projects = replica.adapters.postgres, [each.id for each in await access.list_projects()]
-    page = [RoomTask(*row) for row in await postgres.fetch_all("tasks", projects=projects, **filters)]
-    return page, await postgres.fetch_value("count_tasks", projects=projects, **filters)
+    return await replica.receipts.list_tasks([each.id for each in await access.list_projects()], **filters)
 
 
 @operation(in_room("id"))
