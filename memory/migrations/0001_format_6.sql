@@ -790,9 +790,6 @@ CREATE INDEX chat_message_time ON chat_message (person, ts);
 -- Ballots that a twin cast while its person's files were still being read. Their rooms are counted again afterwards.
 CREATE INDEX event_importing ON event (stream) WHERE kind = 'ballot' AND payload @@ '$.*.importing == true';
 
--- Every room looks up the earlier rooms of its project.
-CREATE INDEX event_project_room ON event ((payload -> 'config' -> 'proposal' ->> 'project'), recorded_at) WHERE kind = 'opened';
-
 -- The A2A messages that changed something. `key` hashes the caller with the message ID, and `digest` the ID with the
 -- content. `task` is the room that the message opened or continued, and `context` the caller's conversation ID.
 CREATE TABLE message_receipt (
