@@ -1,5 +1,7 @@
 """Journal queries across streams: twins' recommendations and votes, and people's own decisions."""
 
+from datetime import datetime
+
 from memory.journal.rows import parse_valid_episodes
 from memory.postgres import PostgresStore
 from parley.events.chat import AnswerRated
@@ -22,6 +24,14 @@ class FeedbackStore(PostgresStore):
     async def list_disclosures(self, person: str, limit: int, offset: int) -> list[Episode[Disclosed]]:
         """Return what a person's twin sent to rooms, the newest first. `limit` and `offset` count rooms."""
         return await self._fetch(Disclosed, "disclosures", stream=twin_address(person), limit=limit, offset=offset)
+
+    async def list_answers(self, person: str, room: str) -> list[Episode[ChoiceMade]]:
+        """Return a person's answers about their constraints in the room with this ID."""
+        return await self._fetch(ChoiceMade, "answers_in_room", stream=twin_address(person), room=room)
+
+    async def get_last_input(self, person: str) -> datetime | None:
+        """Return the time of a person's latest chat turn, choice or post, if any."""
+        return await self._postgres.fetch_value("last_input", person=person)
 
     async def find_recommendation(self, id: str) -> Episode[Recommended] | None:
         """Return the event that recorded a recommendation, or None if the ID is unknown."""

@@ -104,10 +104,7 @@ async def build_plan_answer_drafts(replica: Replica, answer: CandidateAnswer, hi
     if proposal.plan is None:
         return []
     if any(mark.says == "impossible" for mark in answer.marks):
-        given = await replica.adapters.journal.query_events(
-            "answers_in_room", stream=twin_address(uid), room=proposal.room
-        )
-        return [_build_withdrawal(each, replica) for each in given]
+        return [_build_withdrawal(each, replica) for each in await replica.feedback.list_answers(uid, proposal.room)]
     cleared = {id for mark in answer.marks for id in mark.evidence}
     ballots = filter(None, (each.ballots.get(uid) for each in history.rounds))
     doubts = [each for ballot in ballots for each in ballot.objections if each.evidence_id in cleared]
@@ -235,5 +232,5 @@ async def _is_still_valid(replica: Replica, choice: Draft) -> bool:
 
 async def next_event_time(replica: Replica, uid: str) -> datetime:
     """Return the current time, moved past the person's latest input even if the clock is frozen."""
-    last = await replica.adapters.postgres.fetch_value("last_input", person=uid)
+    last = await replica.feedback.get_last_input(uid)
     return await replica.adapters.documents.next_timestamp(uid, next_timestamp(replica.adapters.clock, last))
