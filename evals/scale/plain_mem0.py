@@ -5,19 +5,20 @@ The script runs in the checkout under test, so it imports only what every versio
 
 import logging
 import sys
-from typing import Any, override
+from typing import Any
 
 from memory.encoders.embedding import make_embedder
 from parley.compat import bind_serve_replica_to_loopback, disable_mem0_spacy
-from parley.settings import configure_vendors, load_settings
+from parley.settings import load_settings
 
 ROUTE = "/plain-mem0"
 
 
 def open_plain_mem0(conninfo: str, model: Any) -> Any:
     """Return a `mem0.Memory` on this database, with a local embedder of any version of Parley."""
-    configure_vendors()
-    import mem0  # after its telemetry has been switched off
+    from typing import override  # Ray does not pickle a global that only a class body uses.
+
+    import mem0  # after `parley.settings` has switched off its telemetry
     from langchain.embeddings import Embeddings
 
     embed = getattr(model, "embed_sync", None) or model.embed_english
@@ -69,7 +70,10 @@ def _serve(address: str, conninfo: str) -> None:
         pass
 
     ray.init(address=address, log_to_driver=False, logging_level=logging.ERROR)
-    serve.run(PlainMem0.bind(), name="plain", route_prefix=ROUTE)  # pyrefly: ignore[missing-attribute]
+    try:
+        serve.run(PlainMem0.bind(), name="plain", route_prefix=ROUTE)  # pyrefly: ignore[missing-attribute]
+    except RuntimeError:  # It only names the deployment.
+        sys.exit(serve.status().applications["plain"].deployments["PlainMem0"].message)
     print(ROUTE, flush=True)
     sys.stdin.read()
     serve.delete("plain")
