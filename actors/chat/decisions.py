@@ -3,6 +3,7 @@
 A chat keeps its answers, so no reason is read here. The server adds them as it delivers an answer.
 """
 
+import asyncio
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -115,7 +116,8 @@ async def merge_projects(
         found = [replace(each, project=title if len(projects) > 1 else "") for each in decisions]
         for position, each in enumerate(found[: BEST + NEWEST]):
             if len(each.voters) <= _MAX_NAMES:
-                names |= {uid: await load_name(uid) for uid in each.voters if uid not in names}
+                new = [uid for uid in each.voters if uid not in names]
+                names |= zip(new, await asyncio.gather(*map(load_name, new)), strict=True)
                 found[position] = replace(each, participants=[names[uid] for uid in each.voters])
         ranked.append(found)
     return list(filter(None, chain(*zip_longest(*ranked))))

@@ -48,7 +48,7 @@ class RetrievalRequest:
         event_id: Its journal ID. A message is not evidence for its own answer.
         asker: Its sender.
         projects: The projects that a guest shares with the owner. None for the owner.
-        wide: Also retrieve the text around the best memories, which is everything if there is little.
+        wide: Also retrieve the text around the best memories, which is everything if there is little, and votes.
     """
 
     text: str
@@ -260,7 +260,7 @@ class Retrieval:
             found.missing.append("the decision log")
         words = strip_names(request.text, self._names)
         for project in await self._list_projects(request):
-            if request.projects is None:  # Only one's own votes are read here; those of others in their room.
+            if request.wide and request.projects is None:  # one's own votes; those of others are read in their room
                 await self._search_facts(project_group(project), request.text, found)
             try:
                 texts, is_all = await self.shared.search(project, words, _MAX_SHARED)
