@@ -21,7 +21,6 @@ from parley.liveness import LivenessMonitor, PeerUnresponsive, SingleFlight
 from parley.processes import ServerFailed
 
 _RELEASE = "if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) else return 0 end"
-_PUBLISH = "for i = 2, #ARGV do redis.call('publish', ARGV[1], ARGV[i]) end return 1"
 _COOLDOWN_S = 2.0  # before reconnecting to an unavailable server
 _COMMAND_TIMEOUT_S = 5.0  # even a healthy server may have lost our connection
 _LIVENESS_TIMEOUT_S = 1.0  # short, because late notifications are of little use
@@ -52,9 +51,9 @@ class RedisStreams:
         if client is not None:
             await client.aclose()
 
-    async def publish(self, channel: str, *messages: str) -> bool:
-        """Send messages to a channel's current subscribers in one round trip. Return False without Redis."""
-        return await self._execute("EVAL", _PUBLISH, 0, channel, *messages) is not None
+    async def publish(self, channel: str, message: str) -> bool:
+        """Send a message to a channel's current subscribers. Return False without Redis."""
+        return await self._execute("PUBLISH", channel, message) is not None
 
     @asynccontextmanager
     async def subscribe(self, channel: str) -> AsyncGenerator[AsyncGenerator[str]]:
@@ -64,13 +63,11 @@ class RedisStreams:
             An iterator over new messages, which ends when Redis is unavailable.
         """
         pubsub = await self._run_monitored(self._open_subscription(channel))
-        if pubsub is None:
-            yield _yield_nothing()
-            return
         try:
             yield _read_messages(pubsub)
         finally:
-            await pubsub.aclose()
+            if pubsub is not None:
+                await pubsub.aclose()
 
     async def acquire(self, name: str, ttl_s: float) -> str | None:
         """Acquire a lock that expires after `ttl_s` seconds.
@@ -190,15 +187,12 @@ def _create_client(address: str) -> Redis:
     return Redis(unix_socket_path=address, **options) if address.startswith("/") else Redis.from_url(address, **options)
 
 
-async def _read_messages(pubsub: PubSub) -> AsyncGenerator[str]:
+async def _read_messages(pubsub: PubSub | None) -> AsyncGenerator[str]:
+    if pubsub is None:
+        return
     try:
         async for message in pubsub.listen():
             if message["type"] == "message":
                 yield message["data"]
     except _CONNECTION_ERRORS as cause:
         log.info("redis: lost while listening: %s", cause)
-
-
-async def _yield_nothing() -> AsyncGenerator[str]:
-    for address in ():
-        yield address

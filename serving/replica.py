@@ -59,7 +59,6 @@ class Replica:
         self._notifier_task = (
             asyncio.create_task(self.notifier.dispatch(adapters.journal.listen())) if listens else None
         )
-        self._executor = ThreadPoolExecutor(1, "chat-drafts")  # More threads would compete for the GIL.
 
     @property
     def parser(self) -> QuestionParser:
@@ -80,15 +79,10 @@ class Replica:
         """Return a handle to the twin of the person with this UID."""
         return self.directory.twin(person)
 
-    async def build_message_draft(self, turn: ChatTurnInput) -> Draft[MessageSent]:
-        """Build a chat message's event in a thread, so that other streams keep flowing."""
-        return await asyncio.get_running_loop().run_in_executor(self._executor, build_message_draft, turn)
-
     async def close(self) -> None:
         """Stop background work and close the connections."""
         if self._notifier_task:
             self._notifier_task.cancel()
-        self._executor.shutdown(wait=False)
         await self.adapters.close()
 
 

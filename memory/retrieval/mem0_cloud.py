@@ -19,6 +19,7 @@ from typing import Any, Self
 import httpx
 
 from memory.retrieval.mem0_recall import build_metadata, derive_memory_id
+from memory.retrieval.namespace import is_expired
 from parley.errors import RetrievalError
 from parley.ports import Clock, NewMemory
 from parley.records import Memory
@@ -83,7 +84,7 @@ class Mem0Cloud:
             response = await self._request(
                 "search", query=query, filters=self._build_filters(person), top_k=top_k, threshold=0.0
             )
-            found = [memory for memory in _parse_memories(response["results"]) if not _is_expired(memory, now)]
+            found = [memory for memory in _parse_memories(response["results"]) if not is_expired(memory, now)]
             found = [memory for memory in found if questions or not memory.metadata["is_question"]]
             if len(found) >= limit or len(response["results"]) < top_k:
                 break
@@ -104,7 +105,7 @@ class Mem0Cloud:
     async def delete_expired(self, at: datetime) -> int:
         """Delete everyone's memories that have expired by `at` and return their number."""
         rows = await self._list_rows("*", {"metadata": {"expires": "yes"}})
-        return await self._delete([row for row in rows if _is_expired(_parse_memory(row), at)])
+        return await self._delete([row for row in rows if is_expired(_parse_memory(row), at)])
 
     async def clear(self, person: str) -> int:
         """Delete a person's memories by ID, so that later writes are safe, and return their number."""
@@ -199,7 +200,3 @@ def _parse_memory(row: Row) -> Memory:
 def _parse_memories(rows: Sequence[Row]) -> list[Memory]:
     """Parse rows, dropping the duplicates that concurrent writers can leave."""
     return list({memory.id: memory for memory in map(_parse_memory, filter(_is_ours, rows))}.values())
-
-
-def _is_expired(memory: Memory, at: datetime) -> bool:
-    return memory.metadata["expires_epoch"] <= at.timestamp()

@@ -15,12 +15,13 @@ Messages that are imported in bulk share rows: see `memory.retrieval.windows`.
 import asyncio
 import logging
 import threading
-from collections.abc import Callable, Generator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager, suppress
+from contextlib import suppress
+from contextvars import ContextVar, copy_context
 from datetime import UTC, date, datetime, time, timedelta
 from functools import partial
-from typing import Any, Self, override
+from typing import Any, LiteralString, Self, override
 from weakref import WeakValueDictionary
 
 from psycopg.errors import UniqueViolation
@@ -28,7 +29,7 @@ from psycopg_pool import ConnectionPool
 
 from memory.postgres import PostgresSource, ping
 from memory.retrieval import vector_collection, windows
-from memory.retrieval.vector_collection import CollectionSpec, PgVector, VectorCollection
+from memory.retrieval.vector_collection import PgVector, VectorCollection
 from parley.compat import disable_mem0_history, disable_mem0_spacy
 from parley.errors import RetrievalError, translate_errors
 from parley.identity import derive_id
@@ -37,50 +38,25 @@ from parley.ports import NO_EVENT, Clock, Embedder, NewMemory
 from parley.records import Memory
 from parley.settings import configure_vendors
 
-_COLLECTION = "memory"
-_CONNECTIONS = 4
 _NO_LIMIT = 1_000_000_000
 _ORIGINAL_TEXT = "original_text"
 _MEM0_KEYS = {"user_id", "agent_id", "run_id", "actor_id", "role", "data", "hash", "updated_at", "text_lemmatized"}
 
-_THREADS = ThreadPoolExecutor(16, "mem0")
-"""Mem0's calls wait for the embedder, which needs asyncio's default threads, so they must not use those up."""
+_THREADS = ThreadPoolExecutor(16, "mem0")  # If Postgres hangs, asyncio's default threads stay free.
+_VECTORS = ContextVar[Mapping[str, list[float]]]("vectors")
+"""The vectors that the current call of Mem0 will ask for, by text. They are computed beforehand, in one batch."""
 
 type _Row = dict[str, Any]
 
 
-class BlockingEmbedder:
-    """Lets worker threads use an embedder that runs on `loop`."""
-
-    def __init__(self, embedder: Embedder, loop: asyncio.AbstractEventLoop) -> None:
-        self._embedder, self._loop = embedder, loop
-        self._batches: dict[int, Mapping[str, list[float]]] = {}
-
-    def embed(self, text: str) -> list[float]:
-        """Return a text's unit vector. Never call it on the loop's own thread. Raises `RetrievalError`."""
-        for batch in self._batches.copy().values():
-            if text in batch:
-                return batch[text]
-        return asyncio.run_coroutine_threadsafe(self._embedder.embed([text]), self._loop).result()[0]
-
-    @contextmanager
-    def cache_batch(self, vectors: Mapping[str, list[float]]) -> Generator[None]:
-        """Reuse these vectors, by text, until the block ends. Embedding a batch is faster than embedding each text."""
-        self._batches[id(vectors)] = vectors
-        try:
-            yield
-        finally:
-            del self._batches[id(vectors)]
-
-
-def _build_embedder_config(embedder: BlockingEmbedder) -> dict[str, Any]:
+def _build_embedder_config() -> dict[str, Any]:
     """Return the `embedder` section of Mem0's configuration. Mem0 takes a custom model through LangChain."""
     from langchain.embeddings import Embeddings  # This import takes seconds.
 
     class ParleyEmbeddings(Embeddings):
         @override
         def embed_query(self, text: str) -> list[float]:
-            return PgVector(embedder.embed(text))
+            return PgVector(_VECTORS.get()[text])
 
         @override
         def embed_documents(self, texts: list[str]) -> list[list[float]]:
@@ -90,7 +66,7 @@ def _build_embedder_config(embedder: BlockingEmbedder) -> dict[str, Any]:
 
 
 class Mem0Recall:
-    """A `Recall` on Mem0's open-source library. Create it on the event loop that uses it. It connects on first use.
+    """A `Recall` on Mem0's open-source library. It connects on first use.
 
     Args:
         source: A Postgres connection string, or a function that starts the server and returns one.
@@ -101,9 +77,7 @@ class Mem0Recall:
 
     def __init__(self, source: PostgresSource, embedder: Embedder, clock: Clock, *, deadline_s: float = 10.0) -> None:
         self._embedder, self._clock = embedder, clock
-        self._blocking_embedder = BlockingEmbedder(embedder, asyncio.get_running_loop())
-        spec = CollectionSpec(collection=_COLLECTION, model=embedder.model, dimension=embedder.dimension)
-        self._collection = VectorCollection(source, spec, connections=_CONNECTIONS, deadline_s=deadline_s)
+        self._collection = VectorCollection(source, embedder.model, embedder.dimension, deadline_s)
         self._liveness = LivenessMonitor(lambda: ping(self._collection.conninfo))
         self._client: tuple[ConnectionPool, Any] | None = None
         self._write_locks = WeakValueDictionary[str, asyncio.Lock]()  # by person; a window is rewritten in steps
@@ -150,13 +124,13 @@ class Mem0Recall:
         vectors = dict(zip(texts, await self._embedder.embed(texts), strict=True))
 
         def add(client: Any) -> None:
-            with self._blocking_embedder.cache_batch(vectors):
-                for memory, text in zip(memories, texts, strict=True):
-                    metadata = build_metadata(memory)
-                    if text != memory.text:
-                        metadata[_ORIGINAL_TEXT] = memory.text
-                    with suppress(UniqueViolation):
-                        client.add(text, user_id=person, metadata=metadata, infer=False)
+            _VECTORS.set(vectors)
+            for memory, text in zip(memories, texts, strict=True):
+                metadata = build_metadata(memory)
+                if text != memory.text:
+                    metadata[_ORIGINAL_TEXT] = memory.text
+                with suppress(UniqueViolation):
+                    client.add(text, user_id=person, metadata=metadata, infer=False)
 
         await self._run(add)
 
@@ -169,11 +143,13 @@ class Mem0Recall:
         Args:
             questions: If false, those with `is_question` take no place among them.
         """
-        if not query.strip() or limit < 1:
+        if not (query := query.strip()) or limit < 1:
             return []
+        [vector] = await self._embedder.embed([query])
         now = self._clock.now().timestamp()  # Mem0's own expiry would use the system clock
 
         def search(filters: _Row, client: Any) -> list[_Row]:
+            _VECTORS.set({query: vector})
             response = client.search(
                 query, top_k=limit, filters=filters, threshold=0.0, show_expired=True, explain=True
             )
@@ -240,7 +216,7 @@ class Mem0Recall:
         response = await self._run(lambda client: client.get_all(filters=filters, top_k=_NO_LIMIT, show_expired=True))
         return response["results"]
 
-    async def _select_rows(self, query: str, *parameters: object) -> list[_Row]:
+    async def _select_rows(self, query: LiteralString, *parameters: object) -> list[_Row]:
         """Return the result of one of the collection's own queries, in the form of Mem0's."""
         rows = []
         for id, payload in await self._run_in_thread(partial(self._collection.fetch_all, query, parameters)):
@@ -268,7 +244,7 @@ class Mem0Recall:
     def _get_client(self, pool: ConnectionPool) -> Any:
         with self._client_lock:
             if self._client is None or self._client[0] is not pool:
-                self._client = (pool, _create_client(pool, self._collection.vectors, self._blocking_embedder))
+                self._client = (pool, _create_client(pool, self._embedder.dimension))
             return self._client[1]
 
     def _disconnect(self) -> None:
@@ -280,7 +256,7 @@ class Mem0Recall:
 
 
 async def _run_blocking[T](operation: Callable[[], T]) -> T:
-    return await asyncio.get_running_loop().run_in_executor(_THREADS, operation)
+    return await asyncio.get_running_loop().run_in_executor(_THREADS, copy_context().run, operation)
 
 
 def plan_rows(person: str, memories: Sequence[NewMemory]) -> tuple[list[NewMemory], list[NewMemory]]:
@@ -335,7 +311,7 @@ def _parse_memory(row: _Row, score: float = 0.0) -> Memory:
     return Memory(id=str(id), person=person, text=text, metadata=metadata, score=score)
 
 
-def _create_client(pool: ConnectionPool, spec: CollectionSpec, embedder: BlockingEmbedder) -> Any:
+def _create_client(pool: ConnectionPool, dimension: int) -> Any:
     """Create a `mem0.Memory` that connects only to Postgres. It closes `pool` when it is collected."""
     configure_vendors()
     # This import takes seconds, and Mem0 reads MEM0_DIR and MEM0_TELEMETRY during it.
@@ -343,16 +319,11 @@ def _create_client(pool: ConnectionPool, spec: CollectionSpec, embedder: Blockin
 
     logging.getLogger("mem0").setLevel(logging.CRITICAL)  # its log lines quote memories
     disable_mem0_spacy()
-    store = {
-        "connection_pool": pool,
-        "collection_name": spec.collection,
-        "embedding_model_dims": spec.dimension,
-        "hnsw": False,
-    }
+    store = {"connection_pool": pool, "collection_name": "memory", "embedding_model_dims": dimension, "hnsw": False}
     client = mem0.Memory.from_config(
         {
             "vector_store": {"provider": "pgvector", "config": store},
-            "embedder": _build_embedder_config(embedder),
+            "embedder": _build_embedder_config(),
             # Mem0 requires an LLM, but never calls it with `infer=False`.
             "llm": {"provider": "openai", "config": {"api_key": "unused", "openai_base_url": "http://llm.invalid"}},
             "history_db_path": ":memory:",

@@ -3,7 +3,7 @@
 import threading
 import time
 from collections.abc import Callable, Sequence
-from typing import Any, LiteralString, cast, override
+from typing import Any, LiteralString, override
 
 import psycopg
 from psycopg import sql
@@ -15,46 +15,51 @@ from pydantic_core import from_json, to_json
 from memory.postgres import PostgresSource
 from parley.errors import RetrievalError
 from parley.processes import ServerFailed
-from parley.records import Value
 
 _SCHEMA_LOCK_ID = 7_021_978  # arbitrary, but the same in every process
+_CONNECTIONS = 4
 _RETRY_DELAY_S = 0.1
 
 _RECONNECT_ERRORS = (psycopg.OperationalError, psycopg.InterfaceError, psycopg.errors.UndefinedTable, ServerFailed)
 """The server is unavailable, or another process dropped the table to rebuild it."""
 
-
-_MODEL_TABLE = "embedding_model (collection text PRIMARY KEY, model text NOT NULL, dimension int NOT NULL)"
-
 _SCHEMA = """
+CREATE EXTENSION IF NOT EXISTS vector;
+CREATE TABLE IF NOT EXISTS embedding_model AS SELECT {model}::text AS model, {size} AS dimension;
+
 -- By default, a row above 2 kB has its vector moved to another table, and a search would look each one up there.
-CREATE TABLE IF NOT EXISTS {table} (id uuid PRIMARY KEY, vector vector({size}), payload jsonb)
+CREATE TABLE IF NOT EXISTS memory (id uuid PRIMARY KEY, vector vector({size}), payload jsonb)
     WITH (toast_tuple_target = 4080);
 
 -- Search is exact within one person's rows. An HNSW index would pick the nearest vectors of all people first and
 -- filter afterwards, which leaves almost nothing.
-CREATE INDEX IF NOT EXISTS {user_index} ON {table} ((payload->>'user_id'), (payload->>'is_question'));
+CREATE INDEX IF NOT EXISTS memory_user_id ON memory ((payload->>'user_id'), (payload->>'is_question'));
 
 -- Mem0's IDs are random, so this is what makes writes idempotent.
-CREATE UNIQUE INDEX IF NOT EXISTS {event_index}
-    ON {table} ((payload->>'user_id'), (payload->>'journal_id'), (coalesce(payload->>'part', '0')));
+CREATE UNIQUE INDEX IF NOT EXISTS memory_journal_id
+    ON memory ((payload->>'user_id'), (payload->>'journal_id'), (coalesce(payload->>'part', '0')));
 
 -- The index for Mem0's keyword query. Planner statistics on it would hold people's words.
-CREATE INDEX IF NOT EXISTS {keyword_index} ON {table} USING gin (to_tsvector('simple', payload->>'text_lemmatized'));
-ALTER INDEX {keyword_index} ALTER COLUMN 1 SET STATISTICS 0;
+CREATE INDEX IF NOT EXISTS memory_text_lemmatized_idx
+    ON memory USING gin (to_tsvector('simple', payload->>'text_lemmatized'));
+ALTER INDEX memory_text_lemmatized_idx ALTER COLUMN 1 SET STATISTICS 0;
 
-CREATE INDEX IF NOT EXISTS {time_index} ON {table} ((payload->>'user_id'), (payload->'created_epoch'), id);
-CREATE INDEX IF NOT EXISTS {expiry_index} ON {table} ((payload->>'expiration_date'));
-CREATE INDEX IF NOT EXISTS {member_index} ON {table} USING gin ({members}) WITH (fastupdate = off);
+CREATE INDEX IF NOT EXISTS memory_created ON memory ((payload->>'user_id'), (payload->'created_epoch'), id);
+CREATE INDEX IF NOT EXISTS memory_expiry ON memory ((payload->>'expiration_date'));
+CREATE INDEX IF NOT EXISTS memory_members ON memory
+    USING gin (jsonb_path_query_array((payload->>'members')::jsonb, 'strict $.**.journal_id')) WITH (fastupdate = off);
 """
 
 # Mem0's listing has no order, and would read every row for the other two.
 NEWEST_ROWS = """
-SELECT id, payload FROM {table} WHERE payload->>'user_id' = %s ORDER BY payload->'created_epoch' DESC, id DESC LIMIT %s
+SELECT id, payload FROM memory WHERE payload->>'user_id' = %s ORDER BY payload->'created_epoch' DESC, id DESC LIMIT %s
 """
-EXPIRED_ROWS = "SELECT id, payload FROM {table} WHERE payload->>'expiration_date' < %s"
+EXPIRED_ROWS = "SELECT id, payload FROM memory WHERE payload->>'expiration_date' < %s"
 WINDOWS_OF_EVENTS = """
-WITH found AS MATERIALIZED (SELECT id, payload FROM {table} WHERE {members} ?| %s)
+WITH found AS MATERIALIZED (
+    SELECT id, payload FROM memory
+    WHERE jsonb_path_query_array((payload->>'members')::jsonb, 'strict $.**.journal_id') ?| %s
+)
 SELECT * FROM found WHERE payload->>'user_id' = %s
 """
 
@@ -69,29 +74,19 @@ class _VectorDumper(Dumper):
         return to_json(obj)
 
 
-class CollectionSpec(Value):
-    """A table name, with the embedding model and dimension of all its vectors."""
-
-    collection: str
-    model: str
-    dimension: int
-
-
 class VectorCollection:
     """One process's connection pool for the table. All methods block, so call them in worker threads.
 
     Args:
         source: A connection string, or a function that starts the server and returns one.
-        vectors: The table and its embedding model.
-        connections: The maximum pool size.
+        model: The name of the embedding model of all vectors.
+        dimension: Their length.
         deadline_s: How long an operation keeps retrying an unavailable server.
     """
 
-    def __init__(self, source: PostgresSource, vectors: CollectionSpec, *, connections: int, deadline_s: float) -> None:
-        self.vectors = vectors
-        self._source = source
+    def __init__(self, source: PostgresSource, model: str, dimension: int, deadline_s: float) -> None:
+        self._source, self._model, self._dimension = source, model, dimension
         self.conninfo: str | None = None  # where the server was last found
-        self._connections = connections
         self._deadline_s = deadline_s
         self._pool: ConnectionPool | None = None
         self._pool_lock = threading.Lock()
@@ -118,12 +113,12 @@ class VectorCollection:
             except psycopg.Error as cause:
                 raise RetrievalError(f"Memory store query failed: {str(cause).strip()}") from cause
 
-    def fetch_all(self, query: str, parameters: Sequence[object]) -> list[tuple[Any, ...]]:
+    def fetch_all(self, query: LiteralString, parameters: Sequence[object]) -> list[tuple[Any, ...]]:
         """Return the rows of one of this module's queries. Raises like `run`."""
 
         def fetch(pool: ConnectionPool) -> list[tuple[Any, ...]]:
             with pool.connection() as connection:
-                return connection.execute(self._compose(query), parameters).fetchall()
+                return connection.execute(query, parameters).fetchall()
 
         return self.run(fetch)
 
@@ -138,9 +133,7 @@ class VectorCollection:
         """Drop the table and the record of its embedding model, so that another model can be used."""
         with psycopg.connect(_resolve_conninfo(self._source)) as connection:
             connection.execute("SELECT pg_advisory_xact_lock(%s)", [_SCHEMA_LOCK_ID])
-            connection.execute(self._compose("DROP TABLE IF EXISTS {table}"))
-            connection.execute("CREATE TABLE IF NOT EXISTS " + _MODEL_TABLE)
-            connection.execute("DELETE FROM embedding_model WHERE collection = %s", [self.vectors.collection])
+            connection.execute("DROP TABLE IF EXISTS memory, embedding_model")
 
     def _open_pool(self) -> ConnectionPool:
         with self._pool_lock:
@@ -151,7 +144,7 @@ class VectorCollection:
                 self._pool = ConnectionPool(
                     conninfo,
                     min_size=1,
-                    max_size=self._connections,
+                    max_size=_CONNECTIONS,
                     open=True,
                     timeout=self._deadline_s,
                     configure=_configure_connection,
@@ -167,39 +160,15 @@ class VectorCollection:
     def _create_schema(self, connection: psycopg.Connection) -> None:
         """Create what is missing under an advisory lock, because concurrent IF NOT EXISTS statements can fail."""
         connection.execute("SELECT pg_advisory_xact_lock(%s)", [_SCHEMA_LOCK_ID])
-        connection.execute("CREATE EXTENSION IF NOT EXISTS vector")
-        connection.execute("CREATE TABLE IF NOT EXISTS " + _MODEL_TABLE)
-        self._register_model(connection)
-        connection.execute(self._compose(_SCHEMA))
-
-    def _register_model(self, connection: psycopg.Connection) -> None:
-        name, model, size = self.vectors.collection, self.vectors.model, self.vectors.dimension
-        connection.execute(
-            "INSERT INTO embedding_model VALUES (%s, %s, %s) ON CONFLICT (collection) DO NOTHING", [name, model, size]
-        )
-        row = connection.execute(
-            "SELECT model, dimension FROM embedding_model WHERE collection = %s", [name]
-        ).fetchone()
+        model, size = self._model, self._dimension
+        connection.execute(sql.SQL(_SCHEMA).format(model=model, size=size))
+        row = connection.execute("SELECT model, dimension FROM embedding_model").fetchone()
         if row != (model, size):
             stored = f"{row[0]} ({row[1]} dimensions)" if row else "nothing"
             raise RetrievalError(
                 f"The memories hold vectors of {stored}, but the configured embedder is {model} ({size} dimensions). "
                 "Set PARLEY_EMBEDDING__* back, or run `parley rebuild` to write the memories again."
             )
-
-    def _compose(self, statement: str) -> sql.Composed:
-        table = self.vectors.collection
-        return sql.SQL(cast(LiteralString, statement)).format(
-            table=sql.Identifier(table),
-            user_index=sql.Identifier(f"{table}_user_id"),
-            event_index=sql.Identifier(f"{table}_journal_id"),
-            keyword_index=sql.Identifier(f"{table}_text_lemmatized_idx"),
-            time_index=sql.Identifier(f"{table}_created"),
-            expiry_index=sql.Identifier(f"{table}_expiry"),
-            member_index=sql.Identifier(f"{table}_members"),
-            members=sql.SQL("jsonb_path_query_array((payload->>'members')::jsonb, 'strict $.**.journal_id')"),
-            size=sql.Literal(self.vectors.dimension),
-        )
 
 
 def _configure_connection(connection: psycopg.Connection) -> None:

@@ -4,6 +4,7 @@ import asyncio
 import logging
 import uuid
 from collections.abc import AsyncGenerator, AsyncIterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import aclosing
 from textwrap import shorten
 from typing import NamedTuple
@@ -11,7 +12,7 @@ from typing import NamedTuple
 from actors.chat.conversation import make_answer_channel
 from actors.chat.retraction import build_edit_draft
 from actors.twin import Twin
-from ingestion.events.normalise import ChatTurnInput
+from ingestion.events.normalise import ChatTurnInput, build_message_draft
 from parley.answers import Answer
 from parley.clock import next_timestamp
 from parley.decisions import ExplainedDecision
@@ -48,6 +49,7 @@ from serving.services.projects import require_member
 _CAN_CHAT = can_ask_twin("uid") & if_present(in_project, "body.project")
 log = logging.getLogger(__name__)
 
+_DRAFT_THREAD = ThreadPoolExecutor(1, "chat-drafts")  # Streams keep flowing. More threads would compete for the GIL.
 _MAX_EXPLAINED = 3  # An answer that cites more is a list.
 _MAX_REASONS, _MAX_QUESTION_CHARS = 5, 80
 
@@ -142,7 +144,7 @@ async def store_message(thread: ChatThread, body: ChatIn, replica: Replica, repl
         is_follow_up=is_follow_up,
         tool=_convert_tool(body),
     )
-    message = await replica.build_message_draft(turn)
+    message = await asyncio.get_running_loop().run_in_executor(_DRAFT_THREAD, build_message_draft, turn)
     drafts = [message, build_edit_draft(message, replaces)] if replaces else [message]
     transaction = new_transaction()
     with bind_scope(transaction=transaction, twin=uid):

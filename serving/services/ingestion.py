@@ -105,7 +105,6 @@ async def redrive(replica: Replica, access: Access, id: Uid | None = None, perso
         count = 1
     else:
         raise RequestError(f"There is no dead letter {id!r}.", 404, "GET /dead-letters lists them.")
-    await replica.hosts.wake_projector()
     return RedriveOut(redriven=count)
 
 

@@ -49,7 +49,6 @@ async def upload(
     stored = [await store_part(documents, part) async for part in received.parts()]
     new = NewUpload(person, project, stored, new_transaction(), received.skipped)
     upload_id = await documents.create_upload(new)
-    await replica.hosts.wake_projector()
     return UploadOut(upload_id=upload_id)
 
 

@@ -68,10 +68,6 @@ class ProjectorHost(RoomHost):
             self._running = asyncio.create_task(self._run())
         await asyncio.shield(self._running)
 
-    async def notify(self) -> None:
-        """Signal that there is work, so that it starts before the next poll."""
-        self._has_work.set()
-
     async def erase(self, target: ErasureTarget) -> ErasureReceipt:
         """Erase the target from every store and return the receipt."""
         with log_unexpected_errors("erasure"):
@@ -264,11 +260,6 @@ class Hosts:
             await self._get_projector_host().call(ProjectorHost.reattribute, person)
         except ActorUnavailable as error:
             raise SyncError(f"The answer is saved, but not applied yet: {error}", retryable=True) from error
-
-    async def wake_projector(self) -> None:
-        """Notify the projector's host of new work. Best effort, since it also polls."""
-        with suppress(ActorUnavailable):
-            await self._get_projector_host().call(ProjectorHost.notify)
 
     def _count_room_hosts(self) -> int:
         return self.settings.ray.room_hosts or (1 if self.settings.on_cluster else 0)
