@@ -2,13 +2,11 @@
 
 import asyncio
 from collections.abc import AsyncGenerator, AsyncIterable
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial
 from weakref import WeakValueDictionary
 
 from actors.directory import TwinHandle
-from ingestion.events.normalise import ChatTurnInput, build_message_draft
 from memory.accounts.accounts import AccountStore
 from memory.accounts.links import LinkStore
 from memory.accounts.seats import SeatStore
@@ -20,8 +18,6 @@ from memory.quotas import Quotas
 from negotiation.parsing.interface import QuestionParser
 from negotiation.parsing.job import build_parser
 from parley.errors import RequestError
-from parley.events.chat import MessageSent
-from parley.journal import Draft
 from parley.liveness import CachedCall
 from parley.settings.groups import MAX_REPLICA_REQUESTS
 from serving.auth.rate_limits import RateLimiter, StreamSlots

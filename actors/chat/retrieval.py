@@ -4,7 +4,7 @@ import asyncio
 import logging
 import time
 from bisect import bisect_right
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from itertools import accumulate, batched, islice
@@ -193,18 +193,16 @@ class Retrieval:
 
     async def search_decisions(self, request: RetrievalRequest, query: str, at: datetime) -> list[FoundDecision]:
         """Return the decisions that held at a time in the sender's projects, best first. Raises `RetrievalError`."""
-        projects = []
-        for project in await self._list_projects(request):
-            if found := await self._dependencies.find_decisions(project, query, at):
-                title = (await self._dependencies.people.get_project(project)).title
-                projects.append((title, found))
-        return await merge_projects(projects, self.shared.load_name)
+        return await self._search_logs(await self._list_projects(request), query, at)
 
-    async def _list_projects(self, request: RetrievalRequest) -> list[str]:
-        """The guest of a room is no member of its project."""
-        if request.projects is None:
-            return sorted(await self._dependencies.people.get_memberships(self._principal.uid))
-        return sorted(request.projects)
+    async def _search_logs(self, titles: Mapping[str, str], query: str, at: datetime) -> list[FoundDecision]:
+        logs = [(title, await self._dependencies.find_decisions(id, query, at)) for id, title in titles.items()]
+        return await merge_projects([(title, found) for title, found in logs if found], self.shared.load_name)
+
+    async def _list_projects(self, request: RetrievalRequest) -> dict[str, str]:
+        """Return the titles by ID. The guest of a room is no member of its project."""
+        projects = await self._dependencies.people.list_person_projects(self._principal.uid)
+        return {each.id: each.title for each in projects if request.projects is None or each.id in request.projects}
 
     async def _load_turns(self, request: RetrievalRequest, found: Retrieved) -> None:
         turns = await self._dependencies.journal.read_turns(self._principal.uid, request.session_id, _MAX_TURNS)
@@ -254,12 +252,13 @@ class Retrieval:
             found.missing.append("facts" if group.startswith("person-") else f"facts of {group}")
 
     async def _search_projects(self, request: RetrievalRequest, found: Retrieved) -> None:
+        projects = await self._list_projects(request)
         try:
-            found.decisions = await self.search_decisions(request, request.text, self._dependencies.clock.now())
+            found.decisions = await self._search_logs(projects, request.text, self._dependencies.clock.now())
         except RetrievalError:
             found.missing.append("the decision log")
         words = strip_names(request.text, self._names)
-        for project in await self._list_projects(request):
+        for project in projects:
             if request.wide and request.projects is None:  # one's own votes; those of others are read in their room
                 await self._search_facts(project_group(project), request.text, found)
             try:

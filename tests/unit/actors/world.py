@@ -151,7 +151,7 @@ class TwinWorld:
         return self.project
 
     async def list_person_projects(self, person: str) -> list[Project]:
-        return [self.project]
+        return [self.project] if PROJECT in await self.get_memberships(person) else []
 
     async def get_memberships(self, person: str) -> frozenset[str]:
         return frozenset([PROJECT])
