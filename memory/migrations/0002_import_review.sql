@@ -17,18 +17,6 @@ CREATE FUNCTION file_of(payload jsonb) RETURNS text LANGUAGE sql IMMUTABLE
 RETURN coalesce(payload ->> 'sha256', payload #>> '{statement,span,document}', payload #>> '{busy,span,document}');
 DROP INDEX event_calendar;
 CREATE INDEX event_kind ON event (stream, kind, file_of(payload));
-
--- The events of a twin's stream that were retracted or forgotten, and not restored since. A file restores only what
--- a file has replaced.
-CREATE FUNCTION retracted_ids(address text) RETURNS SETOF uuid LANGUAGE sql STABLE
-BEGIN ATOMIC
-    SELECT target::uuid
-    FROM event e, unnest(ARRAY['ids', 'restores']) AS list, jsonb_array_elements_text(e.payload -> list) AS target
-    WHERE e.stream = address AND e.kind IN ('retracted', 'forgotten')
-    GROUP BY target, e.kind
-    HAVING (array_agg(list ORDER BY e.version DESC))[1] = 'ids';
-END;
-
 CREATE INDEX event_imported_text ON event (stream, version) WHERE kind IN ('chunk_imported', 'item_imported');
 CREATE INDEX event_note_chunk ON event (stream) WHERE kind = 'chunk_imported' AND payload -> 'is_calendar' = 'false';
 CREATE INDEX event_passage_key ON event (key COLLATE "C") WHERE kind = 'passage_shared';
@@ -42,7 +30,8 @@ BEGIN
         SELECT stream || '/topic/' || md5(split_part(topic, '|', 1))
         FROM jsonb_array_elements_text((payload #> '{statement,supersedes}') || (payload -> 'topic')) AS topic
         UNION ALL SELECT stream || '/sentence/' || jsonb_array_elements_text(payload #> '{statement,sentences}')
-        UNION ALL SELECT stream || '/correction' WHERE kind IN ('corrected', 'forgotten') OR payload #> '{statement,correction}' <> 'null'
+        UNION ALL SELECT stream || '/correction' WHERE kind = 'corrected' OR payload #> '{statement,correction}' <> 'null'
+                                                    OR payload -> 'silenced' <> '[]' OR payload -> 'undoes' <> 'null'
         UNION ALL SELECT stream || '/item/' || md5(jsonb_array_elements_text(payload -> 'items'))
         UNION ALL SELECT stream || '/link/' || (payload ->> 'sha256') WHERE kind = 'files_linked' OR payload -> 'item' <> 'null'
         UNION ALL SELECT stream || '/link/' || (payload ->> 'earlier') WHERE kind = 'files_linked'
