@@ -752,8 +752,8 @@ JOIN event e ON e.stream = 'twin/' || u.person AND e.kind = 'appointment_importe
 WHERE u.id = %(id)s;
 
 -- name: files_held
-SELECT DISTINCT f.sha256 FROM upload_file f JOIN upload u ON u.id = f.upload
-WHERE f.sha256 = ANY(%(files)s) AND f.size > 0 AND u.person IS DISTINCT FROM %(other_than)s;
+SELECT DISTINCT sha256 FROM upload_file f
+WHERE sha256 = ANY(%(files)s) AND size > 0 AND (SELECT person FROM upload WHERE id = f.upload) IS DISTINCT FROM %(other_than)s;
 
 -- name: documents_of
 SELECT person, sha256, name, media_type, size, project FROM document

@@ -5,6 +5,7 @@ from typing import Any
 from memory.erasure.inventory import PERSONAL_TABLES
 from memory.erasure.rewrite import JournalRewrite
 from memory.postgres import Connection
+from parley.identity import twin_address
 from parley.journal import Episode
 
 type RowsByTable = dict[str, list[dict[str, Any]]]
@@ -21,23 +22,17 @@ async def export_rows(person: str, connection: Connection) -> RowsByTable:
     return tables
 
 
-async def export_shared_events(person: str, connection: Connection) -> list[Episode]:
-    """Return a person's notes and messages in projects, chats with other twins and contributions to rooms."""
-    journal = JournalRewrite(connection)
+async def export_shared_events(person: str, connection: Connection) -> tuple[list[Episode], list[Episode]]:
+    """Read a person's notes and messages in projects, chats with other twins and contributions to rooms.
+
+    Returns:
+        Those events, and the withdrawals in rooms and projects that may concern any part of the export.
+    """
+    journal, stream = JournalRewrite(connection), twin_address(person)
     messages = await journal.fetch_ids("messages_to_other_twins", person=person)
+    answers = await journal.fetch_ids("answers_to", ids=messages)
     notes = await journal.fetch_ids("notes_and_messages_by", person=person)
     rooms = await journal.fetch_ids("rooms_of", person=person, projects=[])
     contributions = await journal.fetch_ids("room_contributions", person=person, rooms=rooms)
-    return await journal.load_events(
-        [*messages, *await journal.fetch_ids("answers_to", ids=messages), *notes, *contributions]
-    )
-
-
-async def list_shared_streams(person: str, connection: Connection) -> tuple[list[str], list[str]]:
-    """Return the addresses of the projects that a person's twin may have read, and of their rooms that hide words."""
-    journal = JournalRewrite(connection)
-    seats = await journal.fetch_ids("rooms_of", person=person, projects=[])
-    projects = await journal.fetch_ids("projects_of", person=person)
-    projects += await journal.fetch_ids("projects_written_to", person=person)
-    projects = sorted({*projects, *await journal.fetch_ids("projects_of_rooms", rooms=seats)})
-    return projects, await journal.fetch_ids("rooms_with_withdrawals", projects=projects)
+    withdrawals = await journal.fetch_events("withdrawals_for_export", stream=stream, answers=answers, rooms=rooms)
+    return await journal.load_events([*messages, *answers, *notes, *contributions]), withdrawals

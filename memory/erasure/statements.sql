@@ -192,12 +192,15 @@ FROM referring_to(VARIADIC %(ids)s::text[]) AS e, unnest(ARRAY['ids', 'restores'
 WHERE e.stream = %(stream)s AND e.kind IN ('retracted', 'forgotten')
 GROUP BY target, e.kind HAVING (array_agg(list ORDER BY e.version DESC))[1] = 'ids';
 
--- The retractions among these events, the others of the same items, and the links between files.
+-- The retractions among these events, and the others of the same items.
 -- name: file_rulings
 WITH erased AS (SELECT id, item_of(payload) AS item FROM event WHERE id = ANY(%(ids)s::uuid[]) AND kind = 'retracted')
 SELECT id FROM erased
-UNION SELECT id FROM event WHERE stream = %(stream)s AND kind = 'retracted' AND item_of(payload) = ANY(ARRAY(SELECT item FROM erased))
-UNION SELECT id FROM event WHERE stream = %(stream)s AND kind = 'files_linked';
+UNION SELECT id FROM event WHERE stream = %(stream)s AND kind = 'retracted' AND item_of(payload) = ANY(ARRAY(SELECT item FROM erased));
+
+-- name: links_to_files
+SELECT id FROM referring_to(VARIADIC ARRAY(
+    SELECT stream || '/' || key FROM event WHERE id = ANY(%(ids)s::uuid[]) AND kind = 'document_imported'));
 
 -- name: corrections_of
 SELECT id FROM referring_to(VARIADIC %(ids)s::text[]) WHERE kind = 'corrected';
@@ -397,14 +400,26 @@ WHERE stream = ANY(%(rooms)s) AND %(person)s = CASE
     WHEN kind IN ('reply', 'days', 'action') THEN payload ->> 'person'
 END;
 
--- The rooms of these projects in which words may be hidden.
--- name: rooms_with_withdrawals
-SELECT DISTINCT stream FROM event e
+-- The withdrawals that a person's export must respect: in these rooms, of what their twin's answers or these others cite,
+-- and in the projects for which they got advice.
+-- name: withdrawals_for_export
+WITH answer AS (
+    SELECT refs FROM event WHERE stream = %(stream)s AND kind = 'message_answered'
+    UNION ALL SELECT refs FROM event WHERE id = ANY(%(answers)s::uuid[])
+), cited AS (
+    SELECT stream, id FROM event WHERE id = ANY(ARRAY(SELECT DISTINCT unnest(refs)::uuid FROM answer))
+), advised AS (
+    SELECT DISTINCT payload #>> '{recommendation,request,project}' AS project FROM event
+    WHERE stream = %(stream)s AND kind = 'recommended'
+)
+SELECT id FROM event
 WHERE kind = 'submission' AND payload #>> '{submission,kind}' IN ('withdrawal', 'guests')
-  AND (SELECT 'project/' || project FROM room WHERE stream = e.stream) = ANY(%(projects)s);
-
--- name: projects_written_to
-SELECT DISTINCT stream FROM referring_to('author/' || %(person)s);
+  AND stream = ANY(%(rooms)s::text[] || ARRAY(
+    SELECT stream FROM cited UNION SELECT stream FROM room WHERE project = ANY(ARRAY(SELECT project FROM advised))))
+UNION
+SELECT found.id FROM cited, LATERAL (SELECT id FROM event WHERE stream = cited.stream AND key = 'withdrawn:' || cited.id LIMIT 1) found
+UNION
+SELECT found.id FROM advised, LATERAL (SELECT id FROM event WHERE stream = 'project/' || project AND kind = 'message_withdrawn' LIMIT 1) found;
 
 -- name: files_by
 SELECT f.sha256 FROM upload_file f JOIN upload u ON u.id = f.upload WHERE u.person = %(person)s;

@@ -55,6 +55,7 @@ CREATE TABLE stream (
 --   room/ID               the room that a twin's event is about
 --   advice/UID            whom a recommendation is for
 --   twin/UID/ID           the room in which a twin explains its ballot
+--   twin/UID/KEY          the event of the earlier one of two linked files
 --   twin/UID/MD5          the key of a value that a statement supersedes
 CREATE FUNCTION list_refs(stream text, kind text, transaction_id text, payload jsonb) RETURNS text[]
 LANGUAGE plpgsql IMMUTABLE AS $$
@@ -85,6 +86,8 @@ BEGIN
                      || ARRAY(SELECT 'person/' || jsonb_array_elements_text(payload #> '{record,audience}'));
     ELSIF kind IN ('verdict_remembered', 'time_booked') THEN
         refs := refs || ('room/' || coalesce(payload ->> 'room', payload #>> '{booking,room}'));
+    ELSIF kind = 'files_linked' THEN
+        refs := refs || (stream || '/document:' || (payload ->> 'earlier'));
     ELSIF kind = 'choice_made' THEN
         refs := refs || substring(payload #>> '{decision,subject}' FROM '^room/[^#]+');
     ELSIF kind = 'recommended' THEN

@@ -7,9 +7,8 @@ from memory.erasure.rewrite import JournalRewrite
 from memory.files.originals import OriginalStore
 from memory.journal.speakers import SELF, UNNAMED, AnsweredFile, FileVoices
 from memory.postgres import parse_row
-from parley.events.imports import FilesLinked
 from parley.events.twin import PreferenceStated, Retracted
-from parley.identity import derive_id, twin_address
+from parley.identity import twin_address
 from parley.journal import select
 
 
@@ -70,6 +69,4 @@ async def restore_replaced(rewrite: JournalRewrite, person: str, erased: Collect
         elif event.item and event.ids and event.item in inherited:
             await rewrite.replace(episode, event.replace(ids=sorted(inherited.pop(event.item).union(event.ids))))
     rewrite.restored[stream].update(affected, await rewrite.fetch_ids("corrections_of", ids=list(affected)))
-    for link in select(rulings, FilesLinked):
-        if str(derive_id("episode", stream, f"document:{link.event.earlier}")) in erased:
-            await rewrite.blank([str(link.id)])
+    await rewrite.blank(await rewrite.fetch_ids("links_to_files", ids=list(erased)))

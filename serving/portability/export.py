@@ -13,13 +13,13 @@ from zipfile import ZIP_DEFLATED, ZipFile
 from actors.directory import TwinHandle
 from actors.profile.citations import describe_entry
 from actors.twin_memory import TwinMemory
-from memory.erasure.export import RowsByTable, export_rows, export_shared_events, list_shared_streams
+from memory.erasure.export import RowsByTable, export_rows, export_shared_events
 from memory.files.originals import OriginalStore
 from negotiation.state import RoomHistory
 from parley.events import JournalEvent
 from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.project import MessageWithdrawn
-from parley.events.room import TwinReplied
+from parley.events.room import Submitted, TwinReplied
 from parley.events.twin import ChoiceMade, Explained, Recommended, VerdictRemembered
 from parley.identity import parse_owner, twin_address
 from parley.journal import Episode, select
@@ -44,8 +44,9 @@ async def write_export(adapters: Adapters, twin: TwinHandle, uid: str, file: IO[
     tables = await adapters.postgres.run(
         partial(export_rows, person.uid)
     )  # Before the journal, which then covers them.
-    withdrawn = await _Withdrawn.load(adapters, uid)
-    elsewhere = withdrawn.remove_from(await adapters.postgres.run(partial(export_shared_events, uid)))
+    shared, withdrawals = await adapters.postgres.run(partial(export_shared_events, uid))
+    withdrawn = await _Withdrawn.load(adapters, withdrawals)
+    elsewhere = withdrawn.remove_from(shared)
     with ZipFile(file, "w", ZIP_DEFLATED, compresslevel=3) as archive:
         rendered, after = list[Episode](), 0
         with archive.open(JOURNAL, "w", force_zip64=True) as journal:
@@ -80,13 +81,12 @@ class _Withdrawn:
     ids: set[str] = field(default_factory=set)
 
     @classmethod
-    async def load(cls, adapters: Adapters, uid: str) -> Self:
+    async def load(cls, adapters: Adapters, withdrawals: list[Episode]) -> Self:
         found = cls()
-        projects, rooms = await adapters.postgres.run(partial(list_shared_streams, uid))
-        for project in projects:
-            for each in await adapters.journal.read_kinds(project, [MessageWithdrawn]):
-                found.projects.add(parse_owner(project))
-                found.ids.add(each.event.message)
+        for each in select(withdrawals, MessageWithdrawn):
+            found.projects.add(parse_owner(each.stream))
+            found.ids.add(each.event.message)
+        rooms = sorted({each.stream for each in select(withdrawals, Submitted)})
         async for episodes in read_rooms(adapters.journal, rooms):
             history = RoomHistory(episodes)
             if any(each.hidden_at for each in history.debate.contributions):

@@ -22,7 +22,7 @@ async def test_an_export_has_own_room_events_but_no_questions_to_others(
     stream, events = new_stream("room"), [*samples, asking, Submitted(submission=Left(person="ana"))]
     await journal.append([draft_of(stream, str(n), each) for n, each in enumerate(events)], "t")
 
-    exported = [each for uid in ("ana", "ben") for each in await postgres.run(partial(export_shared_events, uid))]
+    exported = [x for uid in ("ana", "ben") for x in (await postgres.run(partial(export_shared_events, uid)))[0]]
 
     kinds = {each.event.kind for each in exported if each.stream == stream}
     assert kinds == {"days", "position", "ballot", "absence", "reply", "submission", "action"}
