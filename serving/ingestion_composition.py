@@ -32,7 +32,7 @@ def build_ingestion_stores(adapters: Adapters, *, has_llm: bool = False) -> Inge
         wordpieces=_wordpieces().offsets,
         limit_bytes=limit,
         has_llm=has_llm,
-        fold_entries=fold_entries,
+        fold_entries=_fold_entries,
         tries=adapters.settings.ingestion.tries,
         retry_s=adapters.settings.ingestion.retry_s,
         ocr_languages=adapters.settings.ingestion.ocr_languages,
@@ -40,7 +40,7 @@ def build_ingestion_stores(adapters: Adapters, *, has_llm: bool = False) -> Inge
     )
 
 
-def fold_entries(author: Author, events: Sequence[Episode]) -> Sequence[ProfileEntry]:
+def _fold_entries(author: Author, events: Sequence[Episode]) -> Sequence[ProfileEntry]:
     """Fold the entries from the journal. The twin's own profile may lag behind a file that was just imported."""
     fold = ProfileFold(author.uid, author.name, author.timezone)
     fold.read(events)

@@ -33,10 +33,9 @@ from parley.identity import project_address, twin_address
 from parley.journal import Draft, Episode, select
 from parley.log import bind_scope
 from parley.ports import ChatModel
-from parley.profile.entries import Statement
+from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.withheld import fingerprint_statements
 from serving.composition import Adapters
-from serving.ingestion_composition import fold_entries
 from serving.text_queue.texts import StatementIndex, StoredText, rebuild_texts
 
 
@@ -77,7 +76,7 @@ class FileReader:
                 known = await twin.call(TwinMemory.list_current_entries, read_before)
                 extraction = await self._extractor.extract(sources, author, known)
             else:
-                extraction = await read_offline(sources, author, self._history, fold_entries)
+                extraction = await read_offline(sources, author, self._history, self._fold_entries)
         if extraction.cautions and (file := await self._queue.find_file(texts[-1].id)):
             await self._adapters.documents.report_cautions(file, extraction.cautions)
         for queued in group_by_file(batch):
@@ -104,6 +103,9 @@ class FileReader:
         for text in texts:
             source = trim_context(text.source) if text.is_bulk and self._has_llm else text.source
             yield source.replace(file=numbers.setdefault(text.sha256, len(numbers)), project=text.episode.event.project)
+
+    def _fold_entries(self, _: Author, events: Sequence[Episode]) -> Sequence[ProfileEntry]:
+        return self._fold(events).profile.current
 
     def _fold(self, events: Sequence[Episode]) -> ProfileFold:
         fold = ProfileFold(self._author.uid, self._author.name, self._author.timezone)
