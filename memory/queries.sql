@@ -346,7 +346,7 @@ WITH waiting AS (
 )
 SELECT o.id, o.attempts, e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM outbox o
-JOIN event e ON e.stream = o.stream AND e.version = o.version
+CROSS JOIN LATERAL (SELECT * FROM event WHERE stream = o.stream AND version = o.version LIMIT 1) e
 LEFT JOIN waiting w ON w.stream = o.stream
 WHERE (w.version IS NULL OR o.version < w.version) AND o.stream <> ALL(%(but)s::text[])
 ORDER BY o.id
