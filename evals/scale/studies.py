@@ -1,7 +1,7 @@
 """Simulated debates per CPU second and per second, on the studies in `examples/studies/`.
 
 A debate is one offline room from its request to its row in the study's tables, on an in-memory journal and without
-AutoGen's transport. In 0.2.0, that is positions, a sealed vote, turns with a rule-based mediator and a final vote.
+AutoGen's transport. In 0.2.0, that is positions, sealed ballots, turns with a rule-based mediator and the count.
 Now it is positions, sealed ballots, replies in a deadlock and the count: only an LLM or a plugin mediates.
 """
 
