@@ -1,6 +1,6 @@
 """The decision log: listed from Postgres, and searched in the graph."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 from itertools import batched
@@ -11,7 +11,7 @@ from actors.chat.decisions import BEST, MAX_DECISIONS, NEWEST, FoundDecision
 from graph.decisions import build_decision_facts
 from graph.ontology import Relation
 from graph.projection import EPOCH
-from memory.decisions.store import DecisionStore
+from memory.decisions.store import DecisionRows, DecisionStore
 from negotiation.context.supersession import list_effects
 from negotiation.record import label_winner
 from negotiation.state import RoomHistory, RoundRecord
@@ -46,7 +46,7 @@ class DecisionLog:
         """Return a project's log, with every closing and erasure that has been committed."""
         revision, unprojected = await self.store.catch_up(project)
         waiting = list(unprojected.values())
-        return ProjectLog(project, revision, waiting, self.store, self.graph, self.embedder, self._rankings)
+        return ProjectLog(self.store.postgres, project, revision, waiting, self.graph, self.embedder, self._rankings)
 
     async def find_for_chat(self, project: str, query: str, at: datetime) -> list[FoundDecision]:
         """Return the decisions that held at a time and may answer a question, best first.
@@ -67,7 +67,7 @@ class DecisionLog:
             with_quotes: Name those decisions. Not for guests, nor for text that is stored.
         """
         log = await self.open(proposal.project)
-        made = await self.store.read("decisions_of_source", source=room_address(proposal.room))
+        made = await log.list_from(room_address(proposal.room))
         if not made:
             return ""
         related = await log.list_related(made[-1].id) if with_quotes and made[-1].is_doubted else []
@@ -80,38 +80,18 @@ class DecisionLog:
             decisions = [unprojected[each] for each in revisions]
             await self.graph.retract(project_group(project), [each.id for each in decisions])
             await self.graph.put_facts([fact for each in decisions for fact in build_decision_facts(project, each)])
-            await self.store.postgres.execute("mark_decisions_projected", project=project, revisions=list(revisions))
-
-    async def forget_facts(self, project: str | None, ids: list[str] | None = None) -> None:
-        """Record that the graph lacks these decisions of a project, so that they are still found. None means all."""
-        await self.store.postgres.execute("mark_decisions_unprojected", project=project, ids=ids)
+            await self.store.mark_projected(project, list(revisions))
 
 
 @dataclass(frozen=True)
-class ProjectLog:
+class ProjectLog(DecisionRows):
     """Reads one project's log. The graph has yet to get the current facts of the `unprojected` decisions."""
 
-    project: str
     revision: int
     unprojected: Sequence[LinkedDecision]
-    store: DecisionStore
     graph: FactGraph
     embedder: Embedder
     _rankings: dict[str, list[str]]
-
-    async def find(self, ids: Collection[str]) -> list[LinkedDecision]:
-        """Return those of the project's decisions that have these IDs."""
-        return await self.store.read("decisions_of_project_by_id", project=self.project, ids=list(ids)) if ids else []
-
-    async def list_held(self, at: datetime, limit: int, offset: int = 0, plans: int = 0) -> list[LinkedDecision]:
-        """List a page of the decisions that held at a time, newest first, and this many of the newest `plans`."""
-        page = {"limit": limit, "offset": offset, "plans": plans}
-        return await self.store.read("decisions_held", project=self.project, at=at, **page)
-
-    async def list_related(self, id: str) -> list[LogEntry]:
-        """List the standing decisions that may contradict this one, if it stands itself, oldest first."""
-        rows = await self.store.postgres.fetch_all("related_decisions", id=id)
-        return [LogEntry.model_validate_json(entry) for (entry,) in rows]
 
     async def search(self, query: str, at: datetime | None, limit: int) -> dict[LinkedDecision, list[str]]:
         """Return the decisions that held at a time, or any, best first, each with the texts that led to it.
@@ -121,15 +101,15 @@ class ProjectLog:
         """
         if not query.strip():
             return {}
-        facts, rows = list[Fact](), []
+        facts, found = list[Fact](), dict[LinkedDecision, list[int]]()
         for held_at, count in ((None, limit), (at, limit), (at, limit * _FACTS_PER_RESULT)):
             more = await self._search_facts(query, held_at, count)
             facts += more
             ids, holds = [each.evidence_id for each in facts], [_holds_at(each, at) for each in facts]
-            rows = await self.store.postgres.fetch_all("decisions_matched", ids=ids, holds=holds, at=at, limit=limit)
-            if len(rows) == limit or len(more) < count:
+            found = await self.follow_matches(ids, holds, at, limit)
+            if len(found) == limit or len(more) < count:
                 break
-        return {LinkedDecision.model_validate_json(found): [facts[x].text for x in places] for found, places in rows}
+        return {decision: [facts[each].text for each in places] for decision, places in found.items()}
 
     async def search_standing(self, query: str, limit: int) -> list[LinkedDecision]:
         """Search the standing decisions. A room asks again with each vote, so the IDs found at a revision are kept."""

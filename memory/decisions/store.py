@@ -3,8 +3,9 @@
 The rows derive from the journal. A trigger puts the source of each change, a room or a context entry, into a backlog.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from functools import partial
 from typing import Any
 
@@ -38,9 +39,13 @@ class DecisionStore:
                 return latest, {int(key): LinkedDecision.model_validate_json(each) for key, each in unprojected.items()}
             await self.postgres.run(partial(self._index_next, project))
 
-    async def read(self, name: str, **parameters: object) -> list[LinkedDecision]:
-        """Run a statement of `queries.sql` that selects from `linked_decision`. Catch up first."""
-        return _parse(await self.postgres.fetch_all(name, **parameters))
+    async def mark_projected(self, project: str, revisions: list[int]) -> None:
+        """Record that the graph has the decisions with these revisions."""
+        await self.postgres.execute("mark_decisions_projected", project=project, revisions=revisions)
+
+    async def mark_unprojected(self, project: str | None, ids: list[str] | None = None) -> None:
+        """Record that the graph lacks these decisions of a project, so that they are still found. None means all."""
+        await self.postgres.execute("mark_decisions_unprojected", project=project, ids=ids)
 
     async def _index_next(self, project: str, connection: Connection) -> None:
         """The journal is read under the project's lock, so older words never overwrite newer or erased ones."""
@@ -50,6 +55,54 @@ class DecisionStore:
             episodes = list(parse_valid_episodes(rows))  # An invalid event must not stop the project's other rooms.
             entries = self.derive(episodes) if rows and len(episodes) == len(rows) else []
             await _replace_entries(connection, project, source, entries)
+
+
+@dataclass(frozen=True)
+class DecisionRows:
+    """Reads one project's decisions, after `DecisionStore.catch_up`. Methods raise `SyncError` if Postgres fails."""
+
+    postgres: Postgres
+    project: str
+
+    async def find(self, ids: Collection[str]) -> list[LinkedDecision]:
+        """Return those of the project's decisions that have these IDs."""
+        return await self._read("decisions_of_project_by_id", ids=list(ids)) if ids else []
+
+    async def list_held(self, at: datetime, limit: int, offset: int = 0, plans: int = 0) -> list[LinkedDecision]:
+        """List a page of the decisions that held at a time, newest first, and this many of the newest `plans`."""
+        page = {"limit": limit, "offset": offset, "plans": plans}
+        return await self._read("decisions_held", at=at, **page)
+
+    async def list_related(self, id: str) -> list[LogEntry]:
+        """List the standing decisions that may contradict this one, if it stands itself, oldest first."""
+        rows = await self.postgres.fetch_all("related_decisions", id=id)
+        return [LogEntry.model_validate_json(entry) for (entry,) in rows]
+
+    async def list_made(self, at: datetime, limit: int, offset: int) -> list[LinkedDecision]:
+        """List a page of all decisions that had been made by a time, newest first."""
+        return await self._read("decisions_made", at=at, limit=limit, offset=offset)
+
+    async def list_from(self, stream: str) -> list[LinkedDecision]:
+        """List the decisions of the room with this address, oldest first."""
+        return await self._read("decisions_of_source", source=stream)
+
+    async def list_accepted(self, first_version: str | None) -> list[LinkedDecision]:
+        """List the standing versions of the plan that began in this room."""
+        return await self._read("standing_plan_versions", plan=first_version)
+
+    async def count_standing(self) -> int:
+        """Count the decisions that still hold."""
+        return await self.postgres.fetch_value("count_standing_decisions", project=self.project)
+
+    async def follow_matches(
+        self, ids: list[str], holds: list[bool], at: datetime | None, limit: int
+    ) -> dict[LinkedDecision, list[int]]:
+        """Return what ranked facts lead to, with their positions, given their decisions and whether they hold `at`."""
+        rows = await self.postgres.fetch_all("decisions_matched", ids=ids, holds=holds, at=at, limit=limit)
+        return {LinkedDecision.model_validate_json(linked): places for linked, places in rows}
+
+    async def _read(self, name: str, **parameters: object) -> list[LinkedDecision]:
+        return _parse(await self.postgres.fetch_all(name, project=self.project, **parameters))
 
 
 async def _replace_entries(connection: Connection, project: str, source: str, entries: Sequence[LogEntry]) -> None:

@@ -203,6 +203,10 @@ class PostgresJournal:
         tags = [kind.get_kind() for kind in kinds]
         return select(await self.query_events("events_of_kinds", stream=stream, kinds=tags), *kinds)
 
+    async def read_unwithdrawn(self, ids: Sequence[str]) -> list[Episode]:
+        """Return the events with these IDs, except for messages that have been withdrawn."""
+        return await self.query_events("unwithdrawn_events", ids=list(ids))
+
     async def read_items(self, stream: str, items: Sequence[str]) -> list[Episode]:
         """Return all events that belong to these items, oldest first.
 

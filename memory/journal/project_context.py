@@ -5,6 +5,7 @@ from uuid import UUID
 
 from pydantic import Field
 
+from memory.journal.events import EventQuery
 from memory.journal.rows import parse_episode
 from memory.postgres import Postgres, PostgresStore
 from parley.context import ContextValue
@@ -28,6 +29,11 @@ class ProjectNote(Value):
     is_description: bool = Field(default=False, description="It is the project's description, which binds nothing.")
     by: str | None = Field(default=None, description="Its author's ID. Null if it was added without sign-in.")
     author: str | None = Field(default=None, description="Their name, in GET /projects/{id}/context.")
+
+
+async def has_other_author(query: EventQuery, stream: str, ids: list[str], author: str | None) -> bool:
+    """Return whether somebody else wrote one of these entries of a project's stream, or an earlier version."""
+    return bool(await query("note_by_another", stream=stream, ids=ids, author=author))
 
 
 class ContextStore(PostgresStore):

@@ -130,7 +130,7 @@ class Projector:
         """Rebuild a project's part of the graph from the journal."""
         journal = self._deps.journal
         async with self._log_locks[project]:
-            await self._deps.decisions.forget_facts(project)
+            await self._deps.decisions.store.mark_unprojected(project)
             await self._deps.graph.clear(project_group(project))
         await self._write_decisions(project)
         await self._write_shared_facts(project, await read_stream(journal, project_address(project)))
@@ -150,13 +150,13 @@ class Projector:
             room = await read_listed_room(journal, stream) if is_room else []
             async with self._log_locks[project]:  # A running write may still hold an erased decision.
                 await graph.retract(group, [*ids, *(str(each.id) for each in select(room, BallotCounted))])
-                await self._deps.decisions.forget_facts(project, list(ids))
+                await self._deps.decisions.store.mark_unprojected(project, list(ids))
             if room:
                 await self._project_room(stream, room)
             elif is_room:
                 await graph.delete_entity(group, proposal(derive_id("proposal", parse_owner(stream)).hex))
             else:
-                await self._write_shared_facts(project, await journal.query_events("unwithdrawn_events", ids=list(ids)))
+                await self._write_shared_facts(project, await journal.read_unwithdrawn(list(ids)))
         await self._write_decisions(project)
 
     async def restore_project_facts(self, project: str) -> None:

@@ -102,5 +102,5 @@ async def _select_decisions(log: ProjectLog, topic: str, now: datetime) -> tuple
             selected = list(await log.search(topic, now, _MAX_DECISIONS))
         except RetrievalError:
             return [], None
-        left_out = await log.store.postgres.fetch_value("count_standing_decisions", project=log.project) - len(selected)
+        left_out = await log.count_standing() - len(selected)
     return sorted((each.resolve(now) for each in reversed(selected)), key=lambda each: each.valid_at), left_out

@@ -7,7 +7,7 @@ from typing import Annotated, NamedTuple
 from pydantic import Field
 
 from memory.journal.events import EventQuery
-from memory.journal.project_context import DESCRIPTION, ProjectNote
+from memory.journal.project_context import DESCRIPTION, ProjectNote, has_other_author
 from negotiation.journal import build_submission_draft
 from negotiation.state import RoomHistory
 from parley.context import ContextValue, ProjectBudget, ProjectDecision, ProjectShortlist, describe_context_value
@@ -94,7 +94,7 @@ class _Editor(NamedTuple):
 
     async def require_may_remove(self, stream: str, ids: list[str], query: EventQuery) -> None:
         """Raise RequestError (403) unless they own the project, or wrote these entries and their earlier versions."""
-        if ids and not self.is_owner and await query("note_by_another", stream=stream, ids=ids, author=self.id):
+        if ids and not self.is_owner and await has_other_author(query, stream, ids, self.id):
             problem = "This would replace or erase an entry that somebody else wrote."
             raise RequestError(problem, 403, "Ask its author or the project's owner to change it.")
 

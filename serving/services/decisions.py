@@ -51,7 +51,7 @@ async def list_decisions(
             if len(page) == limit or len(found) < count:
                 break
     elif superseded:
-        page = await log.store.read("decisions_made", project=id, at=time, limit=limit, offset=offset)
+        page = await log.list_made(time, limit, offset)
     else:
         page = await log.list_held(time, limit, offset)
     decisions = [each.resolve() if superseded else each.resolve(time) for each in page]

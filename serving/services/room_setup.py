@@ -107,7 +107,7 @@ async def _require_earlier_voters(config: RoomConfig, environment: RoomEnvironme
     if not absent or first_version == config.proposal.room:
         return
     log = await replica.adapters.decisions.open(config.proposal.project)
-    for accepted in await log.store.read("standing_plan_versions", plan=first_version):
+    for accepted in await log.list_accepted(first_version):
         if missing := sorted(absent.intersection(accepted.entry.voters)):
             raise RequestError(
                 "This revision leaves out members who accepted the plan.", 409, f"Add {', '.join(missing)}."

@@ -129,7 +129,7 @@ async def test_rebuilt_projections_are_identical(harness: TwinHarness) -> None:
 
 async def test_a_graph_without_a_decision_log_gets_one(harness: TwinHarness) -> None:
     [linked] = await (await harness.decisions.open("rebuilt-trip")).list_held(END_OF_TIME, 9)
-    await harness.decisions.forget_facts(None)
+    await harness.decisions.store.mark_unprojected(None)
     await harness.graph.clear(project_group("rebuilt-trip"))
     log, decision = await harness.decisions.open("rebuilt-trip"), linked.resolve()
     assert list(await log.search("boat", decision.valid_at, 9)) == [linked]
