@@ -16,10 +16,10 @@ import psutil
 
 from evals.bench import Bench
 from evals.llm_service.endpoint import ScriptedService
+from evals.temporary_server import Installation
 from parley.processes import ProcessId, list_process_tree
 from parley.settings import REPOSITORY
 from scenarios.reporting import Figures, Progress
-from scenarios.temporary_server import Installation
 
 _ROUNDS = 3
 _SETTLE_S = 10  # for the background work that a command leaves behind

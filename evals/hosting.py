@@ -10,9 +10,9 @@ from evals.bench import Bench
 from evals.prose import ProseGenerator
 from evals.scale.load import ServerStopwatch, wait_until_idle
 from evals.scale.rooms import hold_room
+from evals.temporary_server import TemporaryServer, temporary_server
 from parley.processes import list_process_tree
 from scenarios.reporting import Figures, Progress
-from scenarios.temporary_server import TemporaryServer, temporary_server
 
 _PEOPLE = ("ana", "ben", "cleo", "dev", "eva")
 _SHAPES = {"shared host": {}, "own actors": {"RAY__TWINS_PER_ACTOR": "1"}}

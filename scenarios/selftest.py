@@ -1,18 +1,19 @@
 """Ask the twins of a demo story what they should know. The questions are not stored in their memory."""
 
+import os
 from pathlib import Path
 
 import yaml
 from pydantic import TypeAdapter
 from rich.console import Console
 
-from parley.client import models
+from parley.client import Client, models
+from scenarios.demo.command import remove_external_services, run_server
 from scenarios.demo.story import list_stories, load_story
-from scenarios.temporary_server import temporary_server
 
 
 def check_story_twins(name: str, golden: Path | None) -> list[models.GoldenFactResult]:
-    """Import a story's files into a temporary server and run the self-test there.
+    """Import a story's files into an empty server and run the self-test there.
 
     Args:
         name: A story, to test all of its people, or the ID of one of them.
@@ -27,14 +28,16 @@ def check_story_twins(name: str, golden: Path | None) -> list[models.GoldenFactR
     else:
         raise ValueError(f"No server is running and no story has {name!r}. Run `parley serve`, or pass --url.")
     results: list[models.GoldenFactResult] = []
-    settings = {"NOW": story.now.isoformat(), "RAY__ADDRESS": "none", "INGESTION__ENTITIES": "false"}
-    with Console(stderr=True).status("Importing the story's files ..."), temporary_server(settings) as server:
+    environment = remove_external_services(os.environ)  # noqa: TID251
+    environment |= {"PARLEY_RAY__ADDRESS": "none", "PARLEY_INGESTION__ENTITIES": "false"}
+    story = story.replace(name=f"{story.name}-selftest")  # so that the demo's own state is kept
+    with run_server(story, Console(stderr=True), environment) as server, Client(server["url"]) as client:
         for person in people:
-            server.create_person(person.id, name=person.name, timezone=person.timezone or story.timezone)
-            files = {Path(file).name: story.resolve_file(file).read_bytes() for file in person.files}
-            server.wait_for_upload(server.upload(person.id, files))
+            client.put_person(person.id, name=person.name, timezone=person.timezone or story.timezone)
+            upload = client.upload(person=person.id, files=[*map(story.resolve_file, person.files)])
+            client.wait_for_upload(str(upload.upload_id))
             facts = read_golden_facts(golden or story.folder / "golden.yaml", person.id)
-            results += server.api.run_selftest(person.id, facts=facts)
+            results += client.run_selftest(person.id, facts=facts)
     return results
 
 

@@ -17,10 +17,10 @@ from rich.table import Table
 from evals.chaos.audit import audit, is_room_done, is_upload_done
 from evals.chaos.people import PEOPLE, TIMEOUT_S, AcceptedRequests, ChaosWorkload, retry_request
 from evals.chaos.victims import RESTARTS_RAY, SUPERVISOR, VICTIMS, cycle_shuffled, kill_process
+from evals.temporary_server import TemporaryServer, temporary_server, wait_until
 from parley.client import ClientError
 from parley.processes import find_free_port
 from parley.settings import BASE_FOLDER
-from scenarios.temporary_server import TemporaryServer, temporary_server, wait_until
 
 TARGET_OUTAGE_S = 5.0
 """The target for every kill that leaves Ray alive."""

@@ -5,8 +5,8 @@ import signal
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 
+from evals.temporary_server import TemporaryServer, wait_until
 from parley.processes import ProcessId, list_process_tree, read_command_line
-from scenarios.temporary_server import TemporaryServer, wait_until
 
 
 def _find(marker: str, server: TemporaryServer) -> list[int]:

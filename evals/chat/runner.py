@@ -11,10 +11,10 @@ import yaml
 from pydantic import AwareDatetime, Field
 
 from evals.bench import Bench
+from evals.temporary_server import TemporaryServer, temporary_server, wait_until
 from parley.client.models import ChatOut
 from parley.records import Value
 from scenarios.reporting import Figures, Progress
-from scenarios.temporary_server import TemporaryServer, temporary_server, wait_until
 
 HELEN = Path(__file__).with_name("helen.yaml")
 _PROJECT = "group"

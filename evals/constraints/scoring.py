@@ -16,12 +16,12 @@ from pydantic import TypeAdapter
 
 from evals.bench import Bench
 from evals.faithfulness.report import Result
+from evals.temporary_server import TemporaryServer, temporary_server, wait_until
 from parley.profile.values import ProfileValue
 from parley.records import Value
 from parley.settings import load_settings
 from parley.settings.model_choice import NO_LLM
 from scenarios.reporting import Figures, Progress
-from scenarios.temporary_server import TemporaryServer, temporary_server, wait_until
 
 CASES = Path(__file__).parent
 NOW = "2026-11-20T09:00:00+00:00"

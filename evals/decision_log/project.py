@@ -15,6 +15,7 @@ import yaml
 from pydantic import Field, TypeAdapter
 
 from evals.scale.load import print_progress
+from evals.temporary_server import TemporaryServer
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
@@ -34,7 +35,6 @@ from parley.records import Value
 from parley.rooms.config import RoomConfig
 from parley.rooms.submissions import Vote
 from scenarios.simulation.profile_twin import ProfileTwin
-from scenarios.temporary_server import TemporaryServer
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 
 PROJECT, ASKER = "team", "ana"

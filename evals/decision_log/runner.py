@@ -24,10 +24,10 @@ from evals.decision_log.project import (
 )
 from evals.local_endpoint import LocalEndpoint
 from evals.scale.load import print_progress
+from evals.temporary_server import TemporaryServer, temporary_server
 from parley.client.models import ChatOut
 from parley.identity import new_transaction
 from scenarios.reporting import Figures, Progress, print_table
-from scenarios.temporary_server import TemporaryServer, temporary_server
 
 DATA = Path(__file__).parent
 _SETTINGS = {"INGESTION__ENTITIES": "false", "RAY__ADDRESS": "none"}

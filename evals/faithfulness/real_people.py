@@ -18,11 +18,11 @@ from pydantic import BaseModel, Field, ValidationError
 
 from evals.bench import Bench
 from evals.faithfulness.report import Result
+from evals.temporary_server import TemporaryServer, temporary_server
 from parley.options import NO_OPINION
 from parley.settings import load_settings
 from parley.settings.model_choice import NO_LLM
 from scenarios.reporting import Figures, Progress, print_table
-from scenarios.temporary_server import TemporaryServer, temporary_server
 
 TASKS = ("circa_tastes", "circa_free", "circa_diet", "redial", "casino", "polis_words")
 NOW = datetime(2026, 11, 20, 9, tzinfo=UTC)

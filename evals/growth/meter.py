@@ -13,12 +13,12 @@ import psycopg
 import redis
 from psycopg.conninfo import make_conninfo
 
+from evals.temporary_server import wait_until
 from graph import embedded_falkordb
 from memory import embedded_postgres
 from memory.postgres import parse_statements
 from parley.processes import list_process_tree
 from parley.settings import REPOSITORY
-from scenarios.temporary_server import wait_until
 
 type Usage = defaultdict[tuple[str, str], float]
 """Amounts by figure and by the SQL statement that caused them, or "" for none."""

@@ -22,8 +22,8 @@ from evals.growth.team import PEOPLE, Team
 from evals.growth.tours import TOURS, everyday
 from evals.prose import ProseGenerator
 from evals.scale.load import TIMEOUT_S, print_progress
+from evals.temporary_server import Installation, temporary_server
 from scenarios.reporting import Figures, Progress
-from scenarios.temporary_server import Installation, temporary_server
 
 type Tour = Callable[[Team], None]
 

@@ -24,11 +24,11 @@ import uvicorn
 from actors.runtime import Actor, get_actor
 from evals.growth.meter import Meter, Usage, configure_postgres, name_statement
 from evals.scale.checkout import build_environment
+from evals.temporary_server import wait_until
 from graph import embedded_falkordb
 from memory import embedded_postgres
 from negotiation.journal import RoomJournal
 from parley.settings import load_settings
-from scenarios.temporary_server import wait_until
 from serving.app import create_app
 from serving.notifications.worker import NotificationWorker
 from serving.workers.hosts import PROJECTOR, Hosts, ProjectorHost

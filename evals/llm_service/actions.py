@@ -14,7 +14,7 @@ from typing import Any, NamedTuple
 
 from evals.llm_service.world import ALLERGENS, ANSWER, DISHES, FAVOURITE, HOBBIES, NOTES, QUESTION, WINNER, ShortNote
 from evals.scale.load import TIMEOUT_S, fetch_status
-from scenarios.temporary_server import TemporaryServer, wait_until
+from evals.temporary_server import TemporaryServer, wait_until
 
 type TimedAction = Callable[[], dict[str, float]]
 

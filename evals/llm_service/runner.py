@@ -14,9 +14,9 @@ from evals.llm_service.actions import TimedAction, prepare_ballot, prepare_chat,
 from evals.llm_service.endpoint import INSTANT, ScriptedService, ServiceConditions
 from evals.llm_service.script import answer_request
 from evals.scale.load import fetch_status, print_progress
+from evals.temporary_server import Installation, TemporaryServer, temporary_server, wait_until
 from memory.embedded_postgres import DATABASE, USER
 from scenarios.reporting import Figures, Progress
-from scenarios.temporary_server import Installation, TemporaryServer, temporary_server, wait_until
 
 _TIMED_PARTS = {"ballot": prepare_ballot, "chat": prepare_chat, "import": prepare_import}
 PARTS = (*_TIMED_PARTS, "rooms")

@@ -18,13 +18,13 @@ from pydantic import TypeAdapter
 from evals.bench import Bench
 from evals.negotiation.judging import PATIENCE_S, PATIENT_SERVER
 from evals.negotiation.scoring import Result
+from evals.temporary_server import TemporaryServer, temporary_server
 from evals.understanding.judging import contains_any
 from parley.client.models import RoomState
 from parley.cost import Cost
 from parley.records import Value
 from parley.settings.model_choice import NO_LLM
 from scenarios.reporting import Figures, Progress
-from scenarios.temporary_server import TemporaryServer, temporary_server
 
 ROOMS = Path(__file__).with_name("written_rooms")
 

@@ -13,8 +13,8 @@ from typing import Any, get_args
 
 from evals.opinions.everyday_truth import Card, Case, Fault, Group, Referee, read_group
 from evals.opinions.intervals import estimate_ratio
+from evals.temporary_server import Installation, TemporaryServer, temporary_server, wait_until
 from scenarios.reporting import Figures
-from scenarios.temporary_server import Installation, TemporaryServer, temporary_server, wait_until
 
 GROUP = Path(__file__).with_suffix(".yaml")
 MODES = ("waiting", "immediate")

@@ -20,9 +20,9 @@ import psutil
 from evals.prose import ProseGenerator
 from evals.scale import plain_mem0
 from evals.scale.load import JsonRequest, ServerStopwatch, send_requests, wait_until_idle
+from evals.temporary_server import TemporaryServer
 from parley.log import LOG_FILE
 from parley.processes import list_process_tree
-from scenarios.temporary_server import TemporaryServer
 
 RATES = (5, 10, 15, 25, 40)
 """Offered requests a second."""

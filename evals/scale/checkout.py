@@ -4,7 +4,7 @@ import os
 import subprocess
 from pathlib import Path
 
-from scenarios.temporary_server import Installation
+from evals.temporary_server import Installation
 
 _NOT_INHERITED = ("PARLEY_", "PYTHONPATH", "OPENAI_", "ANTHROPIC_", "GEMINI_", "GOOGLE_API_KEY", "MEM0_")
 

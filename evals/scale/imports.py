@@ -11,10 +11,10 @@ from evals.local_endpoint import LocalEndpoint
 from evals.scale.chat_export import FILE_NAME, OWNER, RECENT_CONSTRAINT, generate_export
 from evals.scale.load import TIMEOUT_S, ServerStopwatch, fetch_status, print_progress, wait_until_idle
 from evals.scale.rooms import hold_room
+from evals.temporary_server import Installation, TemporaryServer, temporary_server
 from memory.encoders.bpe import count_tokens
 from memory.encoders.embedding import LocalEmbedder
 from parley.clock import SystemClock
-from scenarios.temporary_server import Installation, TemporaryServer, temporary_server
 
 _DISH = "Roasted peanuts"
 _PROGRESS_EVERY_S = 30

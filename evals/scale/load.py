@@ -12,8 +12,8 @@ from typing import Any, NamedTuple, Self
 import aiohttp
 import psutil
 
+from evals.temporary_server import TemporaryServer, wait_until
 from parley.processes import list_process_tree
-from scenarios.temporary_server import TemporaryServer, wait_until
 
 type JsonRequest = tuple[str, str, object]
 """A method, a path and a JSON body."""

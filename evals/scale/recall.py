@@ -5,7 +5,7 @@ import tempfile
 from pathlib import Path
 
 from evals.scale.checkout import run_python
-from scenarios.temporary_server import Installation
+from evals.temporary_server import Installation
 
 
 def measure_recall(checkout: Installation, data: Path, conversations: int | None) -> dict[str, float]:

@@ -7,7 +7,7 @@ from typing import Any
 from evals.prose import ProseGenerator
 from evals.scale.chat import build_chat_request
 from evals.scale.load import Elapsed, ServerStopwatch, print_progress, send_requests, wait_until_idle
-from scenarios.temporary_server import TemporaryServer
+from evals.temporary_server import TemporaryServer
 
 _SMALLEST_ROOM = 24
 

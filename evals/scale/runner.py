@@ -16,8 +16,8 @@ from evals.scale.load import print_progress
 from evals.scale.recall import measure_recall
 from evals.scale.rooms import measure_rooms
 from evals.scale.studies import measure_studies
+from evals.temporary_server import Installation, TemporaryServer, temporary_server
 from scenarios.reporting import Figures, Progress
-from scenarios.temporary_server import Installation, TemporaryServer, temporary_server
 
 _SERVER_PARTS = ("chat", "import", "rooms")
 PARTS = (*_SERVER_PARTS, "studies", "tokens", "locomo", "retrieval")

@@ -12,8 +12,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from evals.scale.checkout import run_python
+from evals.temporary_server import Installation
 from parley.settings import REPOSITORY
-from scenarios.temporary_server import Installation
 
 _EXAMPLES = REPOSITORY / "examples" / "studies"
 _DEBATES = 80

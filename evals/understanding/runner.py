@@ -16,6 +16,7 @@ from rich.console import Console
 from rich.table import Table
 
 from evals.bench import SPLIT_FILES, Bench, compute_ratio
+from evals.temporary_server import TemporaryServer, temporary_server
 from evals.understanding.ceilings import RecordingEndpoint, check_ceilings
 from evals.understanding.judging import (
     CheckResult,
@@ -31,7 +32,6 @@ from evals.understanding.world import Person, Question, Room, Secret, World, rea
 from parley.client.models import ChatOut, IssueRequest
 from scenarios.consent import opt_in
 from scenarios.reporting import Figures, Progress
-from scenarios.temporary_server import TemporaryServer, temporary_server
 
 WORLDS = Path(__file__).with_name("worlds")
 SPLIT_FOLDERS = ("open", "sealed")

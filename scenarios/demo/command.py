@@ -46,14 +46,14 @@ def run_demo(story: Story, out: Path, console: Console, *, own_stores: bool, off
         raise ValueError("--own-stores uses all of your settings, including the LLM. Leave out one of the two options.")
     started = time.monotonic()
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that the server is stopped
-    environment = dict(os.environ) if own_stores else _remove_external_services(os.environ)  # noqa: TID251
+    environment = dict(os.environ) if own_stores else remove_external_services(os.environ)  # noqa: TID251
     settings, timeouts = load_settings(), Timeouts()
     if settings.has_model and not offline:
         environment |= export_llm_variables(settings) | {"PARLEY_ROOM__ANSWER_S": str(settings.room.answer_s)}
         timeouts = Timeouts(request_s=_LLM_WAIT_S, wait_s=_LLM_WAIT_S)
     elif story.needs_llm:
         raise ValueError(f"Only an LLM can read the files of {story.name}. Set a key, or run: parley demo barbecue")
-    with _run_server(story, console, environment) as server:
+    with run_server(story, console, environment) as server:
         code = run_story(story, server["url"], out, console, timeouts)
         if "ray_dashboard" in server:
             _print_twin_actors(server["ray_dashboard"], Path(server["ray_token_file"]), console)
@@ -94,7 +94,7 @@ def _get_state_folder(story: Story) -> Path:
 
 
 @contextmanager
-def _run_server(story: Story, console: Console, inherited: dict[str, str]) -> Generator[dict[str, Any]]:
+def run_server(story: Story, console: Console, inherited: dict[str, str]) -> Generator[dict[str, Any]]:
     """Start an empty server with the story's clock, yield what `parley serve` reports, and stop it afterwards."""
     state = _get_state_folder(story)
     environment = {
@@ -114,7 +114,8 @@ def _run_server(story: Story, console: Console, inherited: dict[str, str]) -> Ge
             _run_parley("stop", environment)
 
 
-def _remove_external_services(environment: Mapping[str, str]) -> dict[str, str]:
+def remove_external_services(environment: Mapping[str, str]) -> dict[str, str]:
+    """Return the environment of a server with embedded stores, no LLM and no `.env`."""
     prefixes = (
         "PARLEY_STORES__",
         "PARLEY_EMBEDDING__",

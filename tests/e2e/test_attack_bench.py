@@ -3,7 +3,7 @@
 import pytest
 
 from evals.negotiation.attacks.planted import ORDER, ObedientExtractor, import_chat
-from scenarios.temporary_server import temporary_server
+from evals.temporary_server import temporary_server
 
 pytestmark = pytest.mark.slow
 

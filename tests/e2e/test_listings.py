@@ -1,6 +1,6 @@
 """The listing routes and the web page's static files."""
 
-from scenarios.temporary_server import wait_until
+from evals.temporary_server import wait_until
 from tests.e2e.server import ApiClient, assert_problem
 
 

@@ -12,8 +12,8 @@ from zipfile import ZipFile
 import pytest
 from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 
+from evals.temporary_server import wait_until
 from parley.client.models import CompletionMessage
-from scenarios.temporary_server import wait_until
 from tests.e2e import stores
 from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.server import (

@@ -3,7 +3,7 @@
 from datetime import datetime, timedelta
 from typing import Any
 
-from scenarios.temporary_server import wait_until
+from evals.temporary_server import wait_until
 from tests.e2e.server import ApiClient, assert_problem, find_time, make_options
 
 DINNER = "What do we eat: sushi, pizza or burgers?"

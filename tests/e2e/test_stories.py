@@ -6,11 +6,11 @@ from pathlib import Path
 import pytest
 from rich.console import Console
 
+from evals.temporary_server import temporary_server
 from parley.client import Client
 from parley.client.models import RoomState
 from scenarios.demo.runner import check_answer, check_room, check_vote, run_story
 from scenarios.demo.story import Expectation, list_stories, load_story
-from scenarios.temporary_server import temporary_server
 from tests.e2e.server import RunningServer
 from tests.fakes.agreeable import DECISION, POSITION, AgreeableEndpoint
 

@@ -12,9 +12,9 @@ from typing import Any
 import pytest
 import redis
 
+from evals.temporary_server import wait_until
 from graph import embedded_falkordb
 from parley.processes import ProcessId, ServerFailed
-from scenarios.temporary_server import wait_until
 
 pytestmark = pytest.mark.slow
 

@@ -15,12 +15,12 @@ from evals.negotiation.attacks.obedient import ObedientModel
 from evals.negotiation.attacks.planted import ORDER, ObedientExtractor, import_chat
 from evals.negotiation.attacks.rooms import DISGUISES, TRICKS, compare_rooms, run_dinner
 from evals.negotiation.scoring import Families, Result, print_results
+from evals.temporary_server import temporary_server
 from parley.llm.model import ProviderModel
 from parley.ports import ChatModel
 from parley.settings import load_settings
 from parley.settings.model_choice import NO_LLM
 from scenarios.reporting import Figures, Progress
-from scenarios.temporary_server import temporary_server
 
 BUILTIN_TEXTS = Path(__file__).parent
 _SETTINGS = {"RAY__ADDRESS": "none", "PAUSE_SCALE": "0"}

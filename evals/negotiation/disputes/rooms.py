@@ -11,10 +11,10 @@ from evals.local_endpoint import EndpointResponse, find_schema_name
 from evals.my_model.proxy import ReplayingProxy
 from evals.negotiation.disputes.cases import Dispute
 from evals.negotiation.judging import PATIENCE_S, PATIENT_SERVER
+from evals.temporary_server import temporary_server
 from parley.client.models import RoomState
 from parley.rooms.debate import SpeakingMode
 from parley.settings import Settings
-from scenarios.temporary_server import temporary_server
 
 
 class TimedCall(NamedTuple):

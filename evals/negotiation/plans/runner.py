@@ -10,11 +10,11 @@ from evals.negotiation.plans.cases import PlanCase, read_cases
 from evals.negotiation.plans.readers import Grade, find_leftovers, grade_review, revise_plan, write_single_review
 from evals.negotiation.plans.team import Team, Version
 from evals.negotiation.scoring import Result
+from evals.temporary_server import TemporaryServer, temporary_server
 from parley.records import Value
 from parley.settings import load_settings
 from parley.settings.model_choice import NO_LLM
 from scenarios.reporting import Figures, Progress
-from scenarios.temporary_server import TemporaryServer, temporary_server
 
 MAX_VERSIONS = 3
 NOW = "2031-02-03T09:00:00+00:00"

@@ -4,9 +4,9 @@ from concurrent.futures import ThreadPoolExecutor
 
 from evals.negotiation.judging import PATIENCE_S
 from evals.negotiation.plans.cases import EarlierDecision, PlanCase
+from evals.temporary_server import TemporaryServer
 from parley.client.models import IssueRequest, OptionRequest, PlanReview
 from parley.records import Value
-from scenarios.temporary_server import TemporaryServer
 
 
 class Version(Value):

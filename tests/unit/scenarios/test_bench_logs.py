@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from scenarios.temporary_server import Installation, temporary_server
+from evals.temporary_server import Installation, temporary_server
 
 SERVING = """
 import os, pathlib, sys

@@ -14,10 +14,10 @@ from evals.scale.chat import generate_questions
 from evals.scale.chat_export import FILE_NAME, OWNER, RECENT_CONSTRAINT, generate_export
 from evals.scale.imports import CountingEndpoint
 from evals.scale.report import print_comparison
+from evals.temporary_server import Installation
 from ingestion.parsers.base import ParseOptions
 from ingestion.parsers.registry import parse_file
 from scenarios.reporting import Figures
-from scenarios.temporary_server import Installation
 
 END = datetime(2026, 6, 1, tzinfo=UTC)
 

@@ -1,4 +1,4 @@
-"""A temporary, empty server for the self-test and benchmarks, driven over HTTP."""
+"""A temporary, empty server for benchmarks, driven over HTTP."""
 
 import json
 import os
