@@ -52,7 +52,8 @@ def load_connectors(settings: Settings) -> Mapping[str, Connector]:
     """Return the connectors by source kind. Their SDKs are imported on the first call."""
     from ingestion.connectors.calendars.ical import IcalConnector
     from ingestion.connectors.linkedin import LinkedInConnector
-    from ingestion.connectors.website import CrawlLimits, WebsiteConnector
+    from ingestion.connectors.web.crawl import CrawlLimits
+    from ingestion.connectors.website import WebsiteConnector
 
     connectors: list[Connector] = [
         IcalConnector(settings.calendars, settings.clock),

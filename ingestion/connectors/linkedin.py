@@ -11,9 +11,10 @@ from typing import Any
 
 from ingestion.connectors.base import FetchedFile, FetchResult, access_error, parse_config, retryable_error
 from ingestion.connectors.web.client import FetchError, WebClient, WebClientConfig, WebResponse
+from ingestion.connectors.web.crawl import CrawlLimits
 from ingestion.connectors.web.robots import REDIRECTS, RobotsCache
 from ingestion.connectors.web.ssrf import AddressGuard, WebAddress, resolve
-from ingestion.connectors.website import USER_AGENT, CrawlLimits, WebsiteConfig
+from ingestion.connectors.website import USER_AGENT, WebsiteConfig
 from ingestion.parsers.base import RejectedInputError
 from ingestion.parsers.profiles.linkedin_page import LinkedInPageParser
 from parley.errors import IngestionError

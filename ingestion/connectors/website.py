@@ -3,7 +3,6 @@
 import asyncio
 import re
 from collections.abc import Awaitable, Callable, Mapping
-from dataclasses import dataclass
 from importlib.metadata import version
 from typing import Any
 
@@ -11,32 +10,13 @@ from pydantic import Field
 
 from ingestion.connectors.base import ConnectorConfig, FetchResult, parse_config, run_with_timeout
 from ingestion.connectors.web.client import WebClient, WebClientConfig
-from ingestion.connectors.web.crawl import Crawler, CrawlPolicy
+from ingestion.connectors.web.crawl import BATCH_S, Crawler, CrawlLimits
 from ingestion.connectors.web.robots import RobotsCache
 from ingestion.connectors.web.ssrf import AddressGuard, Resolver, WebAddress, resolve
 from ingestion.parsers.base import RejectedInputError
 from parley.settings import WebsiteSettings
 
 USER_AGENT = f"ParleyBot/{version('parley')}"
-_BATCH_S = 300.0  # after which a crawl pauses until the next poll
-
-
-@dataclass(frozen=True)
-class CrawlLimits:
-    """How much of one site is read, and how fast.
-
-    Attributes:
-        depth: The number of links between the first page and any other.
-        page_bytes: Larger pages are skipped.
-        delay_s: The pause between requests, unless the site's Crawl-delay is longer.
-        timeout_s: The time allowed for one page.
-    """
-
-    pages: int = 100
-    depth: int = 3
-    page_bytes: int = 2 * 1024 * 1024
-    delay_s: float = 1.0
-    timeout_s: float = 15.0
 
 
 class WebsiteConfig(ConnectorConfig):
@@ -72,19 +52,9 @@ class WebsiteConnector:
     async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
         """Crawl one batch. `cursor` holds the known pages and the queue of an unfinished crawl."""
         start, limits = self._parse_address(config), self._limits
-        policy = CrawlPolicy(
-            pages=limits.pages,
-            depth=limits.depth,
-            page_bytes=limits.page_bytes,
-            delay_s=limits.delay_s,
-            max_delay_s=max(_BATCH_S / 4, limits.delay_s),
-            ports=self._ports,
-            pause=self._pause,
-            deadline=asyncio.get_running_loop().time() + _BATCH_S,
-        )
-        timeout_s = 2 * _BATCH_S + 10 * limits.timeout_s
+        timeout_s = 2 * BATCH_S + 10 * limits.timeout_s
         async with WebClient(self._http_config) as client:
-            crawler = Crawler(client, RobotsCache(client, USER_AGENT), start, policy, cursor)
+            crawler = Crawler(client, RobotsCache(client, USER_AGENT), start, cursor, limits, self._ports, self._pause)
             return await run_with_timeout(timeout_s, start.host, crawler.fetch_batch())
 
     def _parse_address(self, config: Mapping[str, Any]) -> WebAddress:

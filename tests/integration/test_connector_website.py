@@ -10,7 +10,8 @@ from typing import Any
 import pytest
 
 from ingestion.connectors.base import FetchResult
-from ingestion.connectors.website import CrawlLimits, WebsiteConnector
+from ingestion.connectors.web.crawl import CrawlLimits
+from ingestion.connectors.website import WebsiteConnector
 from ingestion.parsers.base import ParseOptions, RejectedInputError
 from ingestion.parsers.documents.webpage import WebPageParser
 from parley.errors import IngestionError

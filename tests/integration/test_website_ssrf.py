@@ -2,7 +2,8 @@
 
 import pytest
 
-from ingestion.connectors.website import CrawlLimits, WebsiteConnector
+from ingestion.connectors.web.crawl import CrawlLimits
+from ingestion.connectors.website import WebsiteConnector
 from ingestion.parsers.base import RejectedInputError
 from parley.settings import WebsiteSettings
 from tests.fakes.http_server import Answer, Request

@@ -16,6 +16,7 @@ from ingestion.parsers.base import RejectedInputError
 from parley.errors import IngestionError
 
 HTML_TYPES = ("text/html", "application/xhtml+xml")
+BATCH_S = 300.0  # after which a crawl pauses until the next poll
 _MAX_REDIRECTS = 5
 _BATCH_PAGES, _BATCH_BYTES = 50, 8 * 1024 * 1024
 _ASSET_SUFFIXES = tuple(
@@ -36,26 +37,21 @@ class _SiteUnavailableError(Exception):
 
 
 @dataclass(frozen=True)
-class CrawlPolicy:
-    """The limits of a crawl.
+class CrawlLimits:
+    """How much of one site is read, and how fast.
 
     Attributes:
-        pages: Maximum number of pages.
-        depth: Maximum link distance from the start page.
-        delay_s: Minimum seconds between requests.
-        max_delay_s: Longest robots.txt delay that is accepted.
-        pause: Sleeps for a number of seconds.
-        deadline: Event loop time at which the batch ends.
+        depth: The number of links between the first page and any other.
+        page_bytes: Larger pages are skipped.
+        delay_s: The pause between requests, unless the site's Crawl-delay is longer.
+        timeout_s: The time allowed for one page.
     """
 
-    pages: int
-    depth: int
-    page_bytes: int
-    delay_s: float
-    max_delay_s: float
-    ports: frozenset[int]
-    pause: Callable[[float], Awaitable[None]]
-    deadline: float
+    pages: int = 100
+    depth: int = 3
+    page_bytes: int = 2 * 1024 * 1024
+    delay_s: float = 1.0
+    timeout_s: float = 15.0
 
 
 @dataclass
@@ -117,9 +113,18 @@ class Crawler:
     """Crawls what lies below `start`. Errors on that page are raised, while other failing pages are skipped."""
 
     def __init__(
-        self, client: WebClient, robots: RobotsCache, start: WebAddress, policy: CrawlPolicy, cursor: Mapping[str, Any]
+        self,
+        client: WebClient,
+        robots: RobotsCache,
+        start: WebAddress,
+        cursor: Mapping[str, Any],
+        limits: CrawlLimits,
+        ports: frozenset[int],
+        pause: Callable[[float], Awaitable[None]],
     ):
-        self._client, self._robots, self._start, self._policy = client, robots, start, policy
+        self._client, self._robots, self._start, self._limits = client, robots, start, limits
+        self._ports, self._pause = ports, pause
+        self._deadline = asyncio.get_running_loop().time() + BATCH_S
         self._state = _State.from_cursor(start, cursor)
         self._skip_delay = "crawl" not in cursor
         self._files: list[FetchedFile] = []
@@ -127,7 +132,7 @@ class Crawler:
     async def fetch_batch(self) -> FetchResult:
         """Crawl until the site, batch size or time runs out, and return the new and changed pages."""
         state, before = self._state, self._state.visited
-        while state.queue and state.visited < self._policy.pages:
+        while state.queue and state.visited < self._limits.pages:
             if state.visited > before and self._is_batch_done:
                 return FetchResult(files=tuple(self._files), cursor=state.cursor, more=True)
             queued = state.queue.pop(0)
@@ -150,7 +155,7 @@ class Crawler:
     @property
     def _is_batch_done(self) -> bool:
         full = len(self._files) >= _BATCH_PAGES or sum(len(file.data) for file in self._files) >= _BATCH_BYTES
-        return full or asyncio.get_running_loop().time() > self._policy.deadline
+        return full or asyncio.get_running_loop().time() > self._deadline
 
     async def _visit(self, queued: QueuedPage) -> None:
         page, links = await self._fetch_page(queued) or (None, PageLinks())
@@ -174,14 +179,14 @@ class Crawler:
         await self._enqueue_links(links, queued)
 
     async def _enqueue_links(self, links: PageLinks, queued: QueuedPage) -> None:
-        if queued.depth >= self._policy.depth:
+        if queued.depth >= self._limits.depth:
             return
         for address in links.links if links.may_follow else ():
-            if self._is_crawlable(address) and len(self._state.seen) < 4 * self._policy.pages:
+            if self._is_crawlable(address) and len(self._state.seen) < 4 * self._limits.pages:
                 self._state.add(address, queued.depth + 1)
         if queued.depth == 0:
             named = await self._robots.list_sitemap_pages(
-                self._start, self._is_same_site, self._allow_extra_request, self._policy.pages
+                self._start, self._is_same_site, self._allow_extra_request, self._limits.pages
             )
             for address in filter(self._is_crawlable, named):
                 self._state.add(address, 1)
@@ -246,13 +251,13 @@ class Crawler:
                 queued, RejectedInputError("robots", f"{address} disallows crawlers.", "Change robots.txt.")
             )
             return False
-        delay = max(self._policy.delay_s, rules.delay_s)
-        if delay > self._policy.max_delay_s:
+        delay = max(self._limits.delay_s, rules.delay_s)
+        if rules.delay_s > BATCH_S / 4:
             raise RejectedInputError(
                 "robots", f"{address.host} wants {delay:g} seconds between two pages.", "That is too slow."
             )
         if not self._skip_delay:
-            await self._policy.pause(delay)
+            await self._pause(delay)
         self._skip_delay = False
         return True
 
@@ -260,7 +265,7 @@ class Crawler:
         entry = self._state.known.get(str(address), {})
         names = {"etag": "If-None-Match", "modified": "If-Modified-Since"}
         conditions = {names[field]: entry[field] for field in names if field in entry}
-        return await self._client.get(address, HTML_TYPES, self._policy.page_bytes, conditions)
+        return await self._client.get(address, HTML_TYPES, self._limits.page_bytes, conditions)
 
     def _is_page(self, page: WebResponse, queued: QueuedPage) -> bool:
         """Return whether a response is usable HTML, forgetting pages that no longer exist."""
@@ -301,7 +306,7 @@ class Crawler:
             self._files.append(file)
 
     def _is_same_site(self, address: WebAddress) -> bool:
-        return address.site == self._start.site and address.port in self._policy.ports
+        return address.site == self._start.site and address.port in self._ports
 
     def _is_crawlable(self, address: WebAddress) -> bool:
         path = address.target.partition("?")[0].lower()

@@ -5,7 +5,7 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 
 from defusedxml import DefusedXmlException
-from defusedxml.ElementTree import ParseError, XMLParser
+from defusedxml.ElementTree import ParseError, fromstring
 from protego import Protego
 
 from ingestion.connectors.base import retryable_error
@@ -23,6 +23,7 @@ _MAX_REDIRECTS = 5
 _MAX_ROBOTS_BYTES = 500 * 1024  # The minimum that RFC 9309 requires.
 _MAX_SITEMAP_BYTES = 2 * 1024 * 1024
 _MAX_SITEMAPS = 5
+_MAX_SITEMAP_URLS = 10_000
 
 
 @dataclass(frozen=True)
@@ -134,33 +135,9 @@ class RobotsCache:
 
 def parse_sitemap(body: bytes) -> tuple[bool, list[str]]:
     """Return whether a sitemap is an index, and its URLs. Invalid or malicious XML gives no URLs."""
-    target = _SitemapHandler()
     try:
-        parser = XMLParser(target=target, forbid_dtd=True)
-        parser.feed(body)
-        parser.close()
+        root = fromstring(body, forbid_dtd=True)
     except (ParseError, DefusedXmlException, ValueError):
         return False, []
-    return target.index, target.urls
-
-
-class _SitemapHandler:
-    """An XML parser target that collects URLs without building a tree."""
-
-    def __init__(self) -> None:
-        self.index, self.urls = False, list[str]()
-        self._text: list[str] | None = None
-
-    def start(self, tag: str, _: dict[str, str]) -> None:
-        name = tag.rpartition("}")[2]
-        self.index = self.index or name == "sitemapindex"
-        self._text = [] if name == "loc" else None
-
-    def data(self, text: str) -> None:
-        if self._text is not None and len(self._text) < 100:
-            self._text.append(text)
-
-    def end(self, _: str) -> None:
-        if self._text is not None and len(self.urls) < 10_000:
-            self.urls.append("".join(self._text))
-        self._text = None
+    locations = root.findall(".//{*}loc")[:_MAX_SITEMAP_URLS]
+    return root.tag.endswith("sitemapindex"), [each.text or "" for each in locations]
