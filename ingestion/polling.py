@@ -46,14 +46,11 @@ class ConnectorPoller:
                     connector = self._connectors[name.kind]
                     return await self._calendars.sync(connection, connector, lambda: self._fetch_batches(connection))
                 return await self._fetch_batches(connection)
-            except RejectedInputError as rejection:
+            except (RejectedInputError, StorageFull) as rejection:
                 await self._connections.record_failure(
                     name, rejection.code, f"{rejection} {rejection.what_to_do}".strip()
                 )
                 return JobOutcome(again=False, reason=rejection.code)
-            except StorageFull as full:
-                await self._connections.record_failure(name, full.code, f"{full} {full.what_to_do}")
-                return JobOutcome(again=False, reason=full.code)
             except IngestionError as error:
                 await self._connections.record_failure(name, error.code.value, str(error))
                 wait = error.context.get("retry_after_s")

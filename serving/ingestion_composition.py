@@ -5,12 +5,11 @@ from functools import cache, lru_cache, partial
 
 from actors.profile.fold import ProfileFold
 from ingestion.connectors.base import Connector
-from ingestion.connectors.kinds import CONNECTOR_KINDS, MissingConnector
+from ingestion.connectors.kinds import CONNECTOR_KINDS, MissingConnector, list_setup_steps
 from ingestion.pipeline import IngestionStores
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.text_queue.store import TextQueue
 from parley.extraction import Author
-from parley.extras import has_extra
 from parley.journal import Episode
 from parley.profile.entries import ProfileEntry
 from parley.settings import Settings
@@ -55,26 +54,27 @@ def load_connectors(settings: Settings) -> Mapping[str, Connector]:
     from ingestion.connectors.web.crawl import CrawlLimits
     from ingestion.connectors.website import WebsiteConnector
 
+    steps = {kind: list_setup_steps(kind, settings) for kind in CONNECTOR_KINDS}
     connectors: list[Connector] = [
         IcalConnector(settings.calendars, settings.clock),
         WebsiteConnector(settings.website, CrawlLimits(delay_s=CrawlLimits.delay_s * settings.pause_scale)),
         LinkedInConnector(settings.website),
     ]
-    if has_extra("caldav"):
+    if not steps["caldav"]:
         from ingestion.connectors.calendars.dav import CalDavConnector
 
         connectors.append(CalDavConnector(settings.calendars, settings.clock))
-    if has_extra("twitter"):
+    if not steps["twitter"]:
         from ingestion.connectors.twitter import TwitterConnector
 
         connectors.append(TwitterConnector(settings.twitter, settings.clock))
-    if has_extra("telegram"):
+    if not steps["telegram"]:
         from ingestion.connectors.telegram import TelegramConnector
 
         connectors.append(TelegramConnector(settings.telegram, settings.clock))
-    if has_extra("google-calendar"):
+    if not steps["google_calendar"]:
         from ingestion.connectors.google_calendar import GoogleCalendarConnector
 
         connectors.append(GoogleCalendarConnector(settings.google, settings.clock))
-    installed = {each.kind: each for each in connectors}
-    return {kind: installed.get(kind) or MissingConnector(kind) for kind in CONNECTOR_KINDS}
+    ready = {each.kind: each for each in connectors}
+    return {kind: ready.get(kind) or MissingConnector(kind, steps[kind]) for kind in CONNECTOR_KINDS}

@@ -72,18 +72,11 @@ class GoogleCalendarConnector:
         self._settings, self._clock = settings, clock
 
     def validate(self, config: Mapping[str, Any]) -> None:
-        """Raise `RejectedInputError` if the config is invalid or the server has no OAuth client."""
+        """Raise `RejectedInputError` if the config is invalid."""
         parse_config(GoogleCalendarConfig, config)
-        if not self._settings.client_id or self._settings.client_secret is None:
-            raise RejectedInputError(
-                "not_configured",
-                "The Google Calendar connector has no OAuth client.",
-                "Set PARLEY_GOOGLE__CLIENT_ID and PARLEY_GOOGLE__CLIENT_SECRET, or upload an .ics export.",
-            )
 
     async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
         """Fetch one JSON file of events, or none if nothing changed since `cursor`."""
-        self.validate(config)
         params = parse_config(GoogleCalendarConfig, config)
         return await run_with_timeout(_POLL_TIMEOUT_S, "Google", asyncio.to_thread(self._sync, params, dict(cursor)))
 

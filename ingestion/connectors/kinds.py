@@ -101,15 +101,16 @@ def list_setup_steps(kind: str, settings: Settings) -> list[str]:
 
 @dataclass(frozen=True)
 class MissingConnector:
-    """Rejects every use of the source `kind` with the command that installs its extra."""
+    """Rejects every use of the source `kind` with the `steps` that set it up."""
 
     kind: str
+    steps: list[str]
 
     def validate(self, config: Mapping[str, Any]) -> NoReturn:
         """Reject a new connection."""
-        advice = f"{format_install_hint(self.kind.replace('_', '-'))} Then restart the server."
-        raise RejectedInputError("not_configured", f"The {self.kind} connector is not installed.", advice)
+        advice = " ".join([*self.steps, "Or upload an export instead."])
+        raise RejectedInputError("not_configured", f"The {self.kind} connector is not set up.", advice)
 
     async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> NoReturn:
-        """Reject a poll of a connection that was created while the SDK was installed."""
+        """Reject a poll of a connection that was created while the connector was set up."""
         self.validate(config)

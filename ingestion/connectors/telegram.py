@@ -78,7 +78,7 @@ class TelegramConfig(ConnectorConfig):
     """
 
     chat: str = Field(min_length=1, max_length=100, coerce_numbers_to_str=True)
-    session: SecretStr | None = None
+    session: SecretStr = SecretStr("")
     mine: bool = False
 
 
@@ -95,7 +95,7 @@ class TelegramConnector:
         self._settings, self._clock, self._server = settings, clock, server
 
     def validate(self, config: Mapping[str, Any]) -> None:
-        """Raise `RejectedInputError` if the chat name, session or API credentials are invalid or missing."""
+        """Raise `RejectedInputError` if the chat name or the session is invalid or missing."""
         self._load_session(self._parse_config(config))
 
     async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
@@ -146,12 +146,6 @@ class TelegramConnector:
 
     def _parse_config(self, config: Mapping[str, Any]) -> TelegramConfig:
         parsed = parse_config(TelegramConfig, config)
-        if self._settings.api_id is None or self._settings.api_hash is None:
-            raise RejectedInputError(
-                "not_configured",
-                "The Telegram connector has no API ID and hash.",
-                "Set PARLEY_TELEGRAM__API_ID and PARLEY_TELEGRAM__API_HASH, or upload the chat's export.",
-            )
         if linked := _PRIVATE_LINK.fullmatch(parsed.chat):
             return TelegramConfig.model_validate(dict(parsed) | {"chat": linked["number"]})
         if _NAME.fullmatch(parsed.chat) is None and _NUMBER.fullmatch(parsed.chat) is None:
@@ -164,12 +158,6 @@ class TelegramConnector:
 
     def _load_session(self, config: TelegramConfig) -> StringSession:
         """Load the session, which must point to the configured server or a Telegram data centre."""
-        if config.session is None:
-            raise RejectedInputError(
-                "bad_connection",
-                "The Telegram connector needs a session.",
-                "Bring a Telethon string session.",
-            )
         try:
             session = StringSession(config.session.get_secret_value())
         except (ValueError, struct.error):
@@ -177,7 +165,7 @@ class TelegramConnector:
         if session is None or session.auth_key is None:
             raise RejectedInputError(
                 "bad_connection",
-                "The session is not a valid Telethon string session.",
+                "The Telegram connector needs a session, as a valid Telethon string.",
                 "Make one by StringSession.save().",
             )
         if self._server is not None:

@@ -98,18 +98,11 @@ class TwitterConnector:
         self._settings, self._clock, self._base_url = settings, clock, base_url
 
     def validate(self, config: Mapping[str, Any]) -> None:
-        """Raise `RejectedInputError` if the handle is invalid or the server has no bearer token."""
+        """Raise `RejectedInputError` if the handle is invalid."""
         parse_config(TwitterConfig, config)
-        if self._settings.bearer_token is None:
-            raise RejectedInputError(
-                "not_configured",
-                "The X connector has no bearer token.",
-                "Set PARLEY_TWITTER__BEARER_TOKEN, or upload the archive of your account.",
-            )
 
     async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
         """Fetch the tweets since `cursor`. If interrupted, return a partial batch with `more` set."""
-        self.validate(config)
         handle = parse_config(TwitterConfig, config).handle.lstrip("@")
         return await run_with_timeout(_IMPORT_TIMEOUT_S, "X", asyncio.to_thread(self._pull, handle, dict(cursor)))
 

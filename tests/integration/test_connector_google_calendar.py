@@ -201,10 +201,7 @@ async def test_temporary_failures_are_retryable(answer: Answer, wait: float | No
 
 
 async def test_invalid_config_is_rejected_without_requests() -> None:
-    with google_api({}) as server:
-        with pytest.raises(RejectedInputError) as unset:
-            make_connector(server, client_id="").validate(CONFIG)
-        with pytest.raises(RejectedInputError, match="refresh_token") as wrong:
-            make_connector(server).validate({"calendar": "a/b", "refresh": "1//secret"})
-    assert (unset.value.code, wrong.value.code, server.requests) == ("not_configured", "bad_connection", [])
+    with google_api({}) as server, pytest.raises(RejectedInputError, match="refresh_token") as wrong:
+        make_connector(server).validate({"calendar": "a/b", "refresh": "1//secret"})
+    assert (wrong.value.code, server.requests) == ("bad_connection", [])
     assert "1//secret" not in str(wrong.value)

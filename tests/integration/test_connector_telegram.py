@@ -254,15 +254,13 @@ async def test_session_for_other_server_is_rejected() -> None:
 
 async def test_invalid_config_is_rejected() -> None:
     async with TelegramApi([]) as server:
-        with pytest.raises(RejectedInputError) as unset:
-            make_connector(server, api_id=None).validate({"chat": "choir_club", "session": server.session})
         with pytest.raises(RejectedInputError) as broken:
             make_connector(server).validate({"chat": "choir_club", "session": "1-not-a-session"})
         with pytest.raises(RejectedInputError, match="needs a session"):
             make_connector(server).validate({"chat": "choir_club"})
         with pytest.raises(RejectedInputError) as invited:
             make_connector(server).validate({"chat": "https://t.me/+AbCdEf", "session": server.session})
-    assert [each.value.code for each in (unset, broken, invited)] == ["not_configured", *["bad_connection"] * 2]
+    assert [each.value.code for each in (broken, invited)] == ["bad_connection"] * 2
 
 
 async def test_unavailable_server_is_retryable() -> None:

@@ -152,9 +152,6 @@ async def test_rejected_token_is_not_leaked(caplog: pytest.LogCaptureFixture) ->
 
 
 async def test_invalid_config_is_rejected_without_requests() -> None:
-    with x_api({}) as server:
-        with pytest.raises(RejectedInputError) as unset:
-            make_connector(server, None).validate({"handle": "ana"})
-        with pytest.raises(RejectedInputError) as wrong:
-            make_connector(server).validate({"handle": "ana/../../x"})
-    assert (unset.value.code, wrong.value.code, server.requests) == ("not_configured", "bad_connection", [])
+    with x_api({}) as server, pytest.raises(RejectedInputError) as wrong:
+        make_connector(server).validate({"handle": "ana/../../x"})
+    assert (wrong.value.code, server.requests) == ("bad_connection", [])

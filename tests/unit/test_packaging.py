@@ -102,3 +102,10 @@ def test_client_distribution_has_every_module_that_it_imports(tmp_path: Path) ->
         "models.Availability(recurrences=[{'rrule': 'FREQ=WEEKLY;BYDAY=MO'}]); print(models.__file__)"
     )
     assert subprocess.check_output([sys.executable, "-c", code], cwd=tmp_path, text=True).startswith(str(tmp_path))
+
+
+@pytest.mark.parametrize("kind", ["twitter", "telegram", "google_calendar"])
+def test_connector_without_credentials_names_their_settings(kind: str) -> None:
+    with pytest.raises(RequestError, match="not set up") as raised:
+        load_connectors.__wrapped__(Settings())[kind].validate({})
+    assert f"PARLEY_{kind.partition('_')[0].upper()}__" in raised.value.what_to_do
