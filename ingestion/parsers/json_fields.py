@@ -8,6 +8,7 @@ from typing import Any, cast
 
 from ingestion.parsers.base import RejectedInputError
 
+_INTEGER = re.compile(r"-?[0-9]{1,20}")
 _ISO = re.compile(r"(\d{4})-(\d\d)-(\d\d)[T ](\d\d):(\d\d):(\d\d)(?:\.\d{1,9})?(?:Z| ?UTC| ?\+00:?00)?")
 
 
@@ -69,28 +70,16 @@ def parse_json_object(name: str, data: bytes) -> Record:
     Raises:
         RejectedInputError: With code `malformed` if it holds anything else.
     """
-    try:
-        value = json.loads(data)
-    except (ValueError, RecursionError) as cause:  # a number of over 4,300 digits is a ValueError too
-        raise RejectedInputError(
-            "malformed", f"{name!r} is damaged: it cannot be read as JSON.", "Export it again."
-        ) from cause
+    value = try_parse_json(data)
     if not isinstance(value, dict):
-        raise RejectedInputError("malformed", f"{name!r} holds no JSON object.", "Export it again.")
+        raise RejectedInputError("malformed", f"{name!r} is damaged: it cannot be read as JSON.", "Export it again.")
     return cast(Record, value)
 
 
 def get_int(record: Record, key: str) -> int | None:
     """Return the integer or numeric string under `key`; None if invalid or over 20 digits."""
     value = record.get(key)
-    if isinstance(value, str) and len(value) <= 20 and value.lstrip("-").isascii() and value.lstrip("-").isdigit():
-        try:
-            value = int(value)
-        except ValueError:  # "--1"
-            return None
-    if not isinstance(value, int) or isinstance(value, bool):
-        return None
-    return value if abs(value) < 10**20 else None
+    return int(value) if isinstance(value, str | int) and _INTEGER.fullmatch(str(value)) else None
 
 
 def get_record(record: Record, key: str) -> Record:
@@ -99,15 +88,9 @@ def get_record(record: Record, key: str) -> Record:
     return cast(Record, value) if isinstance(value, dict) else {}
 
 
-def get_list(record: Record, key: str) -> list[Any]:
-    """Return the list under `key`, or an empty one."""
-    value = record.get(key)
-    return cast(list[Any], value) if isinstance(value, list) else []
-
-
 def iter_records(record: Record, key: str) -> Iterator[Record | None]:
     """Yield each object in the list under `key`, and None for each element that is not an object."""
-    for value in get_list(record, key):
+    for value in as_list(record.get(key)):
         yield cast(Record, value) if isinstance(value, dict) else None
 
 

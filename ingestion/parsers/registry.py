@@ -42,6 +42,7 @@ from ingestion.parsers.profiles.contacts import VCardParser
 from ingestion.parsers.profiles.linkedin import LinkedInExportParser
 from ingestion.parsers.profiles.linkedin_page import LinkedInPageParser
 from ingestion.parsers.ratings.parser import RatingsParser
+from ingestion.parsers.text_builder import clean_text
 from parley.errors import TwinError
 from parley.text.temporal.written_dates import Moment, find_dates
 
@@ -147,7 +148,7 @@ def parse_file(name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
     Raises:
         RejectedInputError: If the file cannot be parsed. Its `code` gives the reason.
     """
-    name = _sanitize_name(name)
+    name = clean_text(name)
     validate_file(name, data, options.limit_bytes)
     with _reject_on_error(name):
         parser = find_parser(name, data)
@@ -179,11 +180,6 @@ def _reject_on_error(name: str) -> Generator[None]:
         raise RejectedInputError(
             "malformed", f"{name!r} cannot be read: unexpected parser error ({kind}).", "Export it again."
         ) from cause
-
-
-def _sanitize_name(name: str) -> str:
-    """Replace characters that UTF-8 or Postgres cannot store."""
-    return name.encode("utf-8", "replace").decode().replace("\x00", "\ufffd")
 
 
 def date_document(document: ParsedDocument, options: ParseOptions) -> ParsedDocument:

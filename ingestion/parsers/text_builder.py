@@ -10,7 +10,7 @@ class TextBuilder:
 
     def __init__(self, name: str, options: ParseOptions) -> None:
         """Start an empty text. `name` is the file name for error messages."""
-        self._name, self._limit = name, options.limit_chars
+        self._name, self._options = name, options
         self._parts: list[str] = []
         self._chars = self._position = 0
 
@@ -21,10 +21,8 @@ class TextBuilder:
             RejectedInputError: If the total exceeds `ParseOptions.limit_chars`.
         """
         self._chars += len(text)
-        if self._chars > self._limit:
-            raise RejectedInputError(
-                "too_large", f"{self._name!r} has more than {self._limit:,} characters of text.", "Send it in parts."
-            )
+        if self._chars > self._options.limit_chars:
+            raise text_limit_error(self._name, self._options)
         start = self._position
         self._position += len(text) if text.isascii() else len(text.encode())
         self._parts.append(text)
@@ -51,3 +49,10 @@ def clean_text(text: str) -> str:
 def clean_line(text: str, max_length: int = 300) -> str:
     """Clean a name or title, collapse its whitespace and truncate it to `max_length` characters."""
     return " ".join(clean_text(text[: max_length * 8]).split())[:max_length].strip()
+
+
+def text_limit_error(name: str, options: ParseOptions) -> RejectedInputError:
+    """Build the error for a file that exceeds `options.limit_chars`."""
+    return RejectedInputError(
+        "too_large", f"{name!r} has more than {options.limit_chars:,} characters of text.", "Send it in parts."
+    )

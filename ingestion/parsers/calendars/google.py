@@ -12,7 +12,7 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
 from ingestion.parsers.calendars.ics import CalendarIdentity, parse_calendar_text
-from ingestion.parsers.json_fields import Record, as_records, get_list, get_record, parse_json_object
+from ingestion.parsers.json_fields import Record, as_list, as_records, get_record, parse_json_object
 
 _KIND = re.compile(rb'"kind"\s*:\s*"calendar#events"')
 _SNIFF_BYTES = 8192
@@ -35,7 +35,7 @@ class GoogleCalendarParser:
         """Parse the busy times within `options.window`, and the events now cancelled or free."""
         response = parse_json_object(name, data)
         metadata = get_record(response, "parley")
-        items = get_list(response, "items")
+        items = as_list(response.get("items"))
         if len(items) > _MAX_ITEMS:
             raise RejectedInputError(
                 "too_large", f"{name!r} has more than {_MAX_ITEMS:,} events.", "Ask for a shorter period."
@@ -77,7 +77,7 @@ def _format_vevent(item: Record, zone: ZoneInfo) -> Iterator[str]:
     if updated := _format_utc(item.get("updated")):
         yield f"LAST-MODIFIED:{updated}"
     yield from _format_status(item)
-    for rule in get_list(item, "recurrence"):
+    for rule in as_list(item.get("recurrence")):
         if isinstance(rule, str) and _RULE.fullmatch(rule):
             yield rule
     yield "END:VEVENT"

@@ -80,12 +80,6 @@ class _BackupHandler:
                 sender = attributes.get("address", "")
             self._add(attributes, attributes.get("msg_box", ""), "\n".join(self._parts), sender)
 
-    def data(self, data: str) -> None:
-        """Ignore text between elements."""
-
-    def close(self) -> None:
-        """Do nothing; messages are collected as they end."""
-
     def _add(self, attributes: dict[str, str], kind: str, text: str, sender: str) -> None:
         if kind not in (RECEIVED, SENT) or not text.strip() or text == "null":
             self.collector.skip(SkipReason.NO_TEXT if kind in (RECEIVED, SENT) else SkipReason.UNSENT)

@@ -21,8 +21,8 @@ from ingestion.parsers.chats.messages import (
 )
 from ingestion.parsers.json_fields import (
     Record,
+    as_list,
     get_int,
-    get_list,
     get_record,
     get_str,
     iter_records,
@@ -155,7 +155,7 @@ def _classify_message(message: Record) -> ItemKind:
 def _get_text(record: Record, field: str) -> str:
     """Return a field that holds plain text or a list of text entities."""
     value: Any = record.get(field)
-    return value if isinstance(value, str) else "".join(map(_format_entity, get_list(record, field)))
+    return value if isinstance(value, str) else "".join(map(_format_entity, as_list(record.get(field))))
 
 
 def _read_poll(poll: Record) -> str:

@@ -9,7 +9,7 @@ from datetime import UTC, datetime, timedelta
 
 from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError, ReplyTo, SkipReason
 from ingestion.parsers.json_fields import as_list, as_records
-from ingestion.parsers.text_builder import TextBuilder, clean_text
+from ingestion.parsers.text_builder import TextBuilder, clean_text, text_limit_error
 from parley.events.imports import ItemKind
 
 _EPOCH = datetime(2010, 11, 4, 1, 42, 54, 657000, tzinfo=UTC)
@@ -136,13 +136,6 @@ def _select_latest_versions(
                 raise text_limit_error(name, options)
             newest[tweet.original_id] = tweet
     return newest, skipped
-
-
-def text_limit_error(name: str, options: ParseOptions) -> RejectedInputError:
-    """Build the error for a file that exceeds `options.limit_chars`."""
-    return RejectedInputError(
-        "too_large", f"{name!r} has more than {options.limit_chars:,} characters of text.", "Send it in parts."
-    )
 
 
 def _render_tweet(tweet: Tweet, builder: TextBuilder) -> Item:

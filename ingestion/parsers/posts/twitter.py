@@ -19,9 +19,8 @@ from ingestion.parsers.posts.tweets import (
     clean_tweet_text,
     find_original_id,
     parse_tweet_id,
-    text_limit_error,
 )
-from ingestion.parsers.text_builder import clean_line
+from ingestion.parsers.text_builder import clean_line, text_limit_error
 
 _TWEETS = re.compile(
     r"(?:^|/)(?:(?:tweets?|community-tweet)(?:-part\d+)?|data/js/tweets/\d{4}_\d\d)\.js$", re.IGNORECASE
@@ -41,8 +40,6 @@ _MIN_TRUNCATED, _MAX_TRUNCATED = 100, 4_000  # a long tweet is cut after about 2
 _LEADING_MENTIONS = re.compile(r"(?:@\w{1,20} +)+")
 _TRUNCATION_SUFFIX = re.compile(r"\s*…?(?:\s+https?://\S+)?$")
 _TRUNCATED = re.compile(r"…(?:\s+https?://\S+)?$")
-_MONTHS = "JanFebMarAprMayJunJulAugSepOctNovDec"
-_CREATED = re.compile(r"[A-Z][a-z]{2} ([A-Z][a-z]{2}) (\d\d) (\d\d):(\d\d):(\d\d) \+0000 (\d{4})")
 _LINK_PATHS = (("entities", "urls"), ("entities", "media"), ("extended_entities", "media"))
 _DECODE = json.JSONDecoder().raw_decode
 
@@ -66,10 +63,8 @@ class TwitterArchiveParser:
         return [member for member in members if any(kind.search(member) for kind in (_TWEETS, _NOTES, _ACCOUNT))]
 
     def validate(self, name: str, data: bytes) -> None:
-        """Reject a damaged zip, or a single archive file that does not hold tweets."""
-        if is_zip(data):
-            Archive(name, data)
-        elif (match := _match_signature(data)) is None or match["what"] not in _STANDALONE_KINDS:
+        """Reject a single archive file that does not hold tweets."""
+        if (match := _match_signature(data)) and match["what"] not in _STANDALONE_KINDS:
             raise RejectedInputError(
                 "unsupported_type",
                 f"{name!r} is a part of X's archive that cannot be imported on its own.",
@@ -230,11 +225,7 @@ def _restore_full_text(text: str, at: datetime | None, notes: Notes) -> str:
 
 def _parse_created_at(text: str) -> datetime | None:
     """Parse "Wed Nov 25 16:28:07 +0000 2026", or the ISO format of old archives."""
-    match = _CREATED.fullmatch(text)
-    if match is None or (month := _MONTHS.find(match[1])) % 3:
-        return parse_utc_timestamp(text)
-    day, hour, minute, second, year = (int(match[number]) for number in range(2, 7))
     try:
-        return datetime(year, month // 3 + 1, day, hour, minute, second, tzinfo=UTC)
+        return datetime.strptime(text, "%a %b %d %H:%M:%S +0000 %Y").replace(tzinfo=UTC)
     except ValueError:
-        return None
+        return parse_utc_timestamp(text)

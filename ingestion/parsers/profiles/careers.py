@@ -35,21 +35,9 @@ class CareerPeriod:
     until: date | None = None
 
 
-def _parse_start(text: str) -> date | None:
-    """Return the first day of "Mar 2019" or "2019"; None if invalid."""
-    span = _parse_span(text)
-    return span[0] if span else None
-
-
-def _parse_end(text: str) -> date | None:
-    """Return the first day after "Aug 2022" or "2022"; None if invalid."""
-    span = _parse_span(text)
-    return span[1] if span else None
-
-
 def parse_period(start: str, end: str) -> CareerPeriod | None:
     """Parse start and end months or years, either of which may be empty; None if invalid or reversed."""
-    since, until = _parse_start(start), _parse_end(end)
+    since, until = _parse_span(start).since, _parse_span(end).until
     if (start.strip() and since is None) or (end.strip() and until is None):
         return None
     return None if since and until and until <= since else CareerPeriod(since, until)
@@ -70,17 +58,18 @@ def parse_single_period(line: str) -> CareerPeriod | None:
     return parse_period(short, short) if _SINGLE.fullmatch(short) else None
 
 
-def _parse_span(text: str) -> tuple[date, date] | None:
+def _parse_span(text: str) -> CareerPeriod:
+    """Return the period of "Mar 2019" or "2019", or one without dates if the text is invalid."""
     words = text[:40].strip().split()
     if not words or len(words) > 2 or not re.fullmatch(r"(?:19|20)\d\d", words[-1], re.ASCII):
-        return None
+        return CareerPeriod()
     year = int(words[-1])
     if len(words) == 1:
-        return date(year, 1, 1), date(year + 1, 1, 1)
+        return CareerPeriod(date(year, 1, 1), date(year + 1, 1, 1))
     month = parse_month(words[0])
     if month is None:
-        return None
-    return date(year, month, 1), date(year + month // 12, month % 12 + 1, 1)
+        return CareerPeriod()
+    return CareerPeriod(date(year, month, 1), date(year + month // 12, month % 12 + 1, 1))
 
 
 @dataclass(frozen=True, slots=True)

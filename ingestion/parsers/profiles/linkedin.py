@@ -3,6 +3,7 @@
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from datetime import UTC, datetime
 from hashlib import sha256
 from html import unescape
@@ -46,7 +47,6 @@ _MAX_COLUMNS = 24  # Kept per row; exports have up to 15
 _URN = re.compile(r"urn:li:(?:share|ugcPost|activity|groupPost|comment)\S{1,200}")
 _MARKUP = re.compile(r"</?(?:p|br|div|span|a|b|i|strong|em|ul|ol|li|img)\b[^<>]{0,2000}>", re.IGNORECASE)
 _QUOTED_BREAK = re.compile(r'"\n(?:"\n)*"')
-_US_TIMESTAMP = re.compile(r"(\d{1,2})/(\d{1,2})/(?:20)?(\d\d), (\d{1,2}):(\d\d) ([AP])M", re.ASCII)
 
 _IS_OWN_BY_DIRECTION = {"OUTGOING": True, "INCOMING": False}  # until 2020
 
@@ -74,11 +74,6 @@ class LinkedInExportParser:
     def select_members(self, members: Sequence[str]) -> Sequence[str]:
         """Return the CSV files of the supported tables."""
         return [member for member in members if _MEMBER.search(member)]
-
-    def validate(self, name: str, data: bytes) -> None:
-        """Reject a zip that cannot be opened."""
-        if is_zip(data):
-            Archive(name, data)
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse profile fields as facts, and posts, comments and messages as items."""
@@ -280,14 +275,12 @@ def _render_items(activity: list[Item], builder: TextBuilder, skipped: Counter[s
 
 def parse_export_time(text: str) -> datetime | None:
     """Parse "2024-03-05 12:34:56 UTC" or the older "4/12/21, 3:16 PM" as UTC; None if invalid."""
-    match = _US_TIMESTAMP.fullmatch(" ".join(text.split()))
-    if match is None:
+    if "/" not in text:
         return parse_utc_timestamp(text)
-    month, day, year, hour, minute = (int(match[number]) for number in range(1, 6))
-    try:
-        return datetime(2000 + year, month, day, hour % 12 + (12 if match[6] == "P" else 0), minute, tzinfo=UTC)
-    except ValueError:
-        return None
+    for year in ("%y", "%Y"):
+        with suppress(ValueError):
+            return datetime.strptime(text, f"%m/%d/{year}, %I:%M %p").replace(tzinfo=UTC)
+    return None
 
 
 def _build_link_key(link: str) -> str:
@@ -299,15 +292,9 @@ def _build_link_key(link: str) -> str:
 
 def _unquote_lines(text: str) -> str:
     """Remove the quotes that the export puts around each line, if every line break has them."""
-    return _QUOTED_BREAK.sub(_keep_line_breaks, text) if text.count("\n") == _count_quoted_breaks(text) else text
-
-
-def _count_quoted_breaks(text: str) -> int:
-    return sum(match[0].count("\n") for match in _QUOTED_BREAK.finditer(text))
-
-
-def _keep_line_breaks(match: re.Match[str]) -> str:
-    return "\n" * match[0].count("\n")
+    if "\n" in _QUOTED_BREAK.sub("", text):
+        return text
+    return _QUOTED_BREAK.sub(lambda quoted: quoted[0].replace('"', ""), text)
 
 
 def _strip_markup(text: str) -> str:

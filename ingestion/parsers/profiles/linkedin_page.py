@@ -199,15 +199,10 @@ def _iter_entries(section: Any) -> Iterator[list[str]]:
 
 
 def _find_outer_list_items(section: Any) -> list[Any]:
-    members = section.iter("li") if section is not None else []
-    return [member for member in members if not any(_iter_list_ancestry(member, section))]
-
-
-def _iter_list_ancestry(member: Any, section: Any) -> Iterator[bool]:
-    for ancestor in member.iterancestors():
-        if ancestor is section:
-            return
-        yield ancestor.tag == "li"
+    if section is None:
+        return []
+    depth = section.xpath("count(ancestor-or-self::li)")
+    return section.xpath(".//li[count(ancestor::li) = $depth]", depth=depth)
 
 
 def _extract_entry_lines(entry: Any) -> list[str]:
