@@ -7,7 +7,7 @@ from collections import deque
 from collections.abc import Generator
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import BinaryIO, Protocol
+from typing import BinaryIO
 
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
@@ -18,23 +18,8 @@ _BODY_PATH_KEY = "parley.body"
 _STALE_AFTER_S = 24 * 3600.0  # Older files were left by a killed process.
 
 
-class BodyBuffer(Protocol):
-    """Holds a request body until the application reads it.
-
-    Attributes:
-        size: Bytes received. It is not reset by `replay`, because the application may still hold them.
-    """
-
-    size: int
-
-    async def append(self, chunk: bytes) -> None:
-        """Add the next chunk of the body."""
-
-    async def replay(self, scope: Scope, receive: Receive) -> Receive:
-        """Return an ASGI `receive` callable that delivers the buffered body."""
-
-    def close(self) -> None:
-        """Release the buffer."""
+type BodyBuffer = MemoryBuffer | DiskBuffer
+"""Holds a body until the application reads it. Its `size` in bytes outlasts `replay`, as the bytes may."""
 
 
 class MemoryBuffer:
@@ -101,16 +86,7 @@ class DiskBuffer:
         with _report_disk_errors():
             await asyncio.to_thread(self._file.flush)
         scope[_BODY_PATH_KEY] = self._file.name
-        delivered = False
-
-        async def receive_empty_body() -> Message:
-            nonlocal delivered
-            if delivered:
-                return await receive()
-            delivered = True
-            return {"type": "http.request", "body": b"", "more_body": False}
-
-        return receive_empty_body
+        return await MemoryBuffer().replay(scope, receive)
 
     def close(self) -> None:
         """Delete the file."""
