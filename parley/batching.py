@@ -1,7 +1,7 @@
-"""Combine concurrent calls into one, as GraphQL's DataLoader does."""
+"""Combine concurrent calls into one, as GraphQL's DataLoader does, and split work into batches."""
 
 import asyncio
-from collections.abc import Awaitable, Callable, Hashable, Sequence
+from collections.abc import Awaitable, Callable, Hashable, Iterable, Iterator, Sequence
 
 BATCH_SIZE = 128
 _LINGER_S = 0.02
@@ -67,3 +67,19 @@ def share_calls[Key: Hashable, Result](load: Callable[[Key], Awaitable[Result]])
         return [results[key] for key in keys]
 
     return Batcher(run)
+
+
+def batch_by_size[Item](
+    items: Iterable[Item], measure: Callable[[Item], int], max_size: int, max_items: int | None = None
+) -> Iterator[list[Item]]:
+    """Group consecutive items whose sizes add up to at most `max_size`. A larger item gets a batch of its own."""
+    batch, total = list[Item](), 0
+    for item in items:
+        size = measure(item)
+        if batch and (total + size > max_size or len(batch) == max_items):
+            yield batch
+            batch, total = [], 0
+        batch.append(item)
+        total += size
+    if batch:
+        yield batch

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from ingestion.entities.kinds import EntityBackend, EntityExtraction
 from ingestion.entities.llm import GeminiExtractor, LlmEntityExtractor
 from ingestion.entities.spacy_pipeline import SpacyExtractor
+from parley.batching import batch_by_size
 from parley.errors import LlmError, LlmUnavailable, NerError
 from parley.llm.limiter import TrafficStore
 from parley.llm.metered import UsageMeter
@@ -65,22 +66,9 @@ async def _run_backend(
         except Exception:
             log.exception("Unexpected error in an entity backend", extra={"extractor": backend.name})
 
-    await asyncio.gather(*map(run_batch, _split_batches(texts, pending, backend.batch_chars)))
+    batches = batch_by_size(pending, lambda index: len(texts[index]), backend.batch_chars, MAX_BATCH_TEXTS)
+    await asyncio.gather(*map(run_batch, batches))
     return results
-
-
-def _split_batches(texts: Sequence[str], indices: Sequence[int], max_chars: int) -> list[list[int]]:
-    """Group consecutive indices up to `max_chars`. A longer text gets its own batch."""
-    batches: list[list[int]] = []
-    remaining = 0
-    for index in indices:
-        size = len(texts[index])
-        if not batches or size > remaining or len(batches[-1]) == MAX_BATCH_TEXTS:
-            batches.append([])
-            remaining = max_chars
-        batches[-1].append(index)
-        remaining -= size
-    return batches
 
 
 def select_backends(

@@ -13,6 +13,7 @@ from rich.table import Table
 from typer import prompt
 
 from ingestion.folders import format_path, list_files
+from parley.batching import batch_by_size
 from parley.client import Client, Problem, models
 from parley.cost import PricedCost
 from serving.cli.console import build_page_link, build_table, describe_costs, report
@@ -65,8 +66,9 @@ class FileImport:
             raise ValueError("There are no files to import.")
         self.client.get_ingestion_status(self.person)  # Fail before uploading anything if the person does not exist.
         with Progress(console=Console(stderr=True), transient=True) as progress:
-            batches = progress.track(list(_split_batches(files)), description="Uploading")
-            uploads = [upload for batch in batches for upload in self._upload(batch)]
+            batches = list(batch_by_size(files, _measure_file, _MAX_BATCH_BYTES, _MAX_BATCH_FILES))
+            tracked = progress.track(batches, description="Uploading")
+            uploads = [upload for batch in tracked for upload in self._upload(batch)]
             task = progress.add_task("Processing", total=len(uploads) if len(files) > 1 else None)  # it counts files
             for index, upload in enumerate(uploads):
                 while not (status := self.client.get_upload(upload)).done:
@@ -175,21 +177,11 @@ def _describe_progress(files: Sequence[models.FileStatus]) -> str:
     return f"{stage} (items done: {sum(file.done for file in files):,}; about {', '.join(left)} left)"
 
 
-def _split_batches(files: Sequence[_NamedFile]) -> Iterator[list[_NamedFile]]:
-    batch: list[_NamedFile] = []
-    batch_size = 0
-    for name, path in files:
-        try:
-            size = path.stat().st_size
-        except OSError:  # Reported when the file is opened.
-            size = 0
-        if batch and (len(batch) == _MAX_BATCH_FILES or batch_size + size > _MAX_BATCH_BYTES):
-            yield batch
-            batch, batch_size = [], 0
-        batch.append((name, path))
-        batch_size += size
-    if batch:
-        yield batch
+def _measure_file(file: _NamedFile) -> int:
+    try:
+        return file[1].stat().st_size
+    except OSError:  # Reported when the file is opened.
+        return 0
 
 
 def _format_row(file: models.FileStatus) -> list[str]:

@@ -8,6 +8,8 @@ from collections.abc import Iterator
 from itertools import pairwise
 from typing import BinaryIO
 
+from parley.batching import batch_by_size
+
 ENVELOPE = re.compile(
     rb"^From (?:[^\r\n]{3,300}\d{4}(?: [+-]\d{4}| [A-Z]{3,4})?|-)?[ \t]*\r?\n(?=[\w-]{1,60}:)", re.MULTILINE
 )
@@ -25,15 +27,9 @@ _HEADERS = re.compile(rb".*?\n\r?\n", re.DOTALL)
 
 def split_mailbox(mailbox: BinaryIO, max_bytes: int) -> Iterator[bytes]:
     """Stream a mailbox as mbox files of at most `max_bytes`, in order and without large attachments."""
-    limit, batch, size = min(max_bytes, _MAX_PART_BYTES), list[bytes](), 0
-    for mail in _iter_messages(mailbox):
-        stripped = _truncate(_strip_attachments(mail), min(limit, _MAX_STRIPPED_BYTES))
-        if batch and size + len(stripped) > limit:
-            yield b"".join(batch)
-            batch, size = [], 0
-        batch.append(stripped)
-        size += len(stripped)
-    if batch:
+    limit = min(max_bytes, _MAX_PART_BYTES)
+    mails = (_truncate(_strip_attachments(mail), min(limit, _MAX_STRIPPED_BYTES)) for mail in _iter_messages(mailbox))
+    for batch in batch_by_size(mails, len, limit):
         yield b"".join(batch)
 
 
