@@ -5,7 +5,7 @@ the global ones.
 """
 
 from collections.abc import AsyncGenerator, Generator, Sequence
-from contextlib import aclosing, contextmanager
+from contextlib import AbstractContextManager, aclosing, contextmanager
 from contextvars import ContextVar
 
 from opentelemetry.context import Context
@@ -15,6 +15,7 @@ from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapProp
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Value
 from parley.settings import Settings
+from parley.threads import bind_variable
 
 _W3C = TraceContextTextMapPropagator()
 _parent = ContextVar("traceparent", default="")
@@ -56,14 +57,9 @@ def span(name: str, parent: str, *, root: bool = False) -> Generator[Span]:
             yield current
 
 
-@contextmanager
-def continue_trace(traceparent: str) -> Generator[None]:
+def continue_trace(traceparent: str) -> AbstractContextManager[None]:
     """Make the span with this W3C `traceparent` value the parent of the spans inside the block."""
-    token = _parent.set(traceparent)
-    try:
-        yield
-    finally:
-        _parent.reset(token)
+    return bind_variable(_parent, traceparent)
 
 
 @contextmanager

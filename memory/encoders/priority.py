@@ -3,24 +3,21 @@
 import asyncio
 import os
 import sys
-from collections.abc import Callable, Generator
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
+
+from parley.threads import bind_variable
 
 # Niceness 6 gets a quarter of the normal share of a core. Only Linux sets niceness per thread.
 _BACKGROUND_POOL = ThreadPoolExecutor(None, "background", os.nice, (6 if sys.platform == "linux" else 0,))
 _is_low_priority = ContextVar("is_low_priority", default=False)
 
 
-@contextmanager
-def low_priority(enabled: bool) -> Generator[None]:
+def low_priority(enabled: bool) -> AbstractContextManager[None]:
     """If `enabled`, lower the priority of `run_in_thread` calls in this block and in the tasks it starts."""
-    token = _is_low_priority.set(enabled)
-    try:
-        yield
-    finally:
-        _is_low_priority.reset(token)
+    return bind_variable(_is_low_priority, enabled)
 
 
 async def run_in_thread[T](work: Callable[[], T], *, long: bool = False) -> T:

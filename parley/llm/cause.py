@@ -3,11 +3,12 @@
 The cause is bound where work enters the server. Tasks inherit it, and calls to twins carry it to other processes.
 """
 
-from collections.abc import Generator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from dataclasses import dataclass
 from enum import IntEnum
+
+from parley.threads import bind_variable
 
 PROGRAM_PREFIX = "program:"
 
@@ -53,11 +54,6 @@ def current_cause() -> Cause:
     return _CAUSE.get(Cause())
 
 
-@contextmanager
-def bind_cause(cause: Cause) -> Generator[None]:
+def bind_cause(cause: Cause) -> AbstractContextManager[None]:
     """Attribute the LLM calls inside the block to `cause`, including those of tasks that it starts."""
-    token = _CAUSE.set(cause)
-    try:
-        yield
-    finally:
-        _CAUSE.reset(token)
+    return bind_variable(_CAUSE, cause)

@@ -5,11 +5,12 @@ Tasks inherit the deadline, and calls to twins carry the time that is left to ot
 
 import asyncio
 import time
-from collections.abc import Awaitable, Generator
-from contextlib import contextmanager
+from collections.abc import Awaitable
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 
 from parley.errors import LlmUnavailable
+from parley.threads import bind_variable
 
 _DEADLINE = ContextVar[float | None]("llm_deadline", default=None)
 _CALLER_LEFT = ContextVar[asyncio.Event | None]("caller_left", default=None)
@@ -23,24 +24,14 @@ def get_llm_time() -> float | None:
     return None if deadline is None else max(0.0, deadline - time.monotonic())
 
 
-@contextmanager
-def limit_llm_time(seconds: float | None) -> Generator[None]:
+def limit_llm_time(seconds: float | None) -> AbstractContextManager[None]:
     """Give all language jobs in the block one deadline, in place of any other. With None, they have none."""
-    token = _DEADLINE.set(None if seconds is None else time.monotonic() + seconds)
-    try:
-        yield
-    finally:
-        _DEADLINE.reset(token)
+    return bind_variable(_DEADLINE, None if seconds is None else time.monotonic() + seconds)
 
 
-@contextmanager
-def end_llm_time_on(caller_left: asyncio.Event) -> Generator[None]:
+def end_llm_time_on(caller_left: asyncio.Event) -> AbstractContextManager[None]:
     """Let the deadline of all language jobs in the block pass as soon as the event is set."""
-    token = _CALLER_LEFT.set(caller_left)
-    try:
-        yield
-    finally:
-        _CALLER_LEFT.reset(token)
+    return bind_variable(_CALLER_LEFT, caller_left)
 
 
 async def wait_for_llm[R](work: Awaitable[R]) -> R:
