@@ -138,8 +138,7 @@ class IngestionPipeline:
             with bind_scope(transaction=job.transaction_id, twin=job.person):
                 await _FileImport(self._stores, job).run()
         except RejectedInputError as rejection:
-            advice = f" {rejection.what_to_do}" if rejection.what_to_do else ""
-            await documents.dead_letter_file(job, rejection.code, f"{rejection}{advice}")
+            await documents.dead_letter_file(job, rejection.code, rejection.describe())
         except RequestError as error:  # it was erased meanwhile, or holds what cannot be stored
             await documents.references.delete_unreferenced([job.sha256])
             return await self._retry_or_dead_letter(job, "unreadable", f"It could not be read: {type(error).__name__}.")

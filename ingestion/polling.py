@@ -47,9 +47,7 @@ class ConnectorPoller:
                     return await self._calendars.sync(connection, connector, lambda: self._fetch_batches(connection))
                 return await self._fetch_batches(connection)
             except (RejectedInputError, StorageFull) as rejection:
-                await self._connections.record_failure(
-                    name, rejection.code, f"{rejection} {rejection.what_to_do}".strip()
-                )
+                await self._connections.record_failure(name, rejection.code, rejection.describe())
                 return JobOutcome(again=False, reason=rejection.code)
             except IngestionError as error:
                 await self._connections.record_failure(name, error.code.value, str(error))

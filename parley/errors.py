@@ -132,6 +132,10 @@ class RequestError(Exception):
         self.status = status
         self.what_to_do = what_to_do
 
+    def describe(self) -> str:
+        """Return the message, followed by the advice."""
+        return f"{self} {self.what_to_do}".strip()
+
     def __reduce__(self) -> tuple[object, ...]:
         return (type(self), (str(self), self.status, self.what_to_do))
 

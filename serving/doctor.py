@@ -70,7 +70,7 @@ async def check_llm(settings: Settings, traffic: TrafficStore | None = None) -> 
         try:
             await require_response(settings)
         except RequestError as error:
-            yield DoctorFinding("failed", "model, connection", f"{error} {error.what_to_do}")
+            yield DoctorFinding("failed", "model, connection", error.describe())
             return
         async for finding in check_abilities(_list_tests(settings), endpoint):
             yield finding

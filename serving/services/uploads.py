@@ -21,7 +21,7 @@ from serving.schemas.ingestion import FileStatus, UploadOut, UploadStatus
 from serving.services.operation import operation
 from serving.services.projects import require_member
 from serving.text_queue.progress import estimate_progress
-from serving.workers.received_files import describe_rejection, read_parts, store_part
+from serving.workers.received_files import read_parts, store_part
 
 MAX_FILES = 200
 
@@ -85,7 +85,7 @@ async def _preview_part(replica: Replica, person: Person, part: UnpackedFile) ->
             raise part.error
         source, contents = await preview_upload(replica.settings, person, part.name, part.data)
     except RejectedInputError as error:
-        result = {"state": "failed", "code": error.code, "reason": describe_rejection(error)}
+        result = {"state": "failed", "code": error.code, "reason": error.describe()}
     else:
         result = {"state": "seen", "source": source, **contents.model_dump()}
     return FileStatus.model_validate({"name": part.name, **result})

@@ -34,12 +34,7 @@ async def store_part(documents: DocumentStore, part: UnpackedFile) -> NewFile:
     """Store a part's bytes and return its record. A rejected part gets only a record with the reason."""
     name = part.name[-255:]  # Keep the extension, which identifies some formats.
     if part.error is not None:
-        return NewFile(name=name, media_type="", data=b"", code=part.error.code, reason=describe_rejection(part.error))
+        return NewFile(name=name, media_type="", data=b"", code=part.error.code, reason=part.error.describe())
     return await documents.store_file(
         NewFile(name=name, media_type=guess_type(name)[0] or "text/plain", data=part.data)
     )
-
-
-def describe_rejection(error: RejectedInputError) -> str:
-    """Join a rejection's message and its remedy."""
-    return f"{error} {error.what_to_do}".strip()

@@ -114,6 +114,6 @@ class FolderWatcher:
         try:
             await self._adapters.documents.create_upload(upload)
         except StorageFull as full:
-            refused = NewFile(name=name, media_type="", data=b"", code=full.code, reason=f"{full} {full.what_to_do}")
+            refused = NewFile(name=name, media_type="", data=b"", code=full.code, reason=full.describe())
             transaction = TransactionId(derive_id("refused", upload.transaction_id).hex)
             await self._adapters.documents.create_upload(NewUpload(upload.person, None, [refused], transaction))
