@@ -2,9 +2,7 @@
 
 import asyncio
 from collections import defaultdict
-from collections.abc import Callable, Mapping
-
-from prometheus_client import CollectorRegistry, Gauge, generate_latest
+from collections.abc import Callable
 
 from actors.prediction.faithfulness import Faithfulness, measure_faithfulness
 from memory.feedback import FeedbackStore
@@ -16,7 +14,7 @@ from parley.identity import parse_owner
 from parley.profile.decisions import Decision
 from parley.profile.ratings import AnswerRating
 
-_GAUGES: dict[str, tuple[str, Callable[[Faithfulness], float | None]]] = {
+TWIN_GAUGES: dict[str, tuple[str, Callable[[Faithfulness], float | None]]] = {
     "decisions": ("Decisions on which the twin is evaluated", lambda twin: twin.decisions),
     "top1_agreement": ("Share of decisions whose top option the twin predicted", lambda twin: twin.top1),
     "kendall_tau": ("Mean tau-b of the twin's scores and its person's", lambda twin: twin.kendall_tau),
@@ -28,17 +26,6 @@ _GAUGES: dict[str, tuple[str, Callable[[Faithfulness], float | None]]] = {
     "content_rating": ("Mean rating of its answers' content, 1 to 5", lambda twin: twin.ratings.content),
     "voice_rating": ("Mean rating of its answers' voice, 1 to 5", lambda twin: twin.ratings.voice),
 }
-
-
-def render_twin_metrics(twins: Mapping[str, Faithfulness]) -> bytes:
-    """Render faithfulness by UID as gauges in Prometheus text format."""
-    registry = CollectorRegistry()
-    for name, (description, read) in _GAUGES.items():
-        gauge = Gauge(f"parley_twin_{name}", description, ["twin"], registry=registry)
-        for person, metrics in twins.items():
-            if (value := read(metrics)) is not None:
-                gauge.labels(person).set(value)
-    return generate_latest(registry)
 
 
 async def load_faithfulness(postgres: Postgres, person: str | None = None) -> dict[str, Faithfulness]:

@@ -19,7 +19,7 @@ from parley.errors import ErrorCode, SyncError, TwinError
 from parley.llm.state import BudgetStatus, LlmState
 from serving.auth.access import Access
 from serving.auth.rules import OPERATOR, PUBLIC
-from serving.monitoring.faithfulness import load_faithfulness, render_twin_metrics
+from serving.monitoring.faithfulness import TWIN_GAUGES, load_faithfulness
 from serving.monitoring.requests import BUCKETS_S, RequestCounter
 from serving.replica import Replica
 from serving.schemas.monitoring import EvaluationIn, Health, ProjectionLag
@@ -39,8 +39,7 @@ async def get_metrics(replica: Replica, access: Access, requests: RequestCounter
     """Get the metrics of all replicas in Prometheus text format. Unmeasured values have no sample."""
     figures = MetricsStore(replica.adapters.postgres)
     await requests.flush(figures)
-    server = await render_server_metrics(replica, figures)
-    return server + render_twin_metrics(await load_faithfulness(replica.adapters.postgres))
+    return await render_server_metrics(replica, figures)
 
 
 @operation(OPERATOR)
@@ -127,7 +126,7 @@ async def render_server_metrics(replica: Replica, store: MetricsStore) -> bytes:
         _collect_workers(replica, store),
         _collect_usage(replica, store),
         _collect_llm(replica),
-        _collect_quality(store),
+        _collect_quality(replica, store),
     ):
         families += [family async for family in part]
     return generate_latest(_StaticCollector(families))
@@ -188,7 +187,11 @@ async def _collect_llm(replica: Replica) -> AsyncIterator[Metric]:
     yield _build_gauge("model_cost_today", "US dollars since midnight UTC, where prices are known", cost.dollars or 0)
 
 
-async def _collect_quality(store: MetricsStore) -> AsyncIterator[Metric]:
+async def _collect_quality(replica: Replica, store: MetricsStore) -> AsyncIterator[Metric]:
+    twins = await load_faithfulness(replica.adapters.postgres)
+    for name, (description, read) in TWIN_GAUGES.items():
+        values = {uid: value for uid, twin in twins.items() if (value := read(twin)) is not None}
+        yield _build_labelled_gauge(f"twin_{name}", description, "twin", values)
     for name, field in SelftestResult.model_fields.items():
         yield _build_labelled_gauge(name, field.description or "", "twin", await store.get_evaluations(name))
     yield _build_labelled_gauge(
