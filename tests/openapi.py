@@ -8,7 +8,7 @@ from typing import Any
 import httpx
 import jsonschema
 
-from parley.client.sse import parse_events
+from tests.sse import parse_events
 
 type Document = dict[str, Any]
 

@@ -15,8 +15,8 @@ _PIPELINE_LOCK = threading.Lock()
 
 
 @cache
-def load_pipeline(model: str | None = None) -> Any:
-    """Load the entity recogniser of a spaCy model, by default the small English one.
+def load_pipeline() -> Any:
+    """Load the entity recogniser of spaCy's small English model.
 
     Raises:
         NerError: The model cannot be downloaded or loaded.
@@ -25,7 +25,7 @@ def load_pipeline(model: str | None = None) -> Any:
         import spacy
 
         unused = ["tagger", "parser", "attribute_ruler", "lemmatizer", "senter"]
-        pipeline: Any = spacy.load(model or fetch_spacy_model(), exclude=unused)
+        pipeline: Any = spacy.load(fetch_spacy_model(), exclude=unused)
         if pipeline.has_pipe("tok2vec") and not pipeline.get_pipe("tok2vec").listening_components:
             pipeline.remove_pipe("tok2vec")  # the recogniser has its own
         return pipeline
@@ -34,14 +34,11 @@ def load_pipeline(model: str | None = None) -> Any:
 
 
 class SpacyExtractor:
-    """An offline `EntityBackend`, at about 6,000 tokens per CPU second. See `load_pipeline` for `model`."""
+    """An offline `EntityBackend`, at about 6,000 tokens per CPU second."""
 
     name = "spacy"
     batch_chars = 200_000
     parallel = 1
-
-    def __init__(self, model: str | None = None) -> None:
-        self._model = model
 
     async def find(self, texts: Sequence[str]) -> list[list[Mention]]:
         """Return the mentions of each text, in order. Raises `NerError`."""
@@ -53,7 +50,7 @@ class SpacyExtractor:
     def _find(self, texts: Sequence[str]) -> list[list[Mention]]:
         parts = list(split_texts(texts, _MAX_PART_CHARS))
         with _PIPELINE_LOCK, translate_errors(NerError, "spaCy failed", RuntimeError, ValueError, MemoryError):
-            documents = list(load_pipeline(self._model).pipe(part.text for part in parts))
+            documents = list(load_pipeline().pipe(part.text for part in parts))
         mentions: list[list[Mention]] = [[] for _ in texts]
         for (index, offset, _), document in zip(parts, documents, strict=True):
             for entity in document.ents:

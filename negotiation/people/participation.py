@@ -3,8 +3,6 @@
 from collections.abc import Iterable, Sequence
 
 from parley.errors import RequestError
-from parley.events.room import RoomOpened, Submitted
-from parley.journal import Episode, select
 from parley.rooms.config import MAX_ASSIGNEES, MAX_PARTICIPANTS, RoomConfig
 from parley.rooms.submissions import (
     AttendanceChanged,
@@ -117,17 +115,6 @@ def check_can_remove(config: RoomConfig, person: str) -> None:
     """Raise RequestError (409) if the room cannot do without the person."""
     if not can_leave(config, person):
         raise RequestError("Too few people would be left.", 409, "Add somebody first, or cancel the room.")
-
-
-def list_all_participants(room: Sequence[Episode]) -> dict[str, str]:
-    """Return the name, by ID, of everybody who has ever taken part. `room` is a whole stream."""
-    config = room[0].narrow(RoomOpened).event.config
-    names = {person: config.names.get(person, person) for person in config.proposal.participants}
-    for episode in select(room, Submitted):
-        submission = episode.event.submission
-        if isinstance(submission, Joined):
-            names[submission.person] = submission.name
-    return names
 
 
 def _set_participants(config: RoomConfig, people: set[str], optional: set[str]) -> RoomConfig:

@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import Any
 
@@ -54,9 +54,3 @@ class EventReader:
                 self._data.append(value)
             elif name == "id" and "\0" not in value:
                 self._id = value
-
-
-def parse_events(chunks: Iterable[str]) -> Iterator[ServerEvent]:
-    """Parse a stream that is split at arbitrary points. An incomplete last event is dropped."""
-    reader = EventReader()
-    return (event for chunk in chunks for event in reader.feed(chunk))

@@ -1,13 +1,13 @@
 """Operations for ingestion progress, dead letters and connectors."""
 
 import asyncio
-from typing import Annotated, Any
+from typing import Annotated
 
 from pydantic import Field
 
 from ingestion.connectors.kinds import CONNECTOR_KINDS, validate_connection
 from ingestion.live_calendars import LIVE_KINDS, end_coverage
-from memory.jobs import NewJob, count_jobs, enqueue
+from memory.jobs import NewJob, count_jobs
 from memory.journal.connections import ConnectionKey, SourceConnection
 from memory.journal.uploads import DeadLetter
 from memory.monitoring.metrics import MetricsStore
@@ -72,11 +72,7 @@ async def run_task(replica: Replica, access: Access, task: str) -> JobsOut:
     """Queue a periodic task now: `trim`, `summarise`, `find_names`, `selftest` or `reconcile`."""
     if task not in (*NIGHTLY_TASKS, RECONCILE):
         raise RequestError(f"Unknown task {task!r}.", 404, f"Use {', '.join(NIGHTLY_TASKS)} or {RECONCILE}.")
-
-    async def work(connection: Any) -> None:
-        await enqueue(connection, [NewJob(task=task, dedupe_key=task)])
-
-    await replica.adapters.postgres.run(work)
+    await replica.adapters.postgres.enqueue([NewJob(task=task, dedupe_key=task)])
     return await get_job_counts(replica, access)
 
 

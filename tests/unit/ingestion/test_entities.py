@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 import pytest
 
-from ingestion.entities import EntityExtractor, EntityType, Mention
+from ingestion.entities import EntityExtractor, EntityType, Mention, spacy_pipeline
 from ingestion.entities.spacy_pipeline import SpacyExtractor
 from parley.errors import NerError
 
@@ -104,6 +104,8 @@ async def test_spacy_offsets_span_parts() -> None:
     assert all(text[each.start : each.end] == each.text for each in found)
 
 
-async def test_without_a_spacy_model_it_is_a_ner_error() -> None:
+async def test_without_a_spacy_model_it_is_a_ner_error(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(spacy_pipeline, "fetch_spacy_model", lambda: "no_such_model")
+    spacy_pipeline.load_pipeline.cache_clear()
     with pytest.raises(NerError, match="no_such_model"):
-        await SpacyExtractor("no_such_model").find(["Ana"])
+        await SpacyExtractor().find(["Ana"])

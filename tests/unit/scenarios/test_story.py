@@ -14,11 +14,12 @@ from rich.console import Console
 from ingestion.parsers.base import ParseOptions
 from ingestion.parsers.registry import parse_file
 from parley.client import Client, Timeouts
-from parley.client.sse import ServerEvent, parse_events
+from parley.client.sse import ServerEvent
 from scenarios.demo import command, runner
 from scenarios.demo.runner import run_story, strip_control_characters
 from scenarios.demo.story import Story, list_stories, load_story
 from tests.cli import run_cli
+from tests.sse import parse_events
 
 
 @pytest.fixture
