@@ -3,13 +3,11 @@
 import json
 import re
 from collections.abc import Iterator
-from datetime import UTC, datetime
 from typing import Any, cast
 
 from ingestion.parsers.base import RejectedInputError
 
 _INTEGER = re.compile(r"-?[0-9]{1,20}")
-_ISO = re.compile(r"(\d{4})-(\d\d)-(\d\d)[T ](\d\d):(\d\d):(\d\d)(?:\.\d{1,9})?(?:Z| ?UTC| ?\+00:?00)?")
 
 
 def get_nested(value: object, *path: str) -> object:
@@ -46,18 +44,6 @@ def try_parse_json(text: str | bytes) -> object:
     try:
         return json.loads(text)
     except (ValueError, RecursionError):
-        return None
-
-
-def parse_utc_timestamp(text: str) -> datetime | None:
-    """Parse "2026-11-25T16:28:07.000Z" or "2026-11-25 16:28:07 UTC" to the second; None if invalid."""
-    match = _ISO.fullmatch(text.strip()) if len(text) < 64 and text.isascii() else None
-    if match is None:
-        return None
-    year, month, day, hour, minute, second = (int(group) for group in match.groups())
-    try:
-        return datetime(year, month, day, hour, minute, second, tzinfo=UTC)
-    except ValueError:
         return None
 
 

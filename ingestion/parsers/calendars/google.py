@@ -110,12 +110,8 @@ def _format_time(value: Any, zone: ZoneInfo) -> str:
         local = at.replace(tzinfo=event_zone) if at.tzinfo is None else at.astimezone(event_zone)
     except (ValueError, OverflowError):  # It stays unreadable, but may still show its day.
         return f":?{_escape(_clean_value(time_value.get('date') or time_value.get('dateTime')))}"
-    year = f"{local.year:04d}"
-    return (
-        f":{year}{local:%m%dT%H%M%S}Z"
-        if event_zone.key == "UTC"
-        else f";TZID={event_zone.key}:{year}{local:%m%dT%H%M%S}"
-    )
+    stamp = f"{local.year:04d}{local:%m%dT%H%M%S}"
+    return f":{stamp}Z" if event_zone.key == "UTC" else f";TZID={event_zone.key}:{stamp}"
 
 
 def _format_utc(value: Any) -> str:

@@ -2,7 +2,7 @@
 
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
-from datetime import UTC, date, datetime, time, timedelta, tzinfo
+from datetime import UTC, date, datetime, timedelta, tzinfo
 from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
@@ -12,8 +12,16 @@ from ingestion.parsers.base import CalendarEvent, ParseOptions
 from ingestion.parsers.calendars.busy_status import classify_busy_status, infer_owner, is_all_day
 from ingestion.parsers.calendars.cancellations import Cancellation, CancellationIndex, get_occurrence_date
 from ingestion.parsers.calendars.parsing import describe_unreadable
-from ingestion.parsers.calendars.recurrence import Component, expand_events, normalize_series, to_all_day_date
+from ingestion.parsers.calendars.recurrence import (
+    Component,
+    expand_events,
+    get_sequence,
+    normalize_series,
+    to_all_day_date,
+)
 from ingestion.parsers.calendars.unreadable import UnreadableEvent
+from ingestion.parsers.text_builder import clean_text
+from parley.text.temporal.written_dates import to_aware_datetime
 
 _MAX_UID_LENGTH = 500
 _MAX_TRAVEL = timedelta(days=1)
@@ -175,8 +183,8 @@ def _build_event(
         uid=uid,
         recurrence=recurrence,
         title=clean_property(component.get("SUMMARY")) or "busy",
-        start=_to_aware(begin, zone),
-        end=_to_aware(finish, zone),
+        start=to_aware_datetime(begin, zone),
+        end=to_aware_datetime(finish, zone),
         all_day=all_day,
         unsure=unsure,
         span=lines.get((uid, recurrence)) or lines.get((uid, ""), (0, 0)),
@@ -226,23 +234,17 @@ def get_recurrence_id(event: Component, zone: tzinfo) -> str:
 
 
 def _format_recurrence_id(value: date | datetime, zone: tzinfo) -> str:
-    return _to_aware(value, zone).astimezone(UTC).isoformat() if isinstance(value, datetime) else value.isoformat()
-
-
-def _to_aware(value: date | datetime, zone: tzinfo) -> datetime:
-    """Interpret dates and floating times in `zone`."""
-    if not isinstance(value, datetime):
-        return datetime.combine(value, time(), zone)
-    return value if value.tzinfo is not None else value.replace(tzinfo=zone)
+    return (
+        to_aware_datetime(value, zone).astimezone(UTC).isoformat() if isinstance(value, datetime) else value.isoformat()
+    )
 
 
 def _get_revision_time(event: Component, use_dtstamp: bool = False) -> datetime | None:
     """Return LAST-MODIFIED, or the DTSTAMP of a revised event. Otherwise DTSTAMP is the export time."""
     revised = getattr(event.get("LAST-MODIFIED"), "dt", None)
-    sequence = str(event.get("SEQUENCE", "0"))
-    if revised is None and (use_dtstamp or (sequence.isdecimal() and int(sequence) > 0)):
+    if revised is None and (use_dtstamp or get_sequence(event) > 0):
         revised = getattr(event.get("DTSTAMP"), "dt", None)
-    return _to_aware(revised, ZoneInfo("UTC")) if isinstance(revised, datetime) else None
+    return to_aware_datetime(revised, ZoneInfo("UTC")) if isinstance(revised, datetime) else None
 
 
 def format_time_property(event: Component, name: str) -> str:
@@ -257,5 +259,4 @@ def format_time_property(event: Component, name: str) -> str:
 def clean_property(value: Any) -> str:
     """Return a property's first value as one line that UTF-8 and Postgres can store."""
     first = value[0] if isinstance(value, list) and value else value
-    text = " ".join(str(first or "").replace("\x00", "\ufffd").split())
-    return text.encode("utf-8", "replace").decode()
+    return " ".join(clean_text(str(first or "")).split())

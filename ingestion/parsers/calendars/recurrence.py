@@ -116,7 +116,7 @@ def normalize_series(events: Sequence[Any], zone: tzinfo) -> None:
     """
     for event in events:
         _localize_times(event, zone)
-    moved = [(each, _get_sequence(event)) for event in events for each in _iter_times(event, "RECURRENCE-ID")]
+    moved = [(each, get_sequence(event)) for event in events for each in _iter_times(event, "RECURRENCE-ID")]
     keeps_versions = sum("RECURRENCE-ID" not in event for event in events) > 1
     for event in events:
         for rule in _ensure_list(event.get("RRULE")):
@@ -126,7 +126,7 @@ def normalize_series(events: Sequence[Any], zone: tzinfo) -> None:
             if not rule["UNTIL"]:
                 del rule["UNTIL"]
         if "RECURRENCE-ID" not in event and moved:
-            version = _get_sequence(event) if keeps_versions else 0
+            version = get_sequence(event) if keeps_versions else 0
             overridden = [each for each, sequence in moved if sequence >= version]
             for each in _ensure_list(event.get("EXDATE")):
                 each.dts = [
@@ -167,7 +167,8 @@ def _recurs_within_a_day(rule: Any) -> bool:
     return "HOURLY" in _ensure_list(rule.get("FREQ")) or len(_ensure_list(rule.get("BYHOUR"))) > 1
 
 
-def _get_sequence(event: Any) -> int:
+def get_sequence(event: Any) -> int:
+    """Return how often an event has been revised."""
     sequence = str(event.get("SEQUENCE", "0"))
     return int(sequence) if sequence.isdecimal() else 0
 

@@ -217,20 +217,24 @@ def from_unix_time(seconds: float) -> datetime | None:
 def parse_iso_time(text: str, zone: ZoneInfo) -> datetime | None:
     """Parse ISO 8601 to UTC, assuming `zone` if there is no offset; None if invalid or implausible."""
     try:
-        moment = datetime.fromisoformat(text)
-        moment = (moment if moment.tzinfo is not None else moment.replace(tzinfo=zone)).astimezone(UTC)
-    except (ValueError, OverflowError):
+        return local_to_utc(datetime.fromisoformat(text), zone)
+    except ValueError:
         return None
-    return moment if MIN_TIMESTAMP <= moment < MAX_TIMESTAMP else None
 
 
-def local_to_utc(naive: datetime, zone: ZoneInfo) -> datetime | None:
-    """Convert a wall-clock time in `zone` to UTC; None if outside the years 1990 to 2199.
+def local_to_utc(local: datetime, zone: ZoneInfo) -> datetime | None:
+    """Convert a time to UTC, from `zone` unless it has its own; None if outside the years 1990 to 2199.
 
     An ambiguous daylight-saving time resolves to the earlier one.
     """
     try:
-        moment = naive.replace(tzinfo=zone).astimezone(UTC)
+        moment = local.replace(tzinfo=local.tzinfo or zone).astimezone(UTC)
     except OverflowError:
         return None
     return moment if MIN_TIMESTAMP - timedelta(days=1) <= moment < MAX_TIMESTAMP else None
+
+
+def parse_utc_timestamp(text: str) -> datetime | None:
+    """Parse "2026-11-25T16:28:07.000Z" or "2026-11-25 16:28:07 UTC" to the second; None if invalid."""
+    moment = parse_iso_time(text.strip().removesuffix("UTC").rstrip(), ZoneInfo("UTC"))
+    return moment.replace(microsecond=0) if moment else None

@@ -6,7 +6,7 @@ Only the sender's new text is kept, without quoted or forwarded emails. Attachme
 import re
 import unicodedata
 from collections.abc import Iterator
-from datetime import UTC, datetime
+from datetime import datetime
 from email import message_from_bytes
 from email.errors import HeaderParseError
 from email.header import decode_header, make_header
@@ -15,9 +15,14 @@ from email.policy import Compat32
 from email.utils import getaddresses, parseaddr, parsedate_to_datetime
 from pathlib import PurePosixPath
 from typing import NamedTuple, cast, override
+from zoneinfo import ZoneInfo
 
 from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError, ReplyTo, SkipReason
-from ingestion.parsers.chats.messages import MAX_TIMESTAMP, MIN_TIMESTAMP, format_author, no_messages_error
+from ingestion.parsers.chats.messages import (
+    format_author,
+    local_to_utc,
+    no_messages_error,
+)
 from ingestion.parsers.documents.text import decode_text, get_suffix
 from ingestion.parsers.mail.html_body import html_to_text
 from ingestion.parsers.mail.mbox import ENVELOPE, TRUNCATED_HEADER
@@ -382,8 +387,6 @@ def _decode_field(value: str) -> str:
 
 def _parse_date(text: str) -> datetime | None:
     try:
-        when = parsedate_to_datetime(text)
-        when = (when if when.tzinfo is not None else when.replace(tzinfo=UTC)).astimezone(UTC)
+        return local_to_utc(parsedate_to_datetime(text), ZoneInfo("UTC"))
     except (ValueError, TypeError, IndexError, OverflowError):
         return None
-    return when if MIN_TIMESTAMP <= when < MAX_TIMESTAMP else None

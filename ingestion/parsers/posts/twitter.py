@@ -10,7 +10,8 @@ from typing import Any
 
 from ingestion.parsers.archives import Archive, is_zip, list_members
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
-from ingestion.parsers.json_fields import as_records, get_nested, get_str, parse_utc_timestamp
+from ingestion.parsers.chats.messages import parse_utc_timestamp
+from ingestion.parsers.json_fields import as_records, get_nested, get_str
 from ingestion.parsers.posts.tweets import (
     Tweet,
     build_link_map,

@@ -4,7 +4,8 @@ import re
 from typing import Any
 
 from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
-from ingestion.parsers.json_fields import as_records, get_nested, get_str, parse_utc_timestamp, try_parse_json
+from ingestion.parsers.chats.messages import parse_utc_timestamp
+from ingestion.parsers.json_fields import as_records, get_nested, get_str, try_parse_json
 from ingestion.parsers.posts.tweets import (
     Tweet,
     build_link_map,

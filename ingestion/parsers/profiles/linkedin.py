@@ -12,8 +12,8 @@ from urllib.parse import unquote
 
 from ingestion.parsers.archives import Archive, is_zip
 from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError, SkipReason
+from ingestion.parsers.chats.messages import parse_utc_timestamp
 from ingestion.parsers.documents.csv_tables import Row, decode_csv, find_header_row, iter_csv_rows
-from ingestion.parsers.json_fields import parse_utc_timestamp
 from ingestion.parsers.mail.quotes import EmailContext, strip_flattened_quotes
 from ingestion.parsers.profiles.careers import CareerBuilder, CareerEntry, parse_period
 from ingestion.parsers.text_builder import TextBuilder, clean_line, clean_text

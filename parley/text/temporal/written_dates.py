@@ -3,7 +3,7 @@
 
 import re
 from collections.abc import Iterator
-from datetime import date, datetime, time
+from datetime import date, datetime, time, tzinfo
 from zoneinfo import ZoneInfo
 
 from parley.text import locale
@@ -175,11 +175,12 @@ def find_heading_date(line: str, today: date) -> Moment | None:
     return when if past and not (_starts_range(line, end) or _RANGE_PREFIX.search(line[:start])) else None
 
 
-def to_aware_datetime(when: Moment, zone: str) -> datetime:
-    """Convert a date to midnight in the IANA `zone`. A naive datetime gets that zone; others are kept."""
+def to_aware_datetime(when: Moment, zone: tzinfo | str) -> datetime:
+    """Convert a date to midnight in `zone`, or its IANA name. A naive datetime gets that zone; others are kept."""
+    zone = ZoneInfo(zone) if isinstance(zone, str) else zone
     if not isinstance(when, datetime):
-        return datetime.combine(when, time(), ZoneInfo(zone))
-    return when if when.tzinfo is not None else when.replace(tzinfo=ZoneInfo(zone))
+        return datetime.combine(when, time(), zone)
+    return when if when.tzinfo is not None else when.replace(tzinfo=zone)
 
 
 def _parse_moment(match: re.Match[str], today: date) -> Moment | None:
