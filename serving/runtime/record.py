@@ -1,11 +1,11 @@
 """The files in the state folder that describe a running server."""
 
-import fcntl
 import json
 import socket
-from collections.abc import Generator
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from dataclasses import asdict, dataclass
+
+from filelock import BaseFileLock, FileLock
 
 from parley.processes import ProcessId, ServerFailed
 from parley.settings import Settings
@@ -68,12 +68,9 @@ def record_server(settings: Settings, server: ServerInfo) -> None:
     temporary.replace(settings.folder / INFO_FILE)
 
 
-@contextmanager
-def lock_startup(settings: Settings) -> Generator[None]:
-    """Hold the lock under which one process at a time checks for a supervisor and records a new one."""
-    with (settings.folder / LOCK_FILE).open("a") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)
-        yield
+def lock_startup(settings: Settings) -> BaseFileLock:
+    """Return the lock under which one process at a time checks for a supervisor and records a new one."""
+    return FileLock(settings.folder / LOCK_FILE)
 
 
 def find_supervisor(settings: Settings) -> ProcessId | None:
