@@ -38,7 +38,7 @@ UNION SELECT 'erasures' FROM erasure WHERE pending ->> 'person' IS NOT NULL
 UNION SELECT 'notifications' FROM notification_outbox WHERE next_at <= now()
 """
 # What a search returns is counted as `hits`, not as `rows`: a young project has fewer than the search asks for.
-_SEARCH = re.compile(r"(<=>|ts_rank|terms_of).*LIMIT", re.DOTALL)
+_SEARCH = re.compile(r"(<=>|ts_rank).*LIMIT|^(search_texts|decisions_matched)$")
 _IDLE_S = 10
 
 
@@ -140,7 +140,7 @@ class Meter:
         for query, calls, rows, blocks in self._sql.execute(_STATEMENTS):
             name = name_statement(query)
             usage["statements", name] += calls
-            usage["hits" if _SEARCH.search(query) else "rows", name] += rows
+            usage["hits" if _SEARCH.search(name) else "rows", name] += rows
             usage["blocks", name] += blocks
         info: Any = self._graph.info("stats", "commandstats")
         usage["graph_queries", ""] = sum(each["calls"] for name, each in info.items() if "_graph." in name.lower())

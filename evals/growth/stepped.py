@@ -53,8 +53,8 @@ DELETE FROM procrastinate_jobs WHERE id = (
 """
 _WORKERS = ("rooms", "sources", "jobs", "projections", "erasures", "notifications")
 _MAX_STEPS = 500
-# Timers send these: the check for a new LLM, and the set-up of a pool's next connection.
-_TIMED_STATEMENT = re.compile(r"llm_connection|^SET TIME ZONE|^SELECT \?$|^DEALLOCATE")
+# These depend on time: the check for a new LLM, the histogram of latencies, and the upkeep of connections.
+_TIMED_STATEMENT = re.compile(r"llm_connection|request_counts|count_requests|^SET TIME ZONE|^SELECT \?$|^DEALLOCATE")
 
 
 class SteppedHost(ProjectorHost):
@@ -170,6 +170,7 @@ def stepped_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Me
             "serving.services.portability._PROJECTION_WAIT_S": 0,
             "negotiation.journal.RoomJournal.write_answer": RoomJournal.write,
             "negotiation.journal.HEARTBEAT_INTERVAL_S": 3600,
+            "actors.twin_memory._SNAPSHOT_INTERVAL": 1,  # or a reload would replay a varying number of events
             "parley.batching.BATCH_SIZE": 1,
         }
         for target, replacement in replacements.items():

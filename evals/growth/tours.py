@@ -36,8 +36,8 @@ WHOLE_HISTORY = {
 
 def everyday(team: Team) -> None:
     """The most common actions. Version 0.2.0 has them too, and they need no sign-in."""
-    team.visit_in_a_row("chat: questions in a row", [{"message": team.prose.make_question()} for _ in range(8)])
-    team.visit("chat: question", message=team.prose.make_question())
+    team.visit_in_a_row("chat: questions in a row", [{"message": _write_question(team)} for _ in range(8)])
+    team.visit("chat: question", message=_write_question(team))
     team.visit("chat: new liking", message=f"I love {team.prose.make_word()} chess.")
     room = team.visit("open_room", **team.write_room(*DISHES))["room_id"]
     team.visit("get_room", id=room)
@@ -79,8 +79,8 @@ def twin(team: Team) -> None:
     )
     team.visit("list_turns", session_id=word)
     team.visit("rate_answer", session_id=word, message_id=answer["message_id"], content=4)
-    team.visit("chat: a colleague", by=BEN, uid=ANA, message=team.prose.make_question())
-    team.visit("complete_chat", model=ANA, messages=[{"role": "user", "content": team.prose.make_question()}])
+    team.visit("chat: a colleague", by=BEN, uid=ANA, message=_write_question(team))
+    team.visit("complete_chat", model=ANA, messages=[{"role": "user", "content": _write_question(team)}])
     team.visit("run_selftest", facts=[{"question": "Do I like chess?", "said": "I love chess."}])
     values = team.visit("add_value", text=f"Fairness matters more to me than {word}.")["values"]
     team.visit("refresh_values")
@@ -153,7 +153,7 @@ def planning(team: Team) -> None:
     team.visit("redrive_webhook", webhook=webhook)
     team.visit("remove_webhook", webhook=webhook)
     team.visit("get_brief: topic", topic="dinner")
-    team.visit("ask_twins", question="Do you like lentil soup?")
+    team.visit("ask_twins", question=f"Do you like pizza in {team.prose.make_word().title()}?")
     plan = team.visit("submit_plan", project=PROJECT, title=team.prose.make_word(), items=[{"label": "Visit a museum"}])
     team.call("change_room", id=plan["room_id"], cancelled=True)
     note = team.visit("add_context", text=team.prose.make_sentence())
@@ -182,7 +182,7 @@ def imports(team: Team) -> None:
         team.visit(name, id=upload)
     team.visit("get_excerpt", sha256=sha256(new).hexdigest())
     team.visit("set_replacement", sha256=sha256(new).hexdigest(), earlier=sha256(old).hexdigest(), replaces=True)
-    chat = f"13/01/2025, 10:00 - {word}: I love jazz\n13/01/2025, 10:01 - Sam: See you there\n".encode()
+    chat = f"13/01/2025, 10:00 - {word}: I love {word} jazz\n13/01/2025, 10:01 - Sam: See you there\n".encode()
     team.call("upload", person=ANA, files={"files": (f"WhatsApp Chat with {word}.txt", chat)})
     team.visit("set_speaker", sha256=sha256(chat).hexdigest(), names=[word])
     team.visit("set_rereading", running=False)
@@ -220,7 +220,7 @@ def erasure(team: Team) -> None:
     [entry] = team.visit("add_entries", entries=[{"value": liking}])["entries"]
     team.visit("correct_entry", entry=entry["id"], change="weaker")
     team.visit("erase_memory", id=entry["id"])
-    team.visit("chat: after an erasure", message=team.prose.make_question())
+    team.visit("chat: after an erasure", message=_write_question(team))
     team.visit("export_person")
     newcomer, link = team.add_person(), team.call("create_link")
     team.call("join_project", by=newcomer, token=_get_secret(link["url"]))
@@ -253,6 +253,10 @@ def operator(team: Team) -> None:
 def _open_poll(team: Team) -> str:
     """Open a room that waits for one more person than it has, and return its ID."""
     return team.call("open_room", **team.write_room(*DISHES), wait_for_people=True, expected=6)["room_id"]
+
+
+def _write_question(team: Team) -> str:
+    return f"What did I say about the {team.prose.make_word()} garden?"
 
 
 def _get_secret(url: str) -> str:
