@@ -24,7 +24,7 @@ from parley.identity import new_transaction
 from parley.posts import CONTEXT_MESSAGES, build_message_drafts
 
 _MESSAGES_PER_CHAT_TURN = 40
-_CONTEXT_TURNS = 12  # as many as an answer looks back
+_FIRST_QUESTIONS = 25  # as many as a twin ever looks back
 
 
 def found_project(team: Team) -> None:
@@ -36,7 +36,7 @@ def found_project(team: Team) -> None:
         if team.state and uid != ANA:
             team.call("join_project", by=uid)
         team.call("chat", by=uid, message=f"I love pizza. {team.prose.make_tastes()}")
-    for _ in range(_CONTEXT_TURNS):
+    for _ in range(_FIRST_QUESTIONS):
         team.send("chat", message=team.prose.make_question())
     for number in range(PAGE + 1):
         team.call("open_room", **team.write_room())
@@ -74,6 +74,7 @@ def age_project(team: Team, rooms: int, messages: int, memories: int, *, at_once
     else:
         asyncio.run(_append_posts(team.meter.conninfo, posts))
     team.meter.settle()
+    team.call("withdraw_message", message=team.call("post_message", person=ANA, text="Wrong chat, sorry.")["id"])
     for number in range(messages // _MESSAGES_PER_CHAT_TURN):
         session = {"session_id": f"day{number // 10}"} if number % 2 else {}
         team.send("chat", message=team.prose.make_question(), **session)

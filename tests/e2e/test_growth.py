@@ -1,0 +1,53 @@
+"""No operation sends more statements or graph queries, or gets more rows, because its project is older."""
+
+import json
+import subprocess
+import sys
+from pathlib import Path
+
+from evals.growth.team import list_operations
+from evals.growth.tours import EXEMPT, SEARCHES, WHOLE_HISTORY
+from parley.settings import REPOSITORY
+
+ALLOWANCE = {"statements": 15, "rows": 20, "graph_queries": 10}
+"""History may change an operation's course a little. One more of anything for each room or message is over this."""
+
+STILL_GROWING = {
+    # The twin replays its stream if its snapshot includes what was erased.
+    "erase_upload": {"rows"},
+    "disconnect": {"rows"},
+    # A twin that was unloaded builds its keyword index again.
+    "chat: after an erasure": {"rows"},
+    # It replays each of the project's rooms in which somebody has withdrawn words.
+    "export_person: a newcomer": {"statements", "rows"},
+    # An answer about a hard limit checks each of the person's unsettled conflicts again.
+    "answer_question": {"statements", "rows"},
+    "answer_recommendation": {"statements", "rows"},
+    # It reads up to 50 rooms that have a question, and has no smaller page.
+    "list_questions": {"rows"},
+    # It reads all of the person's corrections.
+    "set_speaker": {"rows"},
+    # Each listed decision comes with all that may contradict it.
+    "get_brief": {"rows"},
+    "get_brief: topic": {"rows"},
+}
+"""Known shortcomings, with the counts that are not bounded."""
+
+
+def test_every_operation_is_visited_and_its_counts_are_bounded(tmp_path: Path) -> None:
+    options = "--stepped --twice --statements --repeats 1 --rooms 21 --messages 120 --memories 60"
+    command = [sys.executable, "-m", "evals", "growth", *options.split(), "--out", tmp_path / "growth.json"]
+    subprocess.run(command, cwd=REPOSITORY, check=True)  # Its output names the statements that have grown.
+    visits = json.loads((tmp_path / "growth.json").read_text())["figures"]
+
+    visited = {name.partition(":")[0] for name in visits} - {"idle"}
+    assert list_operations().keys() - visited == EXEMPT.keys(), "add a visit to evals/growth/tours.py"
+    assert visits.keys() >= SEARCHES | WHOLE_HISTORY.keys()
+    assert all(visits["open_room"][f"fresh_{count}"] for count in ALLOWANCE), "the meter is blind"
+    grown = []
+    for name in sorted(visits.keys() - WHOLE_HISTORY.keys()):
+        for count, allowance in ALLOWANCE.items():
+            fresh, aged = visits[name][f"fresh_{count}"], visits[name][f"aged_{count}"]
+            if aged > fresh + allowance and count not in STILL_GROWING.get(name, ()):
+                grown.append(f"{name}: {fresh:.0f} {count} have become {aged:.0f}")
+    assert not grown, "\n".join(grown)
