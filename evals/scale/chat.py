@@ -111,7 +111,7 @@ def _serve_plain_mem0(server: TemporaryServer) -> Generator[None]:
     if raylet is None:
         raise ValueError("this benchmark needs a server on Ray")
     address = next(each.partition("=")[2] for each in raylet.cmdline() if each.startswith("--gcs-address="))
-    command = [server.installation.python, "-P", plain_mem0.__file__, address, server.conninfo]
+    command = [server.installation.python, "-P", plain_mem0.__file__, address]
     folder, pipe = server.installation.folder, subprocess.PIPE
     with subprocess.Popen(command, cwd=folder, env=raylet.environ(), stdin=pipe, stdout=pipe, text=True) as driver:
         if not any(line.strip() == plain_mem0.ROUTE for line in driver.stdout or ()):

@@ -7,6 +7,7 @@ import logging
 import sys
 from typing import Any
 
+from memory import embedded_postgres
 from memory.encoders.embedding import make_embedder
 from parley.compat import bind_serve_replica_to_loopback, disable_mem0_spacy
 from parley.settings import load_settings
@@ -44,10 +45,12 @@ def open_plain_mem0(conninfo: str, model: Any) -> Any:
     )
 
 
-def _serve(address: str, conninfo: str) -> None:
+def _serve(address: str) -> None:
     import ray
     from fastapi import FastAPI, HTTPException
     from ray import serve
+
+    conninfo = embedded_postgres.start_or_join(load_settings().folder / "postgres")
 
     def create_app() -> FastAPI:
         bind_serve_replica_to_loopback()
@@ -80,4 +83,4 @@ def _serve(address: str, conninfo: str) -> None:
 
 
 if __name__ == "__main__":
-    _serve(*sys.argv[1:])
+    _serve(sys.argv[1])
