@@ -26,7 +26,7 @@ async def world() -> TwinWorld:
 
 async def read_prompt(world: TwinWorld) -> str:
     model = ScriptedModel(judge_all)
-    world.dependencies = replace(world.dependencies, matcher=build_matcher(model))
+    world.dependencies = replace(world.dependencies, model=model, matcher=build_matcher(model))
     config = configure_simulation(["ana"], world.clock.now(), {"project": PROJECT, "question": QUESTION})
     await (await world.twin("ana")).cast_ballot(config.proposal.replace(context=(NOTE,)))
     (prompt,) = model.prompts
