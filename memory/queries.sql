@@ -120,7 +120,7 @@ WITH given AS (
     )
     SELECT id, split_part(stream, '/', 2), body ->> 'session_id', body ->> 'message_id', coalesce(body ->> 'sender', stream),
            body ->> 'role', (body ->> 'turn')::int, occurred_at, body ->> 'project', version, %(transaction_id)s
-    FROM placed WHERE kind IN ('message_sent', 'message_answered')
+    FROM placed WHERE kind IN ('message_sent', 'message_answered') ORDER BY version
 ), queued AS (
     INSERT INTO outbox (stream, version, transaction_id)
     SELECT stream, version, %(transaction_id)s FROM placed WHERE projected ORDER BY stream, version

@@ -134,20 +134,19 @@ CREATE TABLE chat_message (
     version        bigint NOT NULL,
     is_latest      boolean NOT NULL DEFAULT false, -- of the person's own messages in its session
     transaction_id text NOT NULL,
-    UNIQUE (person, session_id, message_id, role)
+    UNIQUE (message_id, person, session_id, role) -- in this order, so that no plan reads a whole session through it
 );
 CREATE INDEX chat_message_session ON chat_message (person, session_id, version);
 CREATE INDEX chat_message_latest ON chat_message (person, version) WHERE is_latest;
-CREATE INDEX chat_message_session_latest ON chat_message (session_id, person) WHERE is_latest;
 
 CREATE FUNCTION mark_latest_message() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan = off AS $$
 DECLARE
     changed chat_message := coalesce(NEW, OLD);
 BEGIN
-    UPDATE chat_message SET is_latest = false WHERE (person, session_id) = (changed.person, changed.session_id) AND is_latest;
-    UPDATE chat_message SET is_latest = true WHERE id = (
+    UPDATE chat_message SET is_latest = (TG_OP = 'DELETE') WHERE id = (
         SELECT id FROM chat_message WHERE (person, session_id, role) = (changed.person, changed.session_id, 'person')
-        ORDER BY version DESC LIMIT 1);
+           AND version < changed.version ORDER BY version DESC LIMIT 1);
+    UPDATE chat_message SET is_latest = true WHERE id = NEW.id;
     RETURN NULL;
 END $$;
 CREATE TRIGGER mark_new AFTER INSERT ON chat_message FOR EACH ROW WHEN (NEW.role = 'person') EXECUTE FUNCTION mark_latest_message();
