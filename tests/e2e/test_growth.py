@@ -18,8 +18,6 @@ STILL_GROWING = {
     "disconnect": {"rows"},
     # A twin that was unloaded builds its keyword index again.
     "chat: after an erasure": {"rows"},
-    # It replays each of the project's rooms in which somebody has withdrawn words.
-    "export_person: a newcomer": {"statements", "rows"},
     # An answer about a hard limit checks each of the person's unsettled conflicts again.
     "answer_question": {"statements", "rows"},
     "answer_recommendation": {"statements", "rows"},
