@@ -187,7 +187,8 @@ class ProfileFold:
                 self._advance_time(episode.recorded_at)
                 self.state.position = episode.version
                 has_expired = self._next_expiry is not None and self._next_expiry <= episode.recorded_at
-                if has_expired or not isinstance(episode.event, _Texts | _Reports):
+                is_restricted = self.state.told.changed_version == episode.version  # such as by a request for secrecy
+                if has_expired or is_restricted or not isinstance(episode.event, _Texts | _Reports):
                     self._profile = None
 
     @property
@@ -534,7 +535,7 @@ class ProfileFold:
 
     def _make_confidential(self, entry_id: str) -> None:
         if statement := self.statements.get(entry_id):
-            self.state.statements[entry_id], self._profile = statement.make_private(confidential=True), None
+            self.state.statements[entry_id] = statement.make_private(confidential=True)
 
 
 def drop_credential_entries(profile: Profile) -> Profile:

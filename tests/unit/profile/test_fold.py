@@ -9,7 +9,7 @@ import pytest
 
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import FoldState, ProfileFold
-from parley.events.twin import PreferenceStated, Retracted, TwinEvent, VerdictRemembered
+from parley.events.twin import PreferenceStated, Retracted, TwinEvent, ValuesWritten, VerdictRemembered
 from parley.journal import Episode
 from tests.fakes.events import make_chat_turn, make_imported_item
 
@@ -153,6 +153,14 @@ def test_ballots_use_all_private_entries() -> None:
         make_preference(4, "", value=absence, private=True, confidential=True),
     ]
     assert {each.id for each in DisclosurePolicy(fold(*events), "p").profile.current} == {str(x.id) for x in events}
+
+
+def test_a_request_for_secrecy_takes_back_the_values_that_an_llm_wrote() -> None:
+    value = {"id": "v:0", "text": "I want to leave my job.", "origin": "llm"}
+    folded = fold(make_message(1), make_event(2, ValuesWritten(statements=[value], seen=(), epoch=0, evidence_count=0)))
+    assert folded.profile.account
+    folded.read([make_message(3, requests_secrecy=True)])
+    assert not folded.profile.account
 
 
 def test_guests_see_only_what_was_shared_and_is_not_private() -> None:
