@@ -125,7 +125,7 @@ class DisclosurePolicy:
     @cached_property
     def withheld(self) -> frozenset[str]:
         """The fingerprints of the sentences that are outdated or were taken back. No post with one is repeated."""
-        private = [entry for entry in self._fold.profile.entries if entry.private and entry.audience != "group"]
+        private = [x for x in self._fold.profile.entries if x.private and (x.span or x.audience != "group")]
         outdated = list_outdated(self.profile)
         return self._fold.state.silenced | fingerprint_statements([*private, *self.unused, *outdated])
 

@@ -24,11 +24,11 @@ _BY_MODE = {"only_vote": Reach.NOBODY, "show_me_first": Reach.UNSENT, "speak_for
 
 
 def fingerprint_restricted(fold: ProfileFold) -> frozenset[str]:
-    """Return the fingerprints of the sentences that the person has forgotten, confided or taken out of use."""
+    """Return the fingerprints of the sentences that are forgotten, confided, out of use, or no longer shared."""
     policy, state = DisclosurePolicy(fold, ""), fold.state
     confided = [each for each in policy.whole.entries if each.confidential]
-    shared = [each for each in fold.profile.entries if each.id in state.corrected and each.id in state.projects]
-    recalled = [each for each in shared if each.private or state.corrected[each.id] == "not_any_more"]
+    shared = [x for x in fold.profile.entries if x.id in state.projects and (x.span or x.id in state.corrected)]
+    recalled = [each for each in shared if each.private or state.corrected.get(each.id) == "not_any_more"]
     return state.silenced | fingerprint_statements([*policy.unused, *confided, *recalled])
 
 

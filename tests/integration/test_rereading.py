@@ -13,9 +13,12 @@ from actors.twin import Twin
 from ingestion.pipeline import IngestionPipeline
 from memory.journal.uploads import NewFile
 from memory.text_queue.store import TextQueue
+from parley.disclosure import DisclosureRecord, Reach
 from parley.errors import LlmUnavailable, SyncError
 from parley.events.imports import ChunkImported
+from parley.events.twin import Disclosed, DisclosureWithdrawn
 from parley.identity import new_transaction
+from parley.journal import Draft
 from parley.profile.entries import Change, ProfileEntry
 from serving.ingestion_composition import build_ingestion_stores
 from tests.fakes.extraction import ScriptedExtraction, claim
@@ -158,6 +161,23 @@ async def test_a_sentence_found_to_be_private_is_withheld_from_the_project(owner
     await owner.reread(ScriptedExtraction([FINDS_OPERA | {"private": True}]))
     found = await search_shared_documents(owner.harness.adapters.journal, project, "Oper", 5)
     assert [each.quote for each in found] == [JAZZ]
+
+
+async def test_a_sentence_found_to_be_private_is_taken_back_from_rooms(owner: Owner) -> None:
+    project, adapters = await owner.harness.project("band", owner.uid), owner.harness.adapters
+    await owner.import_offline("note", JAZZ, OPERA, project=project)
+    posts = await owner.twin.memory.retrieval.shared.search_posts(await owner.twin.editor.load_policy(project), "")
+    said = Disclosed(record=DisclosureRecord(project=project, room="r", audience=(), named=[x.id for x in posts]))
+    draft = Draft(stream=f"twin/{owner.uid}", key="said", occurred_at=adapters.clock.now(), event=said)
+    await adapters.journal.append([draft], "t")
+    await owner.twin.memory.refresh()
+
+    await owner.reread(ScriptedExtraction([FINDS_OPERA | {"private": True}]))
+    await owner.twin.memory.refresh()
+
+    [secret] = [each.id for each in posts if OPERA in each.text]
+    withdrawals = await adapters.journal.read_kinds(draft.stream, [DisclosureWithdrawn])
+    assert [each.event.allowed for each in withdrawals] == [{secret: Reach.NOBODY}]
 
 
 async def test_only_own_calendar_notes_are_read_and_they_stay_private(owner: Owner) -> None:
