@@ -55,7 +55,7 @@ class MentionTagger:
         """
         stream = twin_address(person)
         position = await self._names.get_position(person)
-        episodes = await self._journal.query_events("texts_after", stream=stream, after=position, limit=_TEXTS_PER_READ)
+        episodes = await self._journal.read_texts(stream, after=position, limit=_TEXTS_PER_READ)
         if not episodes:
             return False
         texts, last = _take_batch(episodes)

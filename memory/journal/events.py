@@ -250,6 +250,10 @@ class PostgresJournal:
         """Return the events in which a twin used or took back any of these entries and posts, oldest first."""
         return await self.query_events("disclosures_of_sources", stream=stream, ids=list(ids))
 
+    async def read_texts(self, stream: str, after: int, limit: int) -> list[Episode]:
+        """Return the next `limit` texts after the version `after`, for entity extraction."""
+        return await self.query_events("texts_after", stream=stream, after=after, limit=limit)
+
     async def read_turns(self, person: str, session_id: str, last: int = 6, offset: int = 0) -> list[Episode[ChatTurn]]:
         """Return the last turns of a chat session, oldest first, leaving out the newest `offset`."""
         turns = await self.query_events("last_turns", person=person, session_id=session_id, last=last, offset=offset)
