@@ -21,7 +21,7 @@ _SETTLE_S = 15  # for the processes that load after the start
 
 def run(bench: Bench, _: Progress) -> tuple[dict[str, Figures], dict[str, dict[str, Figures]]]:
     """Return the figures of each shape. Only a server with own actors runs Ray's dashboard."""
-    results = {}
+    results: dict[str, Figures] = {}
     for shape, settings in _SHAPES.items():
         started = time.monotonic()
         with temporary_server(settings) as server:
