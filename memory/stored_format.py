@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from parley.processes import ServerFailed
 
-FORMAT = "6"
+FORMAT = "7"
 """The format of 0.3. That of 0.2.0 is 3, and the others were never released."""
 
 
@@ -27,6 +27,7 @@ _OLD_FORMATS = {
     "3": _OldFormat("a1430d1d", "0001_format_3.sql", _IMPORT_HERE),
     "4": _OldFormat("0dfa8cd2", "0001_format_4.sql", _IMPORT_HERE),
     "5": _OldFormat("63f454f7", "0001_format_5.sql", _IMPORT_HERE),
+    "6": _OldFormat("578d009e", "0001_format_6.sql", _IMPORT_HERE),
 }
 _UNMARKED_FORMAT = "1"
 _MARKER = "format"
