@@ -8,13 +8,13 @@ from typing import Protocol
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerGenerator
 from actors.chat.workspace import Workspace
-from memory.journal.registry import Person, Project
 from parley.errors import RetrievalError
 from parley.events.chat import ChatTurn
 from parley.events.twin import Explained
 from parley.extraction import PreferenceExtractor
 from parley.journal import Draft, Episode
 from parley.matching import OptionMatcher
+from parley.people import Person, Project
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, Recall, Snapshots
 from parley.posts import FoundText, TextQuery
 from parley.records import Fence

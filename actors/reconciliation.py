@@ -11,7 +11,6 @@ from actors.profile.memories import build_memories, build_profile_memory, list_p
 from graph.projection import build_personal_facts, build_twin_fact
 from graph.queries import FACT_IDS
 from graph.rows import derive_fact_id
-from memory.retrieval.mem0_recall import compute_expiry, derive_memory_id
 from parley.errors import is_outage
 from parley.events.twin import Forgotten, Retracted
 from parley.identity import derive_id, person_group, twin_address
@@ -113,8 +112,8 @@ class ProjectionAuditor:
         def account_for(episodes: Sequence[Episode], due: bool) -> None:
             for memory in build_memories(person, episodes):
                 id, is_unexpired = (
-                    derive_memory_id(person, memory),
-                    compute_expiry(memory.expiration_date) > self.clock.now(),
+                    memory.derive_id(person),
+                    memory.expires_at > self.clock.now(),
                 )
                 mem0.expect(id, memory, due=due and is_unexpired, intact=texts.get(id) == memory.text)
             for fact in build_personal_facts(person, name, episodes):

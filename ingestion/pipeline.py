@@ -39,7 +39,7 @@ from memory.files.originals import OriginalStore
 from memory.journal.documents import DocumentStore
 from memory.journal.events import AfterAppend, EventQuery, PostgresJournal
 from memory.journal.file_queries import FileQueries
-from memory.journal.registry import Person, Registry
+from memory.journal.registry import Registry
 from memory.journal.speakers import AnsweredFile
 from memory.journal.uploads import FileContents, FileJob, FileKey
 from memory.postgres import Connection
@@ -52,6 +52,7 @@ from parley.extraction import Author, ExtractedStatement, SourceText
 from parley.identity import twin_address
 from parley.journal import Draft, Episode, select, select_events
 from parley.log import bind_scope
+from parley.people import Person
 from parley.ports import Clock
 from parley.records import Value
 from parley.resilience import Backoff

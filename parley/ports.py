@@ -1,13 +1,14 @@
 """Ports: the Protocols that adapters implement, and through which packages of one layer use each other."""
 
 from collections.abc import AsyncGenerator, Sequence
-from datetime import datetime
+from datetime import UTC, datetime, timedelta
 from typing import Any, Protocol, runtime_checkable
 
 from pydantic import Field
 from pydantic.alias_generators import to_snake
 
 from parley.ballots import Ballot
+from parley.identity import derive_id
 from parley.journal import Draft, Episode
 from parley.messages import Message
 from parley.options import Candidate
@@ -159,6 +160,17 @@ class NewMemory(Value):
     is_question: bool = False  # a chat message that only asks
     embedded_text: str | None = None  # what is embedded, when it is not the text itself
     extra: dict[str, str | int | float | bool | None] = Field(default_factory=dict)
+
+    @property
+    def expires_at(self) -> datetime:
+        """The first instant after its last UTC day, or the maximum time."""
+        if self.expiration_date is None:
+            return datetime.max.replace(tzinfo=UTC)
+        return datetime.fromisoformat(self.expiration_date).replace(tzinfo=UTC) + timedelta(days=1)
+
+    def derive_id(self, person: str) -> str:
+        """Derive its stable ID from its owner, its journal event and its part of that event."""
+        return str(derive_id("memory", person, self.journal_id, self.extra.get("part", 0)))
 
 
 class Recall(Protocol):

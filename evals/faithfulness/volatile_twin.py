@@ -26,7 +26,6 @@ from ingestion.parsers.base import ParseOptions
 from ingestion.parsers.registry import parse_file
 from memory.encoders.embedding import LocalEmbedder
 from memory.encoders.tokenizer import WordPieceTokenizer
-from memory.journal.registry import Project
 from memory.retrieval.mem0_recall import plan_rows
 from memory.retrieval.windows import unpack_hits, unpack_rows
 from parley.clock import FixedClock
@@ -36,6 +35,7 @@ from parley.extraction import Author, ExtractedStatement, SourceText
 from parley.identity import twin_address
 from parley.journal import Draft, Episode
 from parley.matching import OptionMatcher
+from parley.people import Project
 from parley.ports import ChatModel, FactGraph, NewMemory, Recall
 from parley.profile.decisions import Decision, RatedOption
 from parley.recommendations import RecommendationRecord, RecommendationRequest

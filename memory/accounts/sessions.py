@@ -2,10 +2,10 @@
 
 import time
 
-from memory.journal.registry import Person
 from memory.postgres import SQL, Connection, PostgresStore, parse_row
 from parley.errors import RequestError
 from parley.identity import new_transaction
+from parley.people import Person
 from parley.records import Value
 
 

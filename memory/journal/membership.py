@@ -9,10 +9,10 @@ from typing import Literal, LiteralString
 
 from pydantic import Field
 
-from memory.journal.registry import Project
 from memory.postgres import SQL, Connection, PostgresStore
 from parley.errors import RequestError
 from parley.identity import MAX_MEMBERS, new_transaction
+from parley.people import Project
 from parley.records import Value
 
 type ResourceType = Literal[

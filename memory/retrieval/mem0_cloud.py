@@ -18,7 +18,7 @@ from typing import Any, Self
 
 import httpx
 
-from memory.retrieval.mem0_recall import build_metadata, derive_memory_id
+from memory.retrieval.mem0_recall import build_metadata
 from memory.retrieval.namespace import is_expired
 from parley.errors import RetrievalError
 from parley.ports import Clock, NewMemory
@@ -61,7 +61,7 @@ class Mem0Cloud:
 
     async def write(self, person: str, memories: Sequence[NewMemory]) -> list[str]:
         """Add the memories that are not stored yet, one request each, and return all IDs in order."""
-        ids = [derive_memory_id(person, memory) for memory in memories]
+        ids = [memory.derive_id(person) for memory in memories]
         entries = {id: _build_entry(person, memory) for id, memory in zip(ids, memories, strict=True)}
         add = partial(self._request, "add", app_id=self._settings.app_id, user_id=person, infer=False, immutable=True)
         for batch in batched(entries, _MAX_FILTER_VALUES):
@@ -175,7 +175,7 @@ def _build_entry(person: str, memory: NewMemory) -> Row:
         stored += f"\n{memory.text}"
     start = stored.index(memory.text)
     envelope = {
-        "id": derive_memory_id(person, memory),
+        "id": memory.derive_id(person),
         "span": [start, start + len(memory.text)],
         "metadata": build_metadata(memory),
     }

@@ -19,7 +19,7 @@ from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from contextvars import ContextVar, copy_context
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import UTC, datetime
 from functools import partial
 from typing import Any, LiteralString, Self, override
 from weakref import WeakValueDictionary
@@ -104,7 +104,7 @@ class Mem0Recall:
         Mem0 assigns random row IDs, so stored memories are looked up by journal ID. Each `add` is one commit, and a
         unique index rejects the duplicates of concurrent or retried writes.
         """
-        ids = [derive_memory_id(person, memory) for memory in memories]
+        ids = [memory.derive_id(person) for memory in memories]
         keys = {memory.journal_id for memory in memories} | {
             windows.make_window_key(each.extra.get("thread"), each.created_at)
             for each in filter(windows.is_message, memories)
@@ -264,15 +264,10 @@ def plan_rows(person: str, memories: Sequence[NewMemory]) -> tuple[list[NewMemor
     if sum(map(windows.is_message, memories)) < windows.MIN_BULK_MESSAGES:
         return list(memories), []
     messages = (
-        Memory(id=derive_memory_id(person, each), person=person, text=each.text, metadata=build_metadata(each))
+        Memory(id=each.derive_id(person), person=person, text=each.text, metadata=build_metadata(each))
         for each in filter(windows.is_message, memories)
     )
     return [each for each in memories if not windows.is_message(each)], windows.pack_messages(messages)
-
-
-def derive_memory_id(person: str, memory: NewMemory) -> str:
-    """Derive a memory's stable ID from its owner, its journal event and its part of that event."""
-    return str(derive_id("memory", person, memory.journal_id, memory.extra.get("part", 0)))
 
 
 def build_metadata(memory: NewMemory) -> dict[str, Any]:
@@ -285,20 +280,13 @@ def build_metadata(memory: NewMemory) -> dict[str, Any]:
     metadata = memory.model_dump(exclude={"text", "embedded_text", "extra", "expiration_date"}) | {
         "created_at": created.isoformat(),
         "created_epoch": created.timestamp(),
-        "expires_epoch": compute_expiry(memory.expiration_date).timestamp(),
+        "expires_epoch": memory.expires_at.timestamp(),
     }
     if memory.expiration_date is not None:
         metadata["expiration_date"] = memory.expiration_date
     if reserved := (metadata.keys() | _MEM0_KEYS | {_ORIGINAL_TEXT}) & memory.extra.keys():
         raise ValueError(f"NewMemory.extra uses reserved keys: {sorted(reserved)}")
     return {**memory.extra, **metadata}
-
-
-def compute_expiry(day: str | None) -> datetime:
-    """Return the first instant after a UTC day (ISO date), or the maximum time for None."""
-    if day is None:
-        return datetime.max.replace(tzinfo=UTC)
-    return datetime.combine(date.fromisoformat(day), time.min, UTC) + timedelta(days=1)
 
 
 def _parse_memory(row: _Row, score: float = 0.0) -> Memory:

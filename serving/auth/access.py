@@ -7,9 +7,10 @@ from dataclasses import dataclass, replace
 from memory.accounts.accounts import AccountRights, AccountStore
 from memory.accounts.sessions import SessionStore, build_suspension_error
 from memory.journal.membership import MembershipStore, PlannerStore, ResourceType
-from memory.journal.registry import Person, Project, Registry
+from memory.journal.registry import Registry
 from memory.postgres import Postgres
 from parley.errors import RequestError
+from parley.people import Person, Project
 from serving.auth.rate_limits import RateLimiter, RateName
 from serving.auth.tokens import ANONYMOUS, OWNER, Caller, build_auth_error, identify_caller
 

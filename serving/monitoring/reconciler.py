@@ -7,10 +7,10 @@ from actors.directory import Directory
 from actors.reconciliation import ProjectionAuditor, ProjectionDifference
 from actors.twin_memory import TwinMemory
 from ingestion.pipeline import DONE, JobOutcome
-from memory.journal.registry import Person
 from memory.monitoring.metrics import MetricsStore, ProjectionCounts, ReconciliationReport
 from parley.errors import RequestError, TwinError
 from parley.identity import derive_id, twin_address
+from parley.people import Person
 from parley.text.quotation import sanitise_name
 from serving.composition import Adapters
 

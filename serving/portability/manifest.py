@@ -4,10 +4,10 @@ from datetime import datetime
 
 from pydantic import BaseModel, Field
 
-from memory.journal.registry import Person
 from memory.journal.speakers import FileVoices
 from memory.journal.uploads import FileState
 from memory.text_queue.store import TextState
+from parley.people import Person
 
 MANIFEST, JOURNAL = "parley.json", "journal.jsonl"
 

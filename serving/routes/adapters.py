@@ -7,8 +7,8 @@ from typing import IO, Annotated
 from fastapi import BackgroundTasks, File, Form, Header, Query, Request, Response, UploadFile
 from fastapi.responses import PlainTextResponse, StreamingResponse
 
-from memory.journal.registry import Person
 from parley.identity import UID_PATTERN
+from parley.people import Person
 from serving.api.bodies import CHUNK_BYTES
 from serving.api.dependencies import AccessDep, ReplicaDep
 from serving.api.sse import EventStream

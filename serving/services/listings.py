@@ -6,11 +6,11 @@ from typing import Annotated
 from pydantic import Field
 
 from memory.journal.listings import ChatSessionPreview, Listings
-from memory.journal.registry import Person
 from parley.errors import RequestError
 from parley.events.chat import ChatTurn, MessageSent
 from parley.identity import SessionId
 from parley.journal import Episode
+from parley.people import Person
 from serving.auth.access import Access
 from serving.auth.rules import LOCAL_OWNER, in_project, is_self
 from serving.replica import Replica

@@ -4,10 +4,10 @@ from typing import Annotated
 
 from pydantic import Field, ValidationError
 
-from memory.journal.registry import Person, Project
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
 from parley.identity import new_transaction
+from parley.people import Person, Project
 from parley.rooms.submissions import Left, Removed, RoomCancelled
 from serving.auth.access import Access
 from serving.auth.rules import ANY_PERSON, is_self, owns_project

@@ -7,7 +7,6 @@ from datetime import datetime
 from actors.twin_memory import TwinMemory
 from ingestion.events.attribution import find_provenance
 from memory.journal.project_context import MessageStore, StoredMessage
-from memory.journal.registry import Person
 from negotiation.config import MAX_QUESTION_LENGTH, RoomRequest
 from negotiation.messages import build_reply_error, compose_message
 from negotiation.understanding import describe_understanding
@@ -17,6 +16,7 @@ from parley.events.project import MessagePosted, MessageWithdrawn, QuestionRaise
 from parley.extraction import Author, SourceText
 from parley.identity import new_transaction, project_address
 from parley.journal import Draft, Episode, has_event, select, select_events
+from parley.people import Person
 from parley.posts import CONTEXT_MESSAGES, PLANNER, build_message_drafts, build_withdrawal_drafts
 from parley.public.messages import publish_message
 from parley.rooms.config import RoomConfig

@@ -6,11 +6,11 @@ from typing import Annotated
 
 from pydantic import Field
 
-from memory.journal.registry import Person
 from memory.notifications.addresses import AddressStore
 from memory.notifications.inbox import NOTIFICATION_KINDS, ConflictStore, InboxStore
 from parley.errors import RequestError, VoteError
 from parley.identity import parse_owner
+from parley.people import Person
 from parley.settings.groups import EMAIL_PATTERN
 from parley.text.quotation import sanitise_name
 from serving.auth.access import Access

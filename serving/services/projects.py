@@ -7,10 +7,10 @@ from pydantic import Field
 
 from memory.journal.listings import list_invitees
 from memory.journal.membership import Planner, PlannerStore
-from memory.journal.registry import Project
 from memory.subscriptions.webhooks import WebhookStore
 from negotiation.config import distinguish_names
 from parley.errors import RequestError
+from parley.people import Project
 from serving.auth.access import Access
 from serving.auth.rules import SIGNED_IN, in_project, is_self, owns_project
 from serving.replica import Replica

@@ -9,7 +9,6 @@ from actors.profile.citations import contains_words
 from actors.rating.recommendation import ISSUE_NAME, build_candidates, build_proposal, record_choice, record_scores
 from actors.twin import Twin
 from actors.twin_memory import TwinMemory
-from memory.journal.registry import Person
 from negotiation.config import describe_assumption
 from negotiation.context.reader import build_context
 from negotiation.parsing.interface import ParseRequest
@@ -20,6 +19,7 @@ from parley.errors import LlmError, LlmUnavailable, RequestError, RetrievalError
 from parley.identity import new_transaction, parse_owner
 from parley.log import bind_scope
 from parley.options import NO_OPINION
+from parley.people import Person
 from parley.profile.answers import record_answer
 from parley.profile.decisions import Decision
 from parley.proposals import Proposal

@@ -12,11 +12,11 @@ from unicodedata import normalize
 from pydantic import ValidationError
 
 from memory.accounts.sessions import SignInToken
-from memory.journal.registry import Person
 from memory.notifications.addresses import AddressStore
 from negotiation.rules.registry import list_rules
 from parley.errors import RequestError
 from parley.identity import derive_id
+from parley.people import Person
 from serving.auth.access import Access
 from serving.auth.rules import ANY_PERSON, PUBLIC, SIGNED_IN, is_self
 from serving.auth.sessions import LINK_MINUTES, issue_sign_in_link, new_session_id, read_sign_in_token

@@ -2,11 +2,11 @@
 
 from collections.abc import Sequence
 
-from memory.journal.registry import Person
 from memory.text_queue.store import TextQueue
 from parley.errors import RequestError
 from parley.extraction import Author
 from parley.identity import new_transaction
+from parley.people import Person
 from serving.auth.access import Access
 from serving.auth.rules import is_self
 from serving.imports.replacements import list_replacements, open_replacements

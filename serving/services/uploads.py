@@ -5,12 +5,12 @@ from typing import BinaryIO
 
 from actors.profile_editor import ProfileEditor
 from ingestion.parsers.base import RejectedInputError, UnpackedFile
-from memory.journal.registry import Person
 from memory.journal.uploads import NewUpload
 from memory.journal.uploads import UploadStatus as StoredUpload
 from memory.text_queue.store import TextQueue
 from parley.errors import RequestError
 from parley.identity import new_transaction
+from parley.people import Person
 from serving.auth.access import Access
 from serving.auth.rules import if_present, is_member, is_self, owns_upload
 from serving.imports.replacements import list_replacements

@@ -23,7 +23,6 @@ from ingestion.extraction.llm import trim_context
 from ingestion.replacements.store import ReplacementStore
 from memory.journal.events import EventQuery
 from memory.journal.file_queries import FileQueries
-from memory.journal.registry import Person
 from memory.text_queue.store import QueuedFile, QueuedText, TextQueue, TextState
 from parley.errors import SyncError
 from parley.events.project import SentencesWithheld
@@ -32,6 +31,7 @@ from parley.extraction import Author, ExtractedStatement, Extraction, SourceText
 from parley.identity import project_address, twin_address
 from parley.journal import Draft, Episode, select
 from parley.log import bind_scope
+from parley.people import Person
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.withheld import fingerprint_statements

@@ -21,12 +21,12 @@ from ingestion.pipeline import DONE, IngestionPipeline, JobOutcome, preview_file
 from ingestion.polling import ConnectorPoller
 from memory.journal.connections import POLL_TASK, ConnectionKey
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
-from memory.journal.registry import Person
 from memory.journal.uploads import READ_FILE_TASK, FileContents, FileKey
 from memory.text_queue.store import READ_TEXT_TASK
 from parley.errors import LlmRefusal, LlmTooLarge, LlmUnavailable, LlmUnusable, TwinError
 from parley.identity import new_transaction
 from parley.llm.cause import Cause, bind_cause
+from parley.people import Person
 from parley.ports import ChatModel
 from parley.settings import Settings
 from serving.composition import Adapters, build_directory

@@ -21,7 +21,7 @@ PROCESSES = {
     "proxy": ("serving.api.gate", APPLICATION),
     "replica": ("serving.app", {PARSERS, "procrastinate"}),
     "twin host": ("serving.twin_host", {PARSERS, "fastapi", "serving.services"}),
-    "twin actor": ("serving.twin_actor, actors.twin_actor", {PARSERS, "fastapi", "redis"}),
+    "twin actor": ("serving.twin_actor, actors.twin_actor", {PARSERS, "fastapi", "psycopg", "redis"}),
     "projector host": ("serving.workers.hosts, serving.workers.scheduler, serving.workers.tasks", {PARSERS, "fastapi"}),
 }
 """For each process, the modules that it starts from, and those that it must not load with them."""

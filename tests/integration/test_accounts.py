@@ -15,13 +15,13 @@ from memory.files.originals import OriginalStore
 from memory.files.references import StorageFull
 from memory.journal.connections import ConnectionKey, ConnectionStore
 from memory.journal.documents import DocumentStore
-from memory.journal.registry import Person
 from memory.journal.uploads import NewFile, NewUpload
 from memory.notifications.addresses import AddressStore
 from memory.postgres import Postgres
 from parley.clock import SystemClock
 from parley.errors import RequestError
 from parley.identity import new_transaction
+from parley.people import Person
 
 
 class User:

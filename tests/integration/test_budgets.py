@@ -7,7 +7,7 @@ from uuid import uuid4
 
 import pytest
 
-from memory.journal.registry import Person, Registry
+from memory.journal.registry import Registry
 from memory.model_ledger import ModelLedger
 from memory.postgres import Postgres
 from parley.clock import FixedClock
@@ -15,6 +15,7 @@ from parley.cost import Cost, PricedCost
 from parley.errors import LlmOverBudget
 from parley.llm.cause import Cause, Priority, bind_cause
 from parley.llm.metered import UsageMeter
+from parley.people import Person
 from parley.settings import ModelSettings
 
 LIMITS = ModelSettings.model_validate({"tokens_per_day": 10_000, "server_tokens_per_day": 30_000})

@@ -18,10 +18,11 @@ from memory.files.originals import OriginalStore
 from memory.jobs import count_jobs, enqueue
 from memory.journal.connections import ConnectionKey, ConnectionStore
 from memory.journal.documents import DocumentStore
-from memory.journal.registry import Person, Registry
+from memory.journal.registry import Registry
 from memory.postgres import Postgres
 from parley.clock import FixedClock
 from parley.errors import RequestError
+from parley.people import Person
 from parley.settings import load_settings
 from serving.ingestion_composition import load_connectors
 

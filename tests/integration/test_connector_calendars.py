@@ -10,12 +10,13 @@ from ingestion.live_calendars import LiveCalendars
 from ingestion.parsers.base import RejectedInputError
 from memory.journal.connections import ConnectionKey, ConnectionStore
 from memory.journal.events import PostgresJournal
-from memory.journal.registry import Person, Registry
+from memory.journal.registry import Registry
 from memory.postgres import Postgres
 from parley.clock import FixedClock
 from parley.errors import IngestionError
 from parley.events.imports import CalendarCovered
 from parley.identity import twin_address
+from parley.people import Person
 from parley.settings import CalendarSettings
 from tests.fakes.http_server import Answer, HttpServer
 

@@ -12,12 +12,13 @@ import pytest
 from memory.files.folder import FolderStore
 from memory.files.originals import OriginalStore
 from memory.journal.documents import DocumentStore
-from memory.journal.registry import Person, Project, Registry
+from memory.journal.registry import Registry
 from memory.journal.uploads import FileContents, FileJob, FileKey, NewFile, NewUpload
 from memory.postgres import Connection, Postgres
 from parley.clock import FixedClock
 from parley.errors import RequestError
 from parley.identity import derive_id
+from parley.people import Person, Project
 
 _numbers = count()
 

@@ -8,13 +8,13 @@ from unittest.mock import patch
 import pytest
 import pytest_asyncio
 
-from memory.journal.registry import Person as Registered
 from memory.retrieval.namespace import Namespace
 from parley.events.imports import AppointmentImported, ItemImported
 from parley.events.project import PassageShared
 from parley.events.twin import PreferenceStated, Retracted, TwinEvent
 from parley.identity import new_transaction, person_group, project_address, twin_address
 from parley.journal import Episode, select
+from parley.people import Person as Registered
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 

@@ -9,13 +9,14 @@ from pathlib import Path
 import pytest
 
 from memory.erasure.rewrite import JournalRewrite
-from memory.journal.registry import Person, Registry
+from memory.journal.registry import Registry
 from memory.llm.traffic import RedisTrafficStore
 from memory.model_ledger import ModelLedger
 from memory.postgres import Postgres
 from memory.streams import RedisStreams
 from parley.llm import limiter
 from parley.llm.endpoint import LlmEndpoint
+from parley.people import Person
 from parley.settings import ModelSettings, Settings
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
 from tests.integration.test_model_endpoint import MESSAGES

@@ -17,12 +17,13 @@ from memory.erasure.rewrite import JournalRewrite
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.journal.membership import MembershipStore
-from memory.journal.registry import Person, Project, Registry
+from memory.journal.registry import Registry
 from memory.notifications.addresses import AddressStore
 from memory.notifications.inbox import InboxStore
 from memory.notifications.outbox import NotificationOutbox
 from memory.postgres import Postgres
 from negotiation.journal import RoomSuspended
+from parley.people import Person, Project
 from parley.processes import find_free_port
 from parley.rooms.submissions import (
     CloseRequested,

@@ -3,9 +3,10 @@
 import pytest
 from pydantic import ValidationError
 
-from memory.journal.registry import Person, Project, Registry
+from memory.journal.registry import Registry
 from memory.postgres import Postgres
 from parley.errors import RequestError
+from parley.people import Person, Project
 
 MIRA = Person(uid="mira", name="Mira Sol", aliases=("Mimi",), timezone="Europe/Lisbon")
 OTIS = Person(uid="otis", name="Otis", timezone="America/New_York")

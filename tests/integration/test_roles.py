@@ -16,10 +16,10 @@ import serving.services
 from memory.accounts.links import InvitationLink
 from memory.accounts.sessions import SignInToken
 from memory.journal.leases import PostgresLeases
-from memory.journal.registry import Person
 from memory.postgres import Connection
 from negotiation.state import RoomHistory
 from parley.errors import RequestError
+from parley.people import Person
 from parley.rooms.submissions import PassRequested
 from parley.settings import REPOSITORY
 from serving.auth.access import Access

@@ -23,13 +23,14 @@ from memory.journal.entity_progress import EntityProgress
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox
-from memory.journal.registry import Person, Registry
+from memory.journal.registry import Registry
 from memory.journal.uploads import NewUpload
 from memory.model_ledger import ModelLedger
 from memory.postgres import Connection, Postgres
 from memory.streams import RedisStreams
 from parley.clock import FixedClock
 from parley.errors import RequestError, SyncError
+from parley.people import Person
 from parley.settings import load_settings
 from serving.composition import Adapters
 from serving.workers import scheduler

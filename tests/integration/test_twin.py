@@ -7,12 +7,12 @@ import pytest
 import pytest_asyncio
 
 from graph.graphiti_graph import open_graph
-from memory.journal.registry import Person as Registered
 from memory.retrieval.mem0_recall import Mem0Recall
 from parley.errors import Fenced, RetrievalError
 from parley.events.chat import MessageAnswered, MessageSent
 from parley.identity import new_transaction, person_group, twin_address
 from parley.journal import Episode, select_events
+from parley.people import Person as Registered
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 NOTES = "Date: 2026-05-20\n\nI love grilled sardines.\nI can't eat peanuts, I am allergic to them.\n"

@@ -9,11 +9,12 @@ from standardwebhooks import Webhook
 
 from memory.journal.events import PostgresJournal
 from memory.journal.membership import MembershipStore, PlannerStore
-from memory.journal.registry import Person, Project, Registry
+from memory.journal.registry import Registry
 from memory.postgres import Postgres
 from memory.subscriptions.webhooks import WebhookStore
 from parley import settings
 from parley.journal import Draft
+from parley.people import Person, Project
 from parley.resilience import Backoff
 from serving.workers.webhook_sender import WebhookSender
 from tests.fakes.events import AT

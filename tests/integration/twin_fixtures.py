@@ -17,13 +17,13 @@ from ingestion.extraction.job import build_extractor
 from ingestion.pipeline import IngestionPipeline
 from memory.decisions.store import DecisionStore
 from memory.journal.leases import PostgresSnapshots
-from memory.journal.registry import Person as Registered
-from memory.journal.registry import Project
 from memory.journal.uploads import FileKey, FileStatus, NewFile, NewUpload
 from memory.retrieval.mem0_recall import Mem0Recall
 from parley.extraction import Author
 from parley.identity import new_transaction
 from parley.journal import Episode
+from parley.people import Person as Registered
+from parley.people import Project
 from parley.ports import Embedder, FactGraph, Recall
 from parley.settings import Settings, StoreSettings
 from serving.composition import Adapters, build_stores, open_adapters

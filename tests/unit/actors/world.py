@@ -18,8 +18,7 @@ from ingestion.events.shared_context import build_shared_drafts
 from ingestion.extraction.job import build_extractor
 from ingestion.parsers.registry import parse_file
 from memory.encoders.caching import CachingEmbedder
-from memory.journal.registry import Project
-from memory.retrieval.mem0_recall import build_metadata, derive_memory_id
+from memory.retrieval.mem0_recall import build_metadata
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
@@ -32,6 +31,7 @@ from parley.events.project import NoteAdded
 from parley.extraction import Author
 from parley.identity import project_address, project_group, twin_address
 from parley.journal import Draft, Episode
+from parley.people import Project
 from parley.ports import ChatModel, NewMemory
 from parley.questions.request import IssueRequest, OptionRequest
 from parley.records import Entity, Fact, Memory
@@ -71,9 +71,9 @@ class FakeMemoryStore:
     async def write(self, person: str, memories: Sequence[NewMemory]) -> list[str]:
         for new in memories:
             metadata = build_metadata(new)
-            id = derive_memory_id(person, new)
+            id = new.derive_id(person)
             self.stored.setdefault(id, Memory(id=id, person=person, text=new.text, metadata=metadata, score=0.5))
-        return [derive_memory_id(person, new) for new in memories]
+        return [new.derive_id(person) for new in memories]
 
     async def search(self, person: str, query: str, *, limit: int = 60, questions: bool = True) -> list[Memory]:
         return [x for x in await self.list_memories(person) if questions or not x.metadata["is_question"]][:limit]
