@@ -4,7 +4,6 @@ from datetime import datetime
 
 from memory.journal.rows import parse_valid_episodes
 from memory.postgres import PostgresStore
-from parley.events.chat import AnswerRated
 from parley.events.twin import ChoiceMade, Disclosed, Recommended, TwinEvent
 from parley.identity import twin_address
 from parley.journal import Episode, select
@@ -15,11 +14,10 @@ _MAX_ROOMS = 200
 class FeedbackStore(PostgresStore):
     """Reads feedback without activating a twin. All methods raise `SyncError` if Postgres fails."""
 
-    async def list_events[E: ChoiceMade | AnswerRated](
-        self, kind: type[E], person: str | None = None
-    ) -> list[Episode[E]]:
-        """List the events of one class, of one `person` or of everybody, ordered by person, then oldest first."""
-        return await self._fetch(kind, "feedback_events", kind=kind.get_kind(), stream=person and twin_address(person))
+    async def list_feedback(self, person: str) -> list[Episode]:
+        """List a person's choices and their ratings of answers, oldest first."""
+        rows = await self._postgres.fetch_all("feedback_events", stream=twin_address(person))
+        return list(parse_valid_episodes(rows))
 
     async def list_disclosures(self, person: str, limit: int, offset: int) -> list[Episode[Disclosed]]:
         """Return what a person's twin sent to rooms, the newest first. `limit` and `offset` count rooms."""

@@ -226,12 +226,10 @@ WHERE e.stream = ANY(ARRAY(SELECT stream FROM room WHERE met_import AND status =
       AND later.payload -> later.kind ->> 'person' = p.uid
       AND (later.kind = 'ballot' OR later.payload #>> '{submission,kind}' IN ('memory', 'leave', 'remove')));
 
+-- The sum keeps the planner from walking the whole stream in order.
 -- name: feedback_events
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
-FROM event
-WHERE kind IN ('choice_made', 'answer_rated') AND kind = %(kind)s
-  AND stream = ANY(CASE WHEN %(stream)s::text IS NULL THEN ARRAY(SELECT 'twin/' || uid FROM person) ELSE ARRAY[%(stream)s] END)
-ORDER BY stream, version;
+FROM event WHERE kind IN ('choice_made', 'answer_rated') AND stream = %(stream)s ORDER BY version + 0;
 
 -- name: disclosures_of_sources
 WITH naming AS MATERIALIZED (

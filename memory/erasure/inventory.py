@@ -60,6 +60,7 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "email_settings": PersonalRows(secrets=("pending_sha256", "unsubscribe_token")),
     "former_address": PersonalRows(),
     "evaluation": PersonalRows(),
+    "faithfulness": PersonalRows(exported=False),
     "reconciliation": PersonalRows(),
     "erasure": PersonalRows(secrets=("pending", "target")),
     "person": PersonalRows("uid = %(person)s"),

@@ -780,6 +780,31 @@ CREATE TABLE evaluation (
     PRIMARY KEY (measure, subject)
 );
 
+-- A twin's accuracy (serving/monitoring/faithfulness.py). Whatever changes it clears the `report` in its own transaction.
+CREATE TABLE faithfulness (
+    person         text PRIMARY KEY REFERENCES person (uid) ON DELETE CASCADE,
+    revision       bigserial,
+    report         text,
+    transaction_id text NOT NULL
+);
+
+CREATE FUNCTION clear_faithfulness() RETURNS trigger LANGUAGE plpgsql AS $$
+DECLARE
+    changed jsonb := to_jsonb(coalesce(NEW, OLD));
+BEGIN
+    INSERT INTO faithfulness (person, transaction_id)
+    SELECT uid, changed ->> 'transaction_id' FROM person
+    WHERE uid = coalesce(changed ->> 'person', split_part(changed ->> 'stream', '/', 2))
+    ON CONFLICT (person) DO UPDATE SET revision = excluded.revision, report = NULL, transaction_id = excluded.transaction_id;
+    RETURN NULL;
+END $$;
+CREATE TRIGGER track_new_feedback AFTER INSERT ON event FOR EACH ROW
+    WHEN (NEW.kind IN ('choice_made', 'answer_rated')) EXECUTE FUNCTION clear_faithfulness();
+CREATE TRIGGER track_erased_feedback AFTER UPDATE OR DELETE ON event FOR EACH ROW
+    WHEN (OLD.kind IN ('choice_made', 'answer_rated')) EXECUTE FUNCTION clear_faithfulness();
+CREATE TRIGGER track_likeness AFTER INSERT OR UPDATE ON evaluation FOR EACH ROW
+    WHEN (NEW.measure = 'likeness') EXECUTE FUNCTION clear_faithfulness();
+
 CREATE TABLE reconciliation (
     person         text PRIMARY KEY REFERENCES person (uid) ON DELETE CASCADE,
     report         jsonb NOT NULL,

@@ -116,9 +116,9 @@ class MetricsStore(PostgresStore):
         row = {"measure": measure, "subject": subject, "person": None if measure == "entity_f1" else subject}
         await self._postgres.execute("put_evaluation", **row, value=value)
 
-    async def get_evaluations(self, measure: str, subject: str | None = None) -> dict[str, float]:
-        """Return a metric's latest values by subject, or only that of one."""
-        return dict(await self._postgres.fetch_all("evaluations", measure=measure, subject=subject))
+    async def get_evaluations(self, measure: str) -> dict[str, float]:
+        """Return a metric's latest values by subject."""
+        return dict(await self._postgres.fetch_all("evaluations", measure=measure))
 
     async def get_selftest(self, person: str) -> SelftestResult:
         """Return the result of the last self-test of a person's twin."""

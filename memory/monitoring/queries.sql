@@ -26,10 +26,21 @@ INSERT INTO evaluation VALUES (%(measure)s, %(subject)s, %(value)s, %(person)s, 
 ON CONFLICT (measure, subject) DO UPDATE SET value = excluded.value, transaction_id = excluded.transaction_id;
 
 -- name: evaluations
-SELECT subject, value FROM evaluation WHERE measure = %(measure)s AND subject = coalesce(%(subject)s, subject) AND value IS NOT NULL;
+SELECT subject, value FROM evaluation WHERE measure = %(measure)s AND value IS NOT NULL;
 
 -- name: evaluations_of
 SELECT measure, value FROM evaluation WHERE measure = ANY(%(names)s) AND subject = %(person)s;
+
+-- name: faithfulness
+SELECT person, revision, report, (SELECT value FROM evaluation WHERE measure = 'likeness' AND subject = f.person)
+FROM (SELECT * FROM faithfulness WHERE person = %(person)s
+      UNION ALL SELECT * FROM faithfulness WHERE %(person)s::text IS NULL) f
+ORDER BY person;
+
+-- A report is dropped if its feedback has changed meanwhile, or is changing.
+-- name: put_faithfulness
+UPDATE faithfulness SET report = %(report)s
+WHERE person = (SELECT person FROM faithfulness WHERE (person, revision) = (%(person)s, %(revision)s) FOR UPDATE SKIP LOCKED);
 
 -- name: untested_twins
 SELECT uid, head FROM person JOIN stream ON address = 'twin/' || uid

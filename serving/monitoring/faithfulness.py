@@ -1,18 +1,14 @@
 """Computes each twin's faithfulness from the journal, without loading any twin."""
 
 import asyncio
-from collections import defaultdict
 from collections.abc import Callable
 
 from actors.prediction.faithfulness import Faithfulness, measure_faithfulness
 from memory.feedback import FeedbackStore
-from memory.monitoring.metrics import MetricsStore
 from memory.postgres import Postgres
 from parley.events.chat import AnswerRated
 from parley.events.twin import ChoiceMade
-from parley.identity import parse_owner
-from parley.profile.decisions import Decision
-from parley.profile.ratings import AnswerRating
+from parley.journal import select_events
 
 TWIN_GAUGES: dict[str, tuple[str, Callable[[Faithfulness], float | None]]] = {
     "decisions": ("Decisions on which the twin is evaluated", lambda twin: twin.decisions),
@@ -29,16 +25,18 @@ TWIN_GAUGES: dict[str, tuple[str, Callable[[Faithfulness], float | None]]] = {
 
 
 async def load_faithfulness(postgres: Postgres, person: str | None = None) -> dict[str, Faithfulness]:
-    """Compute faithfulness by UID, for `person` or for everybody with a choice, rating or likeness."""
-    feedback, likeness = FeedbackStore(postgres), await MetricsStore(postgres).get_evaluations("likeness", person)
-    decisions, ratings = defaultdict[str, dict[str, Decision]](dict), defaultdict[str, dict[str, AnswerRating]](dict)
-    for each in await feedback.list_events(ChoiceMade, person):
-        decisions[parse_owner(each.stream)][each.event.decision.subject] = each.event.decision
-    for each in await feedback.list_events(AnswerRated, person):
-        ratings[parse_owner(each.stream)][each.event.rating.evidence[0]] = each.event.rating
-    people = [person] if person else sorted({*decisions, *ratings, *likeness})
+    """Return faithfulness by UID, for `person` or for everybody with a choice, rating or self-test.
 
-    def measure(uid: str) -> Faithfulness:
-        return measure_faithfulness(decisions[uid].values(), list(ratings[uid].values()), likeness.get(uid))
-
-    return await asyncio.to_thread(lambda: {uid: measure(uid) for uid in people})
+    It is measured once after each change to those, and stored.
+    """
+    twins = {person: measure_faithfulness((), (), None)} if person else {}
+    for uid, revision, stored, likeness in await postgres.fetch_all("faithfulness", person=person):
+        if stored:
+            twins[uid] = Faithfulness.model_validate_json(stored)
+            continue
+        feedback = await FeedbackStore(postgres).list_feedback(uid)
+        decisions = {each.decision.subject: each.decision for each in select_events(feedback, ChoiceMade)}
+        ratings = {each.rating.evidence: each.rating for each in select_events(feedback, AnswerRated)}
+        twins[uid] = await asyncio.to_thread(measure_faithfulness, decisions.values(), [*ratings.values()], likeness)
+        await postgres.execute("put_faithfulness", person=uid, revision=revision, report=twins[uid].model_dump_json())
+    return twins
