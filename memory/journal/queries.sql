@@ -51,6 +51,13 @@ WHERE is_current AND period IS NOT NULL AND over_at > %(now)s
 -- name: rooms_with_conflict
 SELECT stream FROM notification WHERE person = %(person)s AND kind = 'conflict';
 
+-- The rooms in which a person's conflict may have ended without a change to their limits: it is over, it is about one of
+-- the `options` that they have answered for, or it has a time and their calendar has changed.
+-- name: settled_rooms
+SELECT stream FROM notification n
+WHERE person = %(person)s AND kind = 'conflict' AND (causes && %(options)s::text[] OR (
+    SELECT over_at <= %(now)s OR period IS NOT NULL AND %(timed)s FROM room WHERE stream = n.stream));
+
 -- The rooms that may have a question for a person: their own, a conflict, or somebody's request for a seat.
 -- name: asking_rooms
 SELECT stream FROM (

@@ -1206,7 +1206,7 @@ CREATE TABLE notification (
     version        bigint NOT NULL DEFAULT 0,
     created_at     timestamptz NOT NULL DEFAULT clock_timestamp(),
     read           boolean NOT NULL DEFAULT false,
-    causes         text[] NOT NULL DEFAULT '{}', -- of a conflict: hashes of journal IDs
+    causes         text[] NOT NULL DEFAULT '{}', -- of a conflict: hashes of journal IDs and of options
     obsolete       boolean NOT NULL DEFAULT false,
     attempts       int NOT NULL DEFAULT 0,
     next_at        timestamptz,

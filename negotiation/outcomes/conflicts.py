@@ -44,8 +44,9 @@ class RoomConflict:
 
     @property
     def keys(self) -> set[str]:
-        """Opaque IDs of its causes, with which to remember that the person was told."""
-        return {key for cause in self.causes for key in _list_keys(cause)}
+        """Opaque IDs of its causes and options, with which to remember what the person was told about."""
+        options = {each.fingerprint for issue in self.query.proposal.issues for each in issue.list_subjects()}
+        return options.union(*map(_list_keys, self.causes))
 
     def is_news(self, told: Collection[str]) -> bool:
         """Return whether it has a cause that is neither among the `told` keys, nor a repetition of one that is."""

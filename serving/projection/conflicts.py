@@ -73,11 +73,13 @@ class ConflictNotifier:
         stated = [each.statement.value for each in events if isinstance(each, PreferenceStated)]
         # The hash alone would miss a limit that was erased and is stated again.
         has_new_limits = any(map(may_cause_conflict, stated)) or digest != await self.store.get_checked(person)
-        has_answered = any(isinstance(each, ChoiceMade) and each.decision.answer for each in events)
-        if not (has_new_limits or has_answered or any(isinstance(each, _CHANGES_CALENDAR) for each in events)):
+        options = [x.decision.answer.option for x in events if isinstance(x, ChoiceMade) and x.decision.answer]
+        has_new_calendar = any(isinstance(each, _CHANGES_CALENDAR) for each in events)
+        if not (has_new_limits or options or has_new_calendar):
             return
         find = partial(self.journal.find_rooms, person=person, now=self.clock.now())
-        streams = [*await find("open_rooms", projects=[]), *await find("rooms_with_conflict")]
+        conflicts = "rooms_with_conflict" if has_new_limits else "settled_rooms"
+        streams = await find("open_rooms", projects=[]) + await find(conflicts, options=options, timed=has_new_calendar)
         if times := [each for event in events for each in _list_times(event)]:
             streams += await find("overlapping_rooms", starts=[x for x, _ in times], ends=[x for _, x in times])
         streams = [each for each in streams if each != informed]
