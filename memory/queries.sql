@@ -711,11 +711,12 @@ ORDER BY f.number;
 
 -- Unread files have an empty source.
 -- name: files_by_source
-SELECT f.source, f.state, count(*), sum(f.items), sum(f.done)
-FROM upload_file f JOIN upload u ON u.id = f.upload
-WHERE u.person = %(person)s
-GROUP BY f.source, f.state
-ORDER BY f.source, f.state;
+SELECT source, state, files, items, done FROM upload_total WHERE person = %(person)s
+UNION ALL
+SELECT source, state, count(*), sum(items), sum(done) FROM upload_file f
+WHERE state IN ('queued', 'reading') AND (SELECT person FROM upload WHERE id = f.upload) = %(person)s
+GROUP BY source, state
+ORDER BY source, state;
 
 -- name: upload
 SELECT id, person, project, uploaded_at, left_out FROM upload WHERE id = %(id)s;

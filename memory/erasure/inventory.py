@@ -33,6 +33,7 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "procrastinate_jobs": PersonalRows(f"args ->> 'person' = %(person)s OR args ->> 'upload' IN ({_UPLOADS})", False),
     "text_queue": PersonalRows(),
     "upload_file": PersonalRows(f"upload IN ({_UPLOADS})"),
+    "upload_total": PersonalRows(exported=False),
     "upload": PersonalRows(),
     "document": PersonalRows(),
     "dead_letter": PersonalRows(),

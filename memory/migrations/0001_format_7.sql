@@ -365,6 +365,41 @@ CREATE TABLE upload_file (
 CREATE INDEX upload_file_sha256 ON upload_file (sha256);
 CREATE INDEX upload_file_open ON upload_file (number) WHERE state IN ('queued', 'reading');
 
+-- The sums over a person's finished files. A connected source adds a file with each change.
+CREATE TABLE upload_total (
+    person         text NOT NULL REFERENCES person (uid) ON DELETE CASCADE,
+    source         text NOT NULL,
+    state          text NOT NULL,
+    files          bigint NOT NULL,
+    items          bigint NOT NULL,
+    done           bigint NOT NULL,
+    transaction_id text NOT NULL,
+    PRIMARY KEY (person, source, state)
+);
+
+CREATE FUNCTION add_to_total(file upload_file, sign int) RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+    owner text;
+BEGIN
+    IF file.state IN ('ingested', 'failed') THEN
+        SELECT person INTO owner FROM upload WHERE id = file.upload;
+        INSERT INTO upload_total AS t
+        VALUES (owner, file.source, file.state, sign, sign * file.items, sign * file.done, file.transaction_id)
+        ON CONFLICT (person, source, state) DO UPDATE
+        SET files = t.files + sign, items = t.items + excluded.items, done = t.done + excluded.done;
+        DELETE FROM upload_total WHERE person = owner AND files = 0;
+    END IF;
+END $$;
+
+CREATE FUNCTION track_totals() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    PERFORM add_to_total(OLD, -1);
+    PERFORM add_to_total(NEW, 1);
+    RETURN NULL;
+END $$;
+CREATE TRIGGER track_totals AFTER INSERT OR UPDATE OF source, state, items, done OR DELETE ON upload_file
+    FOR EACH ROW EXECUTE FUNCTION track_totals();
+
 -- A stream's folded state up to `version`. A cache: without it, the stream is replayed.
 CREATE TABLE snapshot (
     address        text PRIMARY KEY REFERENCES stream (address),
