@@ -1251,7 +1251,7 @@ CREATE TABLE notification (
 CREATE INDEX notification_stream ON notification (stream);
 CREATE INDEX notification_due ON notification (next_at) WHERE next_at IS NOT NULL AND NOT obsolete;
 CREATE INDEX notification_inbox ON notification (person, id) WHERE NOT obsolete;
-CREATE INDEX notification_unread ON notification (person) WHERE NOT read;
+CREATE INDEX notification_unread ON notification (person, obsolete) INCLUDE (project, stream, kind) WHERE NOT read;
 CREATE INDEX notification_conflict ON notification (person, stream) WHERE kind = 'conflict';
 
 -- A person's notifications that still apply.
