@@ -33,6 +33,7 @@ SELECT stream FROM seats_of(%(person)s) WHERE is_current ORDER BY opened_at DESC
 -- name: rooms_to_leave
 SELECT stream FROM room_participant
 WHERE person = %(person)s AND project = %(project)s AND (is_current OR was_removed OR is_opener AND %(with_own)s)
+  AND over_at > '-infinity' -- not cancelled
 ORDER BY opened_at, stream;
 
 -- name: feed_rooms
