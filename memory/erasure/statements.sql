@@ -79,7 +79,7 @@ SELECT DISTINCT stream FROM referring_to(VARIADIC %(ids)s::text[]) WHERE stream 
 
 -- The only search of an erasure: a person may have written a sentence anywhere.
 -- name: containing
-SELECT id FROM event WHERE stream = 'twin/' || %(person)s AND payload::text LIKE ANY(%(patterns)s::text[])
+SELECT id FROM event WHERE words_of(stream, kind) = 'twin/' || %(person)s AND payload::text LIKE ANY(%(patterns)s::text[])
 UNION ALL
 SELECT id FROM referring_to('author/' || %(person)s)
 WHERE kind <> 'note_added' AND payload::text LIKE ANY(%(patterns)s::text[]);

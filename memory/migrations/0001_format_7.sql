@@ -744,6 +744,12 @@ SET enable_seqscan = off SET jit = off AS $$
     FROM unnest(names) AS name, LATERAL (SELECT * FROM event WHERE refs @> ARRAY[name] OFFSET 0) AS e
 $$;
 
+-- A twin's address, unless the event has no field in which `SentenceRedactor` blanks a sentence.
+CREATE FUNCTION words_of(stream text, kind text) RETURNS text LANGUAGE sql IMMUTABLE
+RETURN CASE WHEN stream ^@ 'twin/'
+    AND kind NOT IN ('explained', 'disclosed', 'disclosure_withdrawn', 'extraction_finished', 'retracted', 'erased') THEN stream END;
+CREATE INDEX event_words ON event (words_of(stream, kind)) WHERE words_of(stream, kind) IS NOT NULL;
+
 CREATE INDEX event_own_reasoning ON event (stream, ordinal) WHERE kind IN ('explained', 'values_written');
 CREATE INDEX event_project_reasoning ON event (coalesce(payload ->> 'project', payload #>> '{recommendation,request,project}'), ordinal)
     WHERE kind IN ('explained', 'recommended');
