@@ -281,6 +281,17 @@ WHERE person = %(person)s AND is_latest ORDER BY version DESC LIMIT %(limit)s OF
 SELECT u.id FROM upload u, LATERAL (SELECT number FROM upload_file WHERE upload = u.id LIMIT 1) f WHERE u.person = %(person)s
 ORDER BY u.uploaded_at DESC, f.number DESC LIMIT %(limit)s OFFSET %(offset)s;
 
+-- The files of a person's latest uploads that have unclear authors or a link to another file, as `FileStatus`, oldest first.
+-- name: doubtful_files
+SELECT found, owned, since, until, left_out, coalesce(speakers -> 'needs_answer', 'false'), name, sha256, state,
+       code, reason, source, items, done, cautions, 0, 0
+FROM (SELECT id, uploaded_at FROM upload u WHERE person = %(person)s
+      ORDER BY uploaded_at DESC, (SELECT number FROM upload_file WHERE upload = u.id LIMIT 1) DESC LIMIT %(uploads)s) latest,
+     LATERAL (SELECT * FROM upload_file WHERE upload = latest.id OFFSET 0) f
+WHERE state = 'ingested' AND (speakers -> 'needs_answer' = 'true' OR EXISTS (
+    SELECT FROM with_marks(ARRAY['twin/' || %(person)s || '/link/' || sha256]) WHERE kind = 'files_linked'))
+ORDER BY uploaded_at, number;
+
 -- name: list_invited
 SELECT person FROM invitation WHERE project = %(project)s ORDER BY person;
 

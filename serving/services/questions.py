@@ -7,13 +7,12 @@ or `twin`, and then further parts after colons.
 import asyncio
 import logging
 from collections.abc import AsyncIterator, Iterator, Sequence
-from contextlib import suppress
 from textwrap import shorten
 from typing import get_args
 
 from actors.profile_editor import ProfileEditor
 from actors.twin_memory import TwinMemory
-from memory.journal.listings import Listings
+from memory.journal.uploads import FileStatus
 from parley.errors import RequestError, VoteError
 from parley.events.room import PositionWritten
 from parley.journal import select_events
@@ -170,11 +169,9 @@ async def _ask_about_uploads(person: str, replica: Replica) -> AsyncIterator[Que
     def ask(kind: QuestionKind, key: str, title: str, text: str, *answers: str) -> Question:
         return Question(id=f"{_TWIN}:{kind}:{key}", person=person, kind=kind, title=title, text=text, answers=answers)
 
-    files = {}
-    for id in reversed(await Listings(replica.adapters.postgres, _RECENT_UPLOADS, 0).list_uploads(person)):
-        with suppress(RequestError):  # erased since it was listed
-            upload = await replica.adapters.documents.get_upload(id)
-            files |= {file.sha256: file for file in upload.files if file.state == "ingested"}
+    postgres = replica.adapters.postgres
+    doubtful = await postgres.fetch_records(FileStatus, "doubtful_files", person=person, uploads=_RECENT_UPLOADS)
+    files = {each.sha256: each for each in doubtful}
     unclear = [(x, await describe_authorship(replica, person, x.sha256)) for x in files.values() if x.needs_answer]
     for group in group_speakers(unclear):
         file = group.files[0]
