@@ -5,7 +5,6 @@ from typing import Annotated
 
 from pydantic import Field
 
-from negotiation.state import RoomHistory
 from negotiation.understanding import Understanding, describe_understanding
 from parley.clock import next_timestamp
 from parley.decisions import ExplainedDecision, LoggedDecision
@@ -94,9 +93,10 @@ async def explain_decisions(
             continue
         episodes = await read_listed_room(replica.adapters.journal, room_address(decision.room_id))
         if episodes:
-            reader = await identify_reader(RoomHistory(episodes).get_config(), access)
+            room = RoomView(episodes)
+            room.reader = await identify_reader(room.history.get_config(), access)
             related = [each.describe() for each in await log.list_related(decision.id)]
-            explained.append(_explain(decision, RoomView(episodes, reader)).replace(related=related))
+            explained.append(_explain(decision, room).replace(related=related))
     return explained
 
 
