@@ -49,6 +49,7 @@ def test_choice_outweighs_statements_and_is_measured(client: ApiClient) -> None:
     stored = client.http.get(f"/recommendations/{ranking['id']}").json()
     assert (stored["recommendations"], stored["chosen"]) == (ranking["recommendations"], "Pizza")
     assert client.list_preferences(ana) == ["choice Pizza", "dislike queues", "like sushi"]
+    assert client.profile(ana)["faithfulness"]["decisions"] == 1
     choose(client, recommend(client, ana), words="pizza")
     profile = client.profile(ana)
     assert [each["top1"] for each in profile["faithfulness"]["history"]] == [0, 0.5]
@@ -56,6 +57,8 @@ def test_choice_outweighs_statements_and_is_measured(client: ApiClient) -> None:
     assert f'parley_twin_top1_agreement{{twin="{ana}"}} 0.5' in client.http.get("/metrics").text
     client.wait_for_projections()
     assert "Pizza" in client.ask(ana, "What did I choose for dinner on Friday?")["answer"]
+    client.api.erase_memory(ana, choice["id"])
+    assert 0 not in [each["top1"] for each in client.profile(ana)["faithfulness"]["history"]]
 
 
 def test_dropping_something_teaches_no_liking(client: ApiClient) -> None:

@@ -11,11 +11,15 @@ import pytest
 from memory import embedded_postgres
 from memory.notifications.inbox import ConflictStore
 from negotiation.journal import RoomJournal, build_submission_drafts
+from negotiation.outcomes.conflicts import RoomConflict, build_decision_query
 from negotiation.room import Room
 from negotiation.state import RoomHistory
 from negotiation.turns import take_turns
 from parley.events.base import Event
+from parley.events.twin import ChoiceMade, Retracted
 from parley.messages import Withdrawal
+from parley.options import Candidate
+from parley.profile.answers import record_answer
 from parley.rooms.submissions import Reopened, Submission
 from serving.auth.access import Access
 from serving.auth.tokens import Caller
@@ -23,6 +27,7 @@ from serving.chat_workspace import ChatWorkspace
 from serving.notifications.worker import NotificationWorker
 from serving.projection.conflicts import ConflictNotifier
 from serving.replica import Replica
+from serving.room_index import load_listed_rooms
 from serving.schemas.people import ProjectIn
 from serving.schemas.profiles import CorrectionIn, EntriesIn
 from serving.schemas.recommendations import RecommendationIn
@@ -170,6 +175,21 @@ async def test_news_is_checked_against_exactly_the_decisions_that_it_can_break(a
     assert await list_checked(make_appointment(start=start + 48 * hour, end=start + 49 * hour, title="Gym")) == set()
     await correct_entry(*ana.calls, "ana", dislike, CorrectionIn(change="do_not_use"))
     assert await list_checked() == {"closed", "meeting"}
+
+    async def list_rechecked(event: Event) -> set[str]:
+        for each in ("closed", "meeting"):
+            [room] = await load_listed_rooms(adapters.journal, [f"room/{each}"])
+            asked = room.closings[-1].proposal
+            conflict = RoomConflict(build_decision_query(room.closings[-1], asked, "ana", start), ())
+            await ConflictStore(adapters.postgres).put("ana", asked, conflict.keys)
+        return await list_checked(event)
+
+    def accept(label: str) -> ChoiceMade:
+        return ChoiceMade(decision=record_answer(Candidate(id=label, label=label), [dislike], start, possible=True))
+
+    assert await list_rechecked(accept("heat")) == set()
+    assert "closed" in await list_rechecked(accept("Up"))
+    assert await list_rechecked(Retracted(ids=())) == {"meeting"}
 
     later = adapters.clock.now() + timedelta(days=31)
     for query in ("current_rooms", "asking_rooms"):
