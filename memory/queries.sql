@@ -474,16 +474,20 @@ TABLE ended;
 -- name: load_snapshot
 SELECT n, state
 FROM unnest(%(address)s::text[], %(shape)s::text[]) WITH ORDINALITY AS call (address, shape, n)
-JOIN snapshot USING (address, shape);
+CROSS JOIN LATERAL (
+    SELECT state FROM snapshot s WHERE (s.address, s.shape) = (call.address, call.shape) ORDER BY version DESC LIMIT 1
+) AS newest;
 
--- Only the current owner may save, and an older snapshot never replaces a newer one.
+-- Only the current owner may save. An erasure falls back on an earlier snapshot, so one stays for each doubling of age.
 -- name: save_snapshot
+WITH owned AS (SELECT address FROM lease WHERE address = %(address)s AND epoch = %(epoch)s FOR SHARE),
+     kept AS (SELECT shape, min(version) FROM snapshot WHERE address = %(address)s AND shape = %(shape)s
+              GROUP BY shape, floor(log(2, greatest(1, %(version)s - version)))),
+     thinned AS (DELETE FROM snapshot WHERE address IN (TABLE owned) AND (shape, version) NOT IN (TABLE kept)
+                 AND version < %(version)s)
 INSERT INTO snapshot (address, version, shape, state, transaction_id)
-SELECT l.address, %(version)s, %(shape)s, %(state)s, %(transaction_id)s
-FROM lease l WHERE l.address = %(address)s AND l.epoch = %(epoch)s FOR SHARE
-ON CONFLICT (address) DO UPDATE SET
-    version = excluded.version, shape = excluded.shape, state = excluded.state, transaction_id = excluded.transaction_id
-WHERE snapshot.version < excluded.version OR snapshot.shape <> excluded.shape;
+SELECT address, %(version)s, %(shape)s, %(state)s, %(transaction_id)s FROM owned
+ON CONFLICT DO NOTHING;
 
 -- name: rewind_leases
 UPDATE lease SET position = 0, epoch = epoch + 1, transaction_id = %(transaction_id)s

@@ -110,7 +110,7 @@ class PostgresSnapshots(PostgresStore):
     """Implements `parley.ports.Snapshots`. All methods raise `SyncError` if Postgres fails."""
 
     async def load(self, address: str, schema: str) -> str | None:
-        """Return the JSON last saved with this schema ID, or None.
+        """Return the JSON of the newest state with this schema ID, or None.
 
         Args:
             address: The address of a journal stream, such as "twin/ana".
@@ -120,7 +120,7 @@ class PostgresSnapshots(PostgresStore):
         return rows[0][0] if rows else None
 
     async def save(self, fence: Fence, version: int, schema: str, state: str) -> bool:
-        """Save the state at `version`. Return False if the fence is stale or the stored state is as new.
+        """Save the state at `version`. Return False if the fence is stale or that version is stored.
 
         Args:
             fence: The token of the caller's lease. Its address says whose state this is.

@@ -402,11 +402,12 @@ CREATE TRIGGER track_totals AFTER INSERT OR UPDATE OF source, state, items, done
 
 -- A stream's folded state up to `version`. A cache: without it, the stream is replayed.
 CREATE TABLE snapshot (
-    address        text PRIMARY KEY REFERENCES stream (address),
+    address        text REFERENCES stream (address),
     version        bigint NOT NULL,
     shape          text NOT NULL,
     state          text NOT NULL, -- jsonb would lose the order of keys
-    transaction_id text NOT NULL
+    transaction_id text NOT NULL,
+    PRIMARY KEY (address, shape, version)
 );
 
 -- Versioned items, dead letters and connected sources. Jobs are in procrastinate's tables: see memory/jobs.py.

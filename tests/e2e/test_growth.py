@@ -13,7 +13,7 @@ ALLOWANCE = {"statements": 15, "rows": 20, "graph_queries": 10}
 """History may change an operation's course a little. One more of anything for each room or message is over this."""
 
 STILL_GROWING = {
-    # The twin replays its stream if its snapshot includes what was erased.
+    # The twin replays its stream from the last snapshot before what was erased: here, up to a few hundred events.
     "erase_upload": {"rows"},
     "disconnect": {"rows"},
     # A twin that was unloaded builds its keyword index again.

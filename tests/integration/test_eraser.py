@@ -12,6 +12,7 @@ import pytest
 from graph import local_neo4j
 from memory.erasure.inventory import IMPERSONAL_TABLES, INDIRECTLY_ERASED_TABLES, PERSONAL_TABLES
 from memory.erasure.rewrite import JournalRewrite
+from memory.journal.leases import PostgresSnapshots
 from memory.postgres import Connection
 from parley.clock import FixedClock
 from parley.errors import RequestError, SyncError
@@ -127,6 +128,21 @@ async def test_a_snapshot_is_deleted_only_if_it_has_read_what_is_erased(harness:
     ]
     assert (await eraser.erase(old)).removed["snapshot"] == 1
     assert not (await (await harness.activate(uid)).memory.profile()).entries
+
+
+async def test_few_snapshots_stay_and_one_is_never_far_before_an_erased_event(harness: TwinHarness) -> None:
+    uid, postgres = await harness.person("thin"), make_eraser(harness).adapters.postgres
+    await state_facts(harness, uid, ["I keep bees"])
+    fence, snapshots = (await harness.activate(uid)).memory.fence, PostgresSnapshots(postgres)
+    for version in range(1, 201):
+        await snapshots.save(fence, version, "test", str(version))
+
+    dropped = 0
+    for age in (1, 5, 20, 40):
+        since = {"address": fence.address, "since": 200 - age}
+        dropped += await postgres.run(lambda db, since=since: JournalRewrite(db).run("drop_snapshot", **since))
+        assert age < 200 - int(await snapshots.load(fence.address, "test") or 0) <= 4 * age
+    assert dropped < 10
 
 
 async def test_explanations_go_only_if_their_twin_knew_what_is_erased(harness: TwinHarness) -> None:
