@@ -78,7 +78,8 @@ WHERE project = %(project)s AND revision = ANY(%(revisions)s);
 
 -- name: mark_decisions_unprojected
 UPDATE decision SET is_projected = false
-WHERE id = ANY(coalesce(%(ids)s, ARRAY(SELECT id FROM decision WHERE project = coalesce(%(project)s, project))));
+WHERE id = ANY(coalesce(%(ids)s, ARRAY(SELECT id FROM decision WHERE project = coalesce(%(project)s, project)
+                                       EXCEPT SELECT unnest(%(but)s::text[]))));
 
 -- name: decisions_by_id
 SELECT linked FROM linked_decision WHERE id = ANY(%(ids)s) ORDER BY valid_at, number;

@@ -43,9 +43,11 @@ class DecisionStore:
         """Record that the graph has the decisions with these revisions."""
         await self.postgres.execute("mark_decisions_projected", project=project, revisions=revisions)
 
-    async def mark_unprojected(self, project: str | None, ids: list[str] | None = None) -> None:
-        """Record that the graph lacks these decisions of a project, so that they are still found. None means all."""
-        await self.postgres.execute("mark_decisions_unprojected", project=project, ids=ids)
+    async def mark_unprojected(
+        self, project: str | None, ids: list[str] | None = None, but: Sequence[str] = ()
+    ) -> None:
+        """Record that the graph lacks these decisions, so that they are still found. None means all `but` some."""
+        await self.postgres.execute("mark_decisions_unprojected", project=project, ids=ids, but=list(but))
 
     async def _index_next(self, project: str, connection: Connection) -> None:
         """The journal is read under the project's lock, so older words never overwrite newer or erased ones."""

@@ -6,10 +6,11 @@ from typing import Any
 from actors.directory import Directory
 from actors.reconciliation import ProjectionAuditor, ProjectionDifference
 from actors.twin_memory import TwinMemory
+from graph.queries import DECISION_IDS
 from ingestion.pipeline import DONE, JobOutcome
 from memory.monitoring.metrics import MetricsStore, ProjectionCounts, ReconciliationReport
 from parley.errors import RequestError, TwinError
-from parley.identity import derive_id, twin_address
+from parley.identity import derive_id, project_group, twin_address
 from parley.people import Person
 from parley.text.quotation import sanitise_name
 from serving.composition import Adapters
@@ -25,6 +26,9 @@ async def reconcile(adapters: Adapters, twins: Directory) -> JobOutcome:
     One person's failure does not block the others. If any difference remains, the outcome requests a retry.
     """
     stores = adapters.stores
+    for project in await adapters.registry.list_projects():
+        rows = await stores.graph.cypher(project_group(project.id), DECISION_IDS)
+        await adapters.decisions.store.mark_unprojected(project.id, but=rows[0]["ids"] if rows else ())
     comparison, inconsistent = ProjectionAuditor(adapters.journal, stores.recall, stores.graph, adapters.clock), 0
     for person in await adapters.registry.list_people():
         try:

@@ -3,6 +3,7 @@
 from collections.abc import AsyncIterator, Iterable
 from datetime import UTC, datetime
 from typing import Any
+from unittest.mock import Mock
 
 import psycopg
 import pytest
@@ -17,6 +18,7 @@ from parley.identity import new_transaction, person_group, project_address, proj
 from parley.journal import Draft
 from parley.processes import ServerFailed
 from parley.succession import END_OF_TIME
+from serving.monitoring.reconciler import reconcile
 from serving.rebuild import drop_projections
 from tests.integration.twin_fixtures import TwinHarness, open_harness
 
@@ -127,10 +129,13 @@ async def test_rebuilt_projections_are_identical(harness: TwinHarness) -> None:
         await older["rita"].reply("s", "m9")
 
 
-async def test_a_graph_without_a_decision_log_gets_one(harness: TwinHarness) -> None:
+async def test_a_graph_without_a_decision_log_gets_one(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(type(harness.adapters), "stores", harness)
     [linked] = await (await harness.decisions.open("rebuilt-trip")).list_held(END_OF_TIME, 9)
-    await harness.decisions.store.mark_unprojected(None)
+    await reconcile(harness.adapters, Mock())
+    assert not (await harness.decisions.open("rebuilt-trip")).unprojected
     await harness.graph.clear(project_group("rebuilt-trip"))
+    await reconcile(harness.adapters, Mock())
     log, decision = await harness.decisions.open("rebuilt-trip"), linked.resolve()
     assert list(await log.search("boat", decision.valid_at, 9)) == [linked]
     await harness.projector().rebuild_project("rebuilt-trip")
