@@ -347,7 +347,7 @@ class TwinMemory:
         """Return the memories closest to a query, including messages that are not embedded yet."""
         await self.catch_up()
         await self.index_backlog()
-        return (await self.retrieval.find_similar(query, limit))[:limit]
+        return await self.retrieval.find_similar(query, limit)
 
     async def has_forgotten_since(self, version: int) -> bool:
         """Return whether the person has had anything forgotten after this version of their journal."""

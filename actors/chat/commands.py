@@ -223,7 +223,7 @@ class CommandRunner:
         return [*sources, _Source(current, False, _split_sentences(self._lead_in))]
 
     async def _find_similar(self) -> dict[str, float]:
-        """Return the score of the sentences that are closest to the topic, by fingerprint."""
+        """Return the cosine of the sentences that are closest to the topic, by fingerprint."""
         if not self.command.topic:
             return {}
         found = await self.retrieval.find_similar(self.command.topic, _MAX_SIMILAR)

@@ -154,21 +154,23 @@ class Retrieval:
             await asyncio.sleep(0)  # other twins share this event loop
 
     async def find_similar(self, text: str, limit: int) -> list[Memory]:
-        """Return `Namespace.find_similar`, which may be more than `limit` memories.
+        """Return the owner's memories that are closest to a text, best first, each with its own cosine as `score`.
 
-        The messages of a window share its vector. If the best messages tie, they are embedded to order them.
+        An imported message may share its vector with a window or have none yet, so candidates are embedded here.
 
         Raises:
             RetrievalError: The store or the embedder is unavailable.
         """
-        found = await (await self.load_namespace()).find_similar(text, limit)
-        messages = [each for each in found if each.metadata["domain"] == "message"]
-        tied = [each for each in messages if each.score == messages[0].score]
-        if len(tied) > 1:
-            query, *vectors = await self._dependencies.embedder.embed([text, *(each.text for each in tied)])
-            cosines = {each.id: sumprod(query, vector) for each, vector in zip(tied, vectors, strict=True)}
-            found.sort(key=lambda each: (-each.score, -cosines.get(each.id, 1.0)))
-        return found
+        if not text.strip():
+            return []
+        dense = await self._dependencies.recall.search(self._principal.uid, text, limit=limit)
+        keyword = (await self.load_namespace()).search_messages(text)
+        found = {each.id: each for each in (*dense, *keyword)}
+        if messages := [each for each in found.values() if each.metadata["domain"] == "message"]:
+            query, *vectors = await self._dependencies.embedder.embed([text, *(each.text for each in messages)])
+            for message, vector in zip(messages, vectors, strict=True):
+                found[message.id] = message.with_score(max(0.0, sumprod(query, vector)))
+        return sorted(found.values(), key=lambda each: (-each.score, each.id))[:limit]
 
     def is_indexed(self, new: NewMemory) -> bool:
         """Whether the index has this memory with the same text. No store is queried."""

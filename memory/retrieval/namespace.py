@@ -23,7 +23,6 @@ from memory.retrieval.query import find_names, find_subjects, strip_names, to_fi
 from parley.ports import Recall
 from parley.records import Memory
 from parley.text.temporal.dates import TIME_WORD
-from parley.text.words import measure_overlap
 
 _MAX_CANDIDATES = 60  # from each of vector and keyword search
 _MAX_SESSIONS = 12  # whose messages are ranked in context
@@ -183,19 +182,12 @@ class Namespace:
             next(messages, each).with_score(each.score) if find_session(each) else each for each in ranked
         )
 
-    async def find_similar(self, text: str, limit: int) -> list[Memory]:
-        """Rank the `limit` nearest rows and the best matches by keyword, including questions and copies.
-
-        Raises:
-            RetrievalError: The store is unavailable.
-        """
-        nearest = await self._recall.search(self._person, text, limit=limit)
-        found = {id: self.known[id] for id in self._index.search(text, limit=limit)} | {x.id: x for x in nearest}
-        cosines = _read_cosines(nearest)
-        scored = (
-            x.with_score(cosines[x.id] + _WORDS_WEIGHT * measure_overlap(text, x.text) ** 2) for x in found.values()
-        )
-        return sorted(scored, key=lambda each: (-each.score, each.id))
+    def search_messages(self, words: str) -> list[Memory]:
+        """Return the 60 imported messages that best match the words, or all if there are no more."""
+        messages = (each for session in self._sessions.values() for each in session.values())
+        if len(few := list(islice(messages, _MAX_CANDIDATES + 1))) <= _MAX_CANDIDATES:
+            return few
+        return list(islice(filter(find_session, (self.known[id] for id in self._index.search(words))), _MAX_CANDIDATES))
 
     def _rank_memories(self, search: MemoryQuery, nearest: Sequence[Memory]) -> list[Memory]:
         """Coverage is squared: one word in common is chance, but all of them are a lookup of a name or a code."""

@@ -122,6 +122,18 @@ async def test_message_is_cited_before_and_after_embedding(harness: TwinHarness)
     assert KAYAK in [each.text for each in await harness.twins[uid].memory.search_memories("canoe in a shed", 3)]
 
 
+@pytest.mark.parametrize("is_embedded", [False, True])
+async def test_a_message_to_forget_is_found_by_its_meaning(harness: TwinHarness, is_embedded: bool) -> None:
+    uid = await harness.person(f"meaning{is_embedded:d}")
+    lines = [("Ben", f"ok {n}") for n in range(210 if is_embedded else 20)]
+    lines[10:12] = [("Ben", KAYAK), ("Ben", "She shed tears at the end of the film.")]
+    await harness.upload(uid, CHAT, make_whatsapp_export([*lines, (uid.title(), "Fine.")]))
+    twin = await harness.activate(uid)
+    if is_embedded:
+        await twin.memory.observe([])
+    assert [each.text for each in await twin.memory.search_memories("canoe in a shed", 1)] == [KAYAK]
+
+
 async def test_backlog_survives_a_restart_and_follows_retractions(
     harness: TwinHarness, monkeypatch: pytest.MonkeyPatch
 ) -> None:
