@@ -233,7 +233,7 @@ class Twin:
 
     async def digest_limits(self) -> str:
         """Return a hash that changes with the person's limits and strong dislikes, or "" if they have none."""
-        return digest_stated_limits(await self.memory.profile())
+        return digest_stated_limits(await self.memory.profile(), self._fold.state.forgotten_answers)
 
     async def check_unused(self, proposal: Proposal, winner: Option) -> list[ProfileEntry]:
         """Return the hard constraints that were withheld from a room and that its winner may violate."""

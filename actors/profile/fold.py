@@ -144,6 +144,7 @@ class FoldState(BaseModel):
     silenced: frozenset[str] = frozenset()  # fingerprints of sentences that stay in a file but must not be quoted
     dismissed: frozenset[str] = frozenset()  # the fingerprints of unread sentences
     undo_buffer: UndoBuffer | None = None  # what the latest undoable "forget" command removed
+    forgotten_answers: frozenset[str] = frozenset()  # about limits, including those that an undo has restored
     forgotten_version: int = 0  # of the latest event that forgot anything
     modes: dict[str, SpeakingMode] = Field(default_factory=dict)  # by project
     account: AccountState = Field(default_factory=AccountState)
@@ -493,6 +494,7 @@ class ProfileFold:
                 silenced=frozenset(request.silenced) - state.silenced,
             )
         state.forgotten |= ids
+        state.forgotten_answers |= {id for id in ids if id in state.decisions and state.decisions[id].answer}
         state.silenced |= frozenset(request.silenced)
         self._stop_waiting(ids)
         self._remove(ids)

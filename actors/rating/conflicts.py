@@ -45,14 +45,14 @@ def digest_limits(profile: Profile) -> str:
     return derive_id("limits", profile.timezone, *entries, *answers, *appointments).hex
 
 
-def digest_stated_limits(profile: Profile) -> str:
+def digest_stated_limits(profile: Profile, forgotten_answers: frozenset[str]) -> str:
     """Hash what can conflict with a decision at any time, unlike an appointment. Return "" if there is nothing."""
     limits = [each for each in profile.current if may_cause_conflict(each.value)]
     limits += [x for x in profile.current if x.is_narrow and any(stands_in(x, limit) for limit in limits)]
     entries = [
         (each.id, each.status, each.unused, each.valid_until and each.valid_until.timestamp()) for each in limits
     ]
-    refusals = [
+    refusals = sorted(forgotten_answers.difference(profile.decisions)) + [
         id for id, each in profile.decisions.items() if each.answer and (each.polarity <= 0 or each.valid_until)
     ]
     return derive_id("limits", profile.timezone, *entries, *refusals).hex if entries or refusals else ""

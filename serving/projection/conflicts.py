@@ -6,7 +6,7 @@ a constraint that just misses the last count is reported.
 
 import asyncio
 import logging
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Awaitable, Callable, Collection, Sequence
 from dataclasses import dataclass
 from functools import partial
 from itertools import batched
@@ -23,7 +23,7 @@ from parley.events.base import Event
 from parley.events.imports import AppointmentImported, CalendarCovered
 from parley.events.room import ResultReached, Submitted
 from parley.events.twin import ChoiceMade, Forgotten, PreferenceStated, Retracted, TimeBooked
-from parley.identity import is_pseudonym
+from parley.identity import is_pseudonym, new_transaction
 from parley.journal import Episode, select_events
 from parley.llm.cause import bind_cause
 from parley.llm.deadline import limit_llm_time
@@ -37,6 +37,7 @@ log = logging.getLogger(__name__)
 
 CHECK_S = 120.0
 """How long the check of one room waits for the LLM. The person's other checks queue behind it."""
+_ROOMS_AT_ONCE = 50
 _CHANGES_CALENDAR = AppointmentImported | CalendarCovered | TimeBooked | Retracted | Forgotten
 
 
@@ -48,6 +49,7 @@ class ConflictNotifier:
     journal: PostgresJournal
     clock: Clock
     twin: Callable[[str], TwinHandle]
+    check_later: Callable[[str, Sequence[str]], Awaitable[None]]  # queues the `check` of one person's rooms
 
     async def follow_room(self, events: Sequence[Episode]) -> None:
         """After these new events of a room, check everybody at a closing, latecomers, and known conflicts."""
@@ -61,7 +63,7 @@ class ConflictNotifier:
             if has_closed:
                 people.update(room.summary.participants)
             with bind_cause(build_room_cause(config)):
-                await self.check(room, people)
+                await self.check([room.stream], people)
 
     async def follow_twin(self, person: str, events: Sequence[Event], informed: str | None) -> None:
         """Check the rooms in which these new events of a twin can start or end a conflict.
@@ -69,32 +71,35 @@ class ConflictNotifier:
         Args:
             informed: The address of the room that caused them. It is left out, unless the person's limits have changed.
         """
-        digest = await self.twin(person).call(Twin.digest_limits)
+        digest, checked = await self.twin(person).call(Twin.digest_limits), await self.store.get_checked(person)
         stated = [each.statement.value for each in events if isinstance(each, PreferenceStated)]
         # The hash alone would miss a limit that was erased and is stated again.
-        has_new_limits = any(map(may_cause_conflict, stated)) or digest != await self.store.get_checked(person)
+        has_new_limits = any(map(may_cause_conflict, stated)) or digest != checked
         options = [x.decision.answer.option for x in events if isinstance(x, ChoiceMade) and x.decision.answer]
         has_new_calendar = any(isinstance(each, _CHANGES_CALENDAR) for each in events)
         if not (has_new_limits or options or has_new_calendar):
             return
         find = partial(self.journal.find_rooms, person=person, now=self.clock.now())
         conflicts = "rooms_with_conflict" if has_new_limits else "settled_rooms"
-        streams = await find("open_rooms", projects=[]) + await find(conflicts, options=options, timed=has_new_calendar)
-        if times := [each for event in events for each in _list_times(event)]:
-            streams += await find("overlapping_rooms", starts=[x for x, _ in times], ends=[x for _, x in times])
-        streams = [each for each in streams if each != informed]
+        streams = await find("open_rooms", projects=[])
         if has_new_limits and digest:
             streams += await find("current_rooms", limit=None)
-        for room in await load_listed_rooms(self.journal, list(dict.fromkeys(streams))):
-            await self.check(room, [person])
-        if has_new_limits:
+        if times := [each for event in events for each in _list_times(event)]:
+            streams += await find("overlapping_rooms", starts=[x for x, _ in times], ends=[x for _, x in times])
+        streams += await find(conflicts, options=options, timed=has_new_calendar)
+        streams = [each for each in dict.fromkeys(streams) if has_new_limits or each != informed]
+        await self.check(streams[:_ROOMS_AT_ONCE], [person])
+        if rest := streams[_ROOMS_AT_ONCE:]:
+            await self.check_later(person, rest)
+        if has_new_limits and await self.store.get_checked(person) == checked:  # or a check has failed
             await self.store.put_checked(person, digest)
 
-    async def check(self, room: ListedRoom, people: Collection[str]) -> None:
-        """Notify these people of new conflicts in a room, and withdraw the notifications of those that have ended."""
-        notified = await self.store.list_notified(room.stream)
-        for batch in batched((each for each in people if not is_pseudonym(each)), BATCH_SIZE):
-            await asyncio.gather(*(self._notify(room, person, notified.get(person, ())) for person in batch))
+    async def check(self, streams: Sequence[str], people: Collection[str]) -> None:
+        """Notify people of new conflicts in the rooms with these addresses, and withdraw those that have ended."""
+        for room in await load_listed_rooms(self.journal, streams):
+            notified = await self.store.list_notified(room.stream)
+            for batch in batched((each for each in people if not is_pseudonym(each)), BATCH_SIZE):
+                await asyncio.gather(*(self._notify(room, person, notified.get(person, ())) for person in batch))
 
     async def _notify(self, room: ListedRoom, person: str, told: Collection[str]) -> None:
         ask_twin, now, conflict = partial(self.twin(person).call, Twin.find_conflicts), self.clock.now(), None
@@ -106,6 +111,7 @@ class ConflictNotifier:
             if isinstance(error, VoteError) and error.retryable:
                 raise
             log.warning("a twin cannot check for conflicts", extra={"twin": person}, exc_info=error)
+            await self.store.put_checked(person, f"failed {new_transaction()}")  # The next event checks all rooms.
         if conflict and conflict.is_news(told):
             await self.store.put(person, conflict.query.proposal, conflict.keys)
         elif told and not conflict:

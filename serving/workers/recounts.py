@@ -21,9 +21,9 @@ class RoomChecks:
 
     def __init__(self, adapters: Adapters, twins: Directory) -> None:
         store = ConflictStore(adapters.postgres, _CONFLICT_MAIL_DELAY_S * adapters.settings.pause_scale)
-        conflicts = ConflictNotifier(store, adapters.journal, adapters.clock, twins.twin)
+        self.conflicts = ConflictNotifier(store, adapters.journal, adapters.clock, twins.twin, self._check_later)
         self._adapters = adapters
-        self._recounts = RecountScheduler(adapters.journal, adapters.clock, twins.twin, conflicts)
+        self._recounts = RecountScheduler(adapters.journal, adapters.clock, twins.twin, self.conflicts)
 
     async def follow_events(self, events: Sequence[Episode]) -> None:
         """Check the rooms after new events of one twin or room: at once offline, and otherwise in a job."""
@@ -36,6 +36,10 @@ class RoomChecks:
         if stream.startswith("twin/"):  # The job is erased with its person.
             args["person"] = parse_owner(stream)
         job = NewJob(task=RECOUNT_TASK, args=args, lock=f"{RECOUNT_TASK}/{stream}", priority=1)
+        await self._adapters.postgres.enqueue([job])
+
+    async def _check_later(self, person: str, streams: Sequence[str]) -> None:
+        job = NewJob(task=RECOUNT_TASK, args={"person": person, "streams": streams}, lock=f"conflicts/{person}")
         await self._adapters.postgres.enqueue([job])
 
     async def run_job(self, stream: str, first: int, last: int) -> None:

@@ -91,6 +91,8 @@ class Dispatcher:
             return await self._pool.run(_import_file, FileKey.model_validate(args), model is not None)
         if task == READ_TEXT_TASK:
             return JobOutcome(has_next_step=await self._read_text(args["person"], model))
+        if task == RECOUNT_TASK and "streams" in args:
+            return await RoomChecks(self._adapters, self._twins).conflicts.check(args["streams"], [args["person"]])
         if task == RECOUNT_TASK:
             return await RoomChecks(self._adapters, self._twins).run_job(args["stream"], args["first"], args["last"])
         if task == EXTRACT_ENTITIES_TASK:

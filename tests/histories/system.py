@@ -138,7 +138,13 @@ class System:
         self.crash_after: int | None = None
         self.restarts, self.has_mediator = 0, False
         self._keys, self._followed = (f"key{number}" for number in count()), 0
-        self._conflicts = ConflictNotifier(self.inbox, _Journal(self._world), self.clock, self.twins.get)
+        self._conflicts = ConflictNotifier(
+            self.inbox,
+            _Journal(self._world),
+            self.clock,
+            self.twins.get,
+            lambda person, streams: self._conflicts.check(streams, [person]),
+        )
         self._recounts = RecountScheduler(_Journal(self._world), self.clock, self.twins.get, self._conflicts)
 
     async def open(self, **terms: Any) -> None:

@@ -15,8 +15,11 @@ from negotiation.outcomes.conflicts import RoomConflict, build_decision_query
 from negotiation.room import Room
 from negotiation.state import RoomHistory
 from negotiation.turns import take_turns
+from parley.errors import VoteError
 from parley.events.base import Event
-from parley.events.twin import ChoiceMade, Retracted
+from parley.events.twin import ChoiceMade, Forgotten, Retracted
+from parley.journal import Draft
+from parley.llm.cause import Priority, current_cause
 from parley.messages import Withdrawal
 from parley.options import Candidate
 from parley.profile.answers import record_answer
@@ -40,6 +43,8 @@ from serving.services.profiles import add_entries, correct_entry
 from serving.services.proposals import list_open_proposals
 from serving.services.questions import list_questions
 from serving.services.recommendations import recommend
+from serving.workers.recounts import RoomChecks
+from serving.workers.tasks import Dispatcher
 from tests.fakes.events import make_appointment
 from tests.fakes.room_people import ScriptedTwin, issue, make_config
 from tests.fakes.twin_handle import make_handle
@@ -158,7 +163,7 @@ async def test_news_is_checked_against_exactly_the_decisions_that_it_can_break(a
     async def list_checked(event: Event | None = None) -> set[str]:
         checked.clear()
         notifier = ConflictNotifier(
-            ConflictStore(adapters.postgres), adapters.journal, adapters.clock, lambda _: Mock(call=call)
+            ConflictStore(adapters.postgres), adapters.journal, adapters.clock, lambda _: Mock(call=call), AsyncMock()
         )
         await notifier.follow_twin("ana", [event or (await adapters.journal.read("twin/ana"))[-1].event], None)
         return set(checked)
@@ -195,3 +200,69 @@ async def test_news_is_checked_against_exactly_the_decisions_that_it_can_break(a
     for query in ("current_rooms", "asking_rooms"):
         rooms = await adapters.journal.find_rooms(query, person="ana", now=later, limit=None)
         assert set(rooms) == {"room/open", "room/meeting"}
+
+
+class Checks:
+    """Follows Ana's events, and notes in which rooms her twin is asked for conflicts, and how urgently."""
+
+    def __init__(self, ana: Ana) -> None:
+        self.ana, self.asked, self.fails = ana, dict[str, Priority](), False
+        self.twins = Mock(twin=lambda _: self)
+
+    async def call(self, method: Any, *arguments: Any) -> Any:
+        if method.__name__ == "find_conflicts":
+            self.asked[arguments[0].proposal.room] = current_cause().priority
+            if self.fails:
+                raise VoteError("broken", retryable=False)
+        return await self.ana.calls[0].twin("ana").call(method, *arguments)
+
+    async def state(self, subject: str, score: float) -> None:
+        entry = {"value": {"type": "preference", "subject": subject, "score": score}}
+        await add_entries(*self.ana.calls, "ana", EntriesIn.model_validate({"entries": [entry]}))
+        await self._follow()
+
+    async def append(self, event: Event) -> str:
+        draft = Draft(
+            stream="twin/ana", key=type(event).__name__, occurred_at=self.ana.adapters.clock.now(), event=event
+        )
+        await self.ana.adapters.journal.append([draft], "t")
+        await self._follow()
+        return str(draft.id)
+
+    async def _follow(self) -> None:
+        self.asked.clear()
+        events = await self.ana.adapters.journal.read("twin/ana")
+        await RoomChecks(self.ana.adapters, self.twins).follow_events(events[-1:])
+
+
+async def test_a_failed_check_is_repeated_with_the_next_event(ana: Ana) -> None:
+    checks = Checks(ana)
+    checks.fails = True
+    await checks.state("opera", -1)
+    checks.fails = False
+    await checks.state("chess", 1)
+    assert "closed" in checks.asked
+    await checks.state("golf", 1)
+    assert not checks.asked
+
+
+async def test_forgetting_an_answer_has_decisions_checked_again(ana: Ana) -> None:
+    checks = Checks(ana)
+    await checks.state("opera", -1)
+    answer = record_answer(Candidate(id="up", label="up"), ["limit"], ana.adapters.clock.now(), possible=True)
+    id = await checks.append(ChoiceMade(decision=answer))
+    assert not checks.asked
+    await checks.append(Forgotten(ids=(id,)))
+    assert "closed" in checks.asked
+
+
+async def test_older_decisions_are_checked_in_the_background(ana: Ana, monkeypatch: pytest.MonkeyPatch) -> None:
+    checks, enqueue = Checks(ana), AsyncMock()
+    monkeypatch.setattr("serving.projection.conflicts._ROOMS_AT_ONCE", 1)
+    monkeypatch.setattr("serving.workers.tasks.build_directory", lambda _: checks.twins)
+    monkeypatch.setattr(ana.adapters.postgres, "enqueue", enqueue)
+    await checks.state("opera", -1)
+    assert not checks.asked
+    [job] = enqueue.call_args.args[0]
+    assert not (await Dispatcher(ana.adapters)(job.task, job.args)).again
+    assert checks.asked == {"closed": Priority.BACKGROUND}
