@@ -18,9 +18,6 @@ STILL_GROWING = {
     "disconnect": {"rows"},
     # A twin that was unloaded builds its keyword index again.
     "chat: after an erasure": {"rows"},
-    # An answer about a hard limit checks each of the person's unsettled conflicts again.
-    "answer_question": {"statements", "rows"},
-    "answer_recommendation": {"statements", "rows"},
     # It reads up to 50 rooms that have a question, and has no smaller page.
     "list_questions": {"rows"},
     # It reads all of the person's corrections.
