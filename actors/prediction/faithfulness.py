@@ -203,10 +203,10 @@ def _check_repeat_choices(choices: Iterable[Decision]) -> Iterator[bool]:
 
 
 def _took_cheapest(decision: Decision) -> bool | None:
-    prices = {each.label: price for each in decision.options for price in parse_prices(each.label)}
-    paid = prices.pop(decision.best.label, None)
-    if paid is None:
+    if not parse_prices(decision.best.label):
         return None
+    prices = {each.label: price for each in decision.options for price in parse_prices(each.label)}
+    paid = prices.pop(decision.best.label)
     comparable = (other for other in prices.values() if (other.currency, other.per) == (paid.currency, paid.per))
     cheaper = [paid.amount <= other.amount for other in comparable]
     return all(cheaper) if cheaper else None
