@@ -153,7 +153,7 @@ class CommandRunner:
         if self.command.action == "choose":
             return await self._choose(keys)
         try:
-            sources = await self._load_sources() if self.command.action == "forget" else []
+            sources = await self._load_sources()
         except RetrievalError:
             return CommandResult(_UNAVAILABLE)
         candidates = await asyncio.to_thread(self._list_candidates, self.fold.profile.entries, sources, {})
@@ -208,7 +208,9 @@ class CommandRunner:
     # Candidates
 
     async def _load_sources(self) -> list[_Source]:
-        """Load the owner's texts that are not entries. Of this message, only the part before the command counts."""
+        """Load the owner's texts that a command to forget may cut. Of this message, that is the part before it."""
+        if self.command.action != "forget":
+            return []
         stored = (await self.retrieval.load_namespace()).known
         memories = [*(stored | {memory.id: memory for memory in self.fresh}).values()]
         excluded = {*self.fold.state.forgotten, *self.fold.statements, str(self.message.id)}
