@@ -4,7 +4,6 @@ import asyncio
 from collections.abc import AsyncGenerator, Collection, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import replace
-from functools import partial
 from typing import Self
 
 from actors.brief import MemberBrief, TwinAnswer, answer_inquiry, write_brief
@@ -58,7 +57,7 @@ class Twin:
         self.editor = ProfileEditor(self.memory, dependencies)
         self._stream, self._fold = twin_address(principal.uid), self.memory.fold
         self._similarity = SimilarityService(dependencies.embedder)
-        self._conversation = TwinChat(principal, dependencies, self.memory.retrieval)
+        self._conversation = TwinChat(principal, dependencies, self.memory)
         load_namespace = self.memory.retrieval.load_namespace if dependencies.model else None  # Only an LLM reads text.
         evaluator = Evaluator(dependencies.matcher, self._fold, load_namespace, uses_choices=True)
         self._adviser = Adviser(evaluator, dependencies.model)
@@ -100,10 +99,8 @@ class Twin:
         return stored.narrow(MessageAnswered).event.answer
 
     async def _answer(self, question: Episode[MessageSent]) -> Answer:
-        await self.memory.index_backlog()
-        record = partial(self.memory.record_message, question)
         with collect_costs(costs := list[Cost]()):
-            answer, changes = await self._conversation.answer(question, self._fold, self.memory.unprojected, record)
+            answer, changes = await self._conversation.answer(question)
         recorded = await self.memory.recorder.report(str(question.id))
         answer = answer.replace(cost=sum(costs, recorded.cost))
         draft = build_answer_draft(question, answer, self._dependencies.clock.now())

@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 from functools import partial
-from typing import Protocol
 
 from actors.chat.commands import CommandRunner, find_picked, make_copy_key
 from actors.chat.confirmation import (
@@ -23,8 +22,9 @@ from actors.chat.confirmation import (
     list_usual,
 )
 from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
+from actors.chat.offline.generator import needs_search
 from actors.chat.retraction import preview_drafts
-from actors.chat.retrieval import Retrieval, RetrievalRequest, Retrieved
+from actors.chat.retrieval import RetrievalRequest, Retrieved
 from actors.chat.standing import report_standing, warn_of_conflicts
 from actors.chat.tool_calls import parse_call
 from actors.chat.toolbox import Toolbox
@@ -36,6 +36,7 @@ from actors.profile.fold import ProfileFold
 from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile.memories import as_stored, build_memories, cite_memory
 from actors.profile.sentence_types import keep_statements
+from actors.twin_memory import TwinMemory
 from parley.answers import Answer, PageLink
 from parley.commands import Command, find_named_secret
 from parley.errors import LlmUnavailable
@@ -55,13 +56,6 @@ _PRECAUTION = "To be safe, I have made your previous message private"
 _EDITED = "I've dropped the earlier version of this message and what I recorded from it."
 
 
-class RecordMessage(Protocol):
-    """Extracts one message unless that has been done, and folds the result into the profile."""
-
-    async def __call__(self, *, states_nothing: bool = False) -> ProfileUpdate:
-        """Return what was recorded. With `states_nothing`, the message is only checked for allergies."""
-
-
 def make_answer_channel(person: str, session_id: str, message_id: str) -> str:
     """Return the channel on which an answer is streamed."""
     return f"tokens/{person}/{make_message_key(session_id, message_id)}"
@@ -78,43 +72,35 @@ def build_answer_draft(message: Episode[MessageSent], answer: Answer, now: datet
 
 
 class TwinChat:
-    """Answers messages. It writes nothing: the twin commits what it returns."""
+    """Answers messages. The twin commits what it returns."""
 
-    def __init__(
-        self,
-        principal: Principal,
-        dependencies: TwinDependencies,
-        retrieval: Retrieval,
-    ) -> None:
-        self._principal, self._dependencies, self._retrieval = principal, dependencies, retrieval
+    def __init__(self, principal: Principal, dependencies: TwinDependencies, memory: TwinMemory) -> None:
+        self._principal, self._dependencies = principal, dependencies
+        self._memory, self._retrieval = memory, memory.retrieval
 
-    async def answer(
-        self, message: Episode[MessageSent], fold: ProfileFold, unprojected: Sequence[Episode], record: RecordMessage
-    ) -> tuple[Answer, Sequence[Draft]]:
-        """Answer a message, and stream the text on its channel.
+    async def answer(self, message: Episode[MessageSent]) -> tuple[Answer, Sequence[Draft]]:
+        """Answer a message of the owner or of a guest, and stream the text on its channel.
 
-        Args:
-            message: A message of the owner or of a guest.
-            fold: The profile.
-            unprojected: Events that the projections do not have yet.
-            record: Called after an LLM's answer, and before anything that depends on what the message states.
+        What the message states is recorded after an LLM's answer, and before anything that depends on it.
 
         Returns:
             The answer, and the events that must be committed with it.
         """
-        event = message.event
-        sink = partial(
-            self._dependencies.publish,
-            make_answer_channel(self._principal.uid, event.session_id, event.message_id),
-        )
+        event, fold, record = message.event, self._memory.fold, partial(self._memory.record_message, message)
+        channel = make_answer_channel(self._principal.uid, event.session_id, event.message_id)
+        sink = partial(self._dependencies.publish, channel)
         was_importing = await self._dependencies.is_importing(self._principal.uid)  # It may end while the LLM writes.
-        search, fresh = await self._plan_search(message), self._build_memories(unprojected, message.version)
-        found = await self._retrieve(search, fresh)
+        search, is_owner = await self._plan_search(message), event.sender == self._principal.uid
+        if self._dependencies.model or event.tool or not is_owner or needs_search(event.content, fold.name):
+            fresh = await self._load_fresh(message)
+            found = await self._retrieve(search, fresh)
+        else:
+            fresh, found = list[Memory](), Retrieved(turns=await self._retrieval.load_turns(search))
         turns = found.turns = [turn for turn in found.turns if _precedes(turn, message)]
         search_again = partial(self._search_again, search, fresh, fold)
         search_log = partial(self._retrieval.search_decisions, search)
         toolbox = Toolbox(self._dependencies, search_again, search_log)
-        build = partial(self._build_request, message, search, found, fold, toolbox)
+        build = partial(self._build_request, message, search, found, toolbox)
         picked = find_picked(turns, message)
         if event.tool:
             reply = Reply(kind="profile")
@@ -124,16 +110,16 @@ class TwinChat:
             known = await record() if self._dependencies.model is None else ProfileUpdate()
             reply = await self._dependencies.answerer.answer(build(known), sink)
         recorded = await record(states_nothing=reply.states_nothing)
-        request, stated = build(recorded), recorded.entries
-        answer, drafts = _convert_reply(reply, found), list[Draft]()
+        answer, drafts, stated = _convert_reply(reply, found), list[Draft](), recorded.entries
         if event.tool:
             tool = parse_call(event.tool.name, event.tool.arguments)
-            result = await toolbox.answer(tool, request)
+            result = await toolbox.answer(tool, build(recorded))
             answer = await _append(answer.replace(kind=result.kind), result, sink)
-        command = _find_command(reply, request, event)
+        command = _find_command(reply, message) if is_owner else None
         if command:
+            fresh = await self._load_fresh(message)
             runner = CommandRunner(
-                command, request, message, recorded, turns, fresh, fold, self._dependencies, self._retrieval
+                command, build(recorded), message, recorded, turns, fresh, fold, self._dependencies, self._retrieval
             )
             result, drafts = await (runner.apply_picked(picked[1]) if picked else runner.run())
             answer = await _append(answer, result, sink)
@@ -147,7 +133,7 @@ class TwinChat:
         elif recorded.unread and _only_asks_about_known(event.content, recorded, fold):
             drafts = plan_dismissal(fold, [each.id for each in recorded.unread], str(message.id), message.occurred_at)
             recorded = recorded.replace(unread=())
-        if request.is_owner:
+        if is_owner:
             hidden = _find_newly_confidential(message, turns, fold, reported=answer.evidence if command else ())
             is_statement = reply.is_statement and not (command or hidden)
             report = await self._report_changes(message, recorded, fold, is_statement=is_statement)
@@ -167,13 +153,16 @@ class TwinChat:
         message: Episode[MessageSent],
         search: RetrievalRequest,
         found: Retrieved,
-        fold: ProfileFold,
         toolbox: Toolbox,
         recorded: ProfileUpdate,
     ) -> AnswerRequest:
+        fold = self._memory.fold
         request = build_request(search, found, fold, self._dependencies.clock.now())
         request = replace(request, recorded=recorded.entries, tools=toolbox)
-        return _allow_commands(request, message, fold) if request.is_owner else request
+        if not request.is_owner:
+            return request
+        can_undo = fold.state.undo_buffer is not None and fold.state.undo_buffer.next_message in (None, str(message.id))
+        return replace(request, command_text=_keep_own_words(message), can_undo=can_undo)
 
     async def examine(self, fact: GoldenFact, fold: ProfileFold) -> GoldenFactResult:
         """Ask a golden question as the owner, without storing anything.
@@ -228,6 +217,11 @@ class TwinChat:
         found.add(map(cite_memory, filter(search.allows, fresh[-_MAX_FRESH:])))
         return found
 
+    async def _load_fresh(self, message: Episode[MessageSent]) -> list[Memory]:
+        """Index the imports that the projections do not have yet, and return the earlier messages that they lack."""
+        await self._memory.index_backlog()
+        return self._build_memories(self._memory.unprojected, message.version)
+
     def _build_memories(self, events: Sequence[Episode], before: int) -> list[Memory]:
         """Build the memories of the messages before a journal version, and of what forgetting left of them."""
         messages = [each for each in select(events, MessageSent, Forgotten) if each.version < before]
@@ -261,12 +255,12 @@ class TwinChat:
         )
 
 
-def _find_command(reply: Reply, request: AnswerRequest, message: MessageSent) -> Command | None:
+def _find_command(reply: Reply, message: Episode[MessageSent]) -> Command | None:
     """Return the owner's command. A request for secrecy that the privacy filter found stands if an LLM misses it."""
-    if not request.command_text:
+    if not (words := _keep_own_words(message)):
         return None
-    if reply.command is None and (message.private or reply.kind == "unanswered"):
-        return find_named_secret(request.command_text)
+    if reply.command is None and (message.event.private or reply.kind == "unanswered"):
+        return find_named_secret(words)
     return reply.command
 
 
@@ -283,11 +277,6 @@ def _only_asks_about_known(message: str, recorded: ProfileUpdate, fold: ProfileF
 def _precedes(turn: Episode[ChatTurn], message: Episode[MessageSent]) -> bool:
     """Messages are answered in order, so every answer belongs to an earlier message."""
     return turn.event.role == "twin" or turn.version < message.version
-
-
-def _allow_commands(request: AnswerRequest, message: Episode[MessageSent], fold: ProfileFold) -> AnswerRequest:
-    can_undo = fold.state.undo_buffer is not None and fold.state.undo_buffer.next_message in (None, str(message.id))
-    return replace(request, command_text=_keep_own_words(message), can_undo=can_undo)
 
 
 def _keep_own_words(message: Episode[MessageSent]) -> str:

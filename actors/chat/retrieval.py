@@ -181,10 +181,10 @@ class Retrieval:
         """Query all sources at once. One that is unavailable is named in `missing`."""
         found, started = Retrieved(), time.perf_counter()
         own, shared = Retrieved(), Retrieved()  # separate results keep the order independent of timing
-        searches = [self._load_turns(request, found), self._search_memories(request, found)]
+        searches = [self._search_memories(request, found), self._search_projects(request, shared)]
         if request.projects is None:
             searches.append(self._search_facts(person_group(self._principal.uid), request.text, own))
-        await asyncio.gather(*searches, self._search_projects(request, shared))
+        found.turns, _ = await asyncio.gather(self.load_turns(request), asyncio.gather(*searches))
         found.add(shared.evidence)
         found.surrounding += shared.surrounding
         found.decisions = shared.decisions
@@ -206,10 +206,11 @@ class Retrieval:
         projects = await self._dependencies.people.list_person_projects(self._principal.uid)
         return {each.id: each.title for each in projects if request.projects is None or each.id in request.projects}
 
-    async def _load_turns(self, request: RetrievalRequest, found: Retrieved) -> None:
+    async def load_turns(self, request: RetrievalRequest) -> list[Episode[ChatTurn]]:
+        """Return the sender's last messages in the session and their answers, oldest first."""
         turns = await self._dependencies.journal.read_turns(self._principal.uid, request.session_id, _MAX_TURNS)
         sent = {each.message_id for each in select_events(turns, MessageSent) if each.sender == request.asker}
-        found.turns = [turn for turn in turns if str(turn.id) != request.event_id and turn.event.message_id in sent]
+        return [turn for turn in turns if str(turn.id) != request.event_id and turn.event.message_id in sent]
 
     async def _search_memories(self, request: RetrievalRequest, found: Retrieved) -> None:
         try:

@@ -111,7 +111,8 @@ class Recorder:
         return Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
 
     async def _load(self, event_id: str) -> _Message:
-        stored = await self._journal.find_by_id(event_id)
+        unanswered = {str(each.id): each for each in self._fold.state.unanswered.values()}
+        stored = unanswered.get(event_id) or await self._journal.find_by_id(event_id)
         if stored is None:
             raise Fenced(f"an event of {self._stream} was erased")
         return select([stored], MessageSent, ChoiceMade, WordsPosted)[0]
@@ -207,8 +208,9 @@ class Recorder:
 
     async def _find_earlier_turns(self, session_id: str, version: int) -> list[Episode[ChatTurn]]:
         read = partial(self._journal.read_turns, self._person.uid, session_id)
-        turns = await read(_CONTEXT_TURNS + 1)
-        if self._fold.state.forgotten or self._fold.state.silenced or any(turn.version > version for turn in turns):
+        has_gaps = self._fold.state.forgotten or self._fold.state.silenced
+        turns = [] if has_gaps else await read(_CONTEXT_TURNS + 1)
+        if has_gaps or any(turn.version > version for turn in turns):
             turns = await read(_SEARCHED_TURNS)
         kept = drop_forgotten_turns(turns, self._fold.state.forgotten, self._fold.state.silenced)
         return [turn for turn in kept if turn.version < version][-_CONTEXT_TURNS:]

@@ -8,7 +8,7 @@ from actors.chat.confirmation import PROFILE_LINK
 from actors.chat.decisions import FoundDecision
 from actors.chat.interface import AnswerRequest, ChatPassage, CommandTarget, Reply, Selection, TextSink
 from actors.chat.offline.availability import search_calendar
-from actors.chat.offline.lookup import ProfileLookup, asks_about_limits, find_decision_topic, simplify_question
+from actors.chat.offline.lookup import ProfileLookup, find_decision_topic, has_form, simplify_question
 from actors.chat.offline.search import SEARCH_LABEL, search_passages
 from actors.chat.workspace import ListWaiting, SearchDecisions, ToolResult, join_results
 from actors.matching.similarity import SimilarityService
@@ -21,6 +21,7 @@ from parley.commands import Command, parse_command
 from parley.errors import RetrievalError
 from parley.events.project import CONVERSATION
 from parley.ports import Embedder
+from parley.records import Evidence
 from parley.text.foods import translate_food
 from parley.text.quotation import split_quotable
 from parley.text.times import parse_time_pattern
@@ -42,6 +43,7 @@ _PAGES = (
 )
 _NOT_DECIDED = "I found nothing on that in the decision log."
 _WAITING_FORMS = ("what is waiting", "what is waiting for me")
+_LIMIT_FORMS = ("portrait", "allergies", "food_limits", "limits", "food")  # which an unread sentence might answer
 _MAX_QUESTION_CHARS = 500
 _TYPE_WORDS = {"price_limit": "budget", "access_need": "access"}
 _AS_OF_FORM, _PLAN_FORM = "what held ", "what is in the plan"
@@ -88,8 +90,7 @@ class OfflineAnswerGenerator:
 
     async def _compose_reply(self, request: AnswerRequest) -> Reply:
         message = request.message.strip()
-        asked = " ".join(sentence for sentence in split_quotable(message) if not keep_statements(sentence))
-        question = to_first_person((asked or message)[:_MAX_QUESTION_CHARS], [request.profile.name])
+        asked, question = _read_question(message, request.profile.name)
         is_statement = request.is_owner and bool(keep_statements(message))
         reply = await self._look_up(question, request)
         if reply:
@@ -98,7 +99,7 @@ class OfflineAnswerGenerator:
             return Reply(kind="recorded", is_statement=is_statement)
         else:
             reply = await self._search(question, request)
-        if request.profile.unread and (reply.kind == "unknown" or asks_about_limits(question)):
+        if request.profile.unread and (reply.kind == "unknown" or has_form(question, *_LIMIT_FORMS)):
             note = f"Sentences that may state a limit, but that I could not read: {len(request.profile.unread)}."
             reply = reply.replace(
                 text=f"{reply.text}\n{note} Check them in your profile.", links=(*reply.links, PROFILE_LINK)
@@ -124,6 +125,19 @@ class OfflineAnswerGenerator:
             return reply
         text = apply_style(reply.text, reply.evidence, request.profile, request.style, opening=not request.history)
         return reply.replace(text=text)
+
+
+def needs_search(message: str, name: str) -> bool:
+    """Return whether the offline reply to the owner's message may use search results. That to a statement does not."""
+    asked, question = _read_question(message.strip(), name)
+    is_about_log = _asks_for_decision(question) or simplify_question(question).startswith(_AS_OF_FORM)
+    return bool(asked) or not keep_statements(message.strip()) or is_about_log or has_form(question, "portrait")
+
+
+def _read_question(message: str, name: str) -> tuple[str, str]:
+    """Return the sentences that ask something, and those, or else the whole message, in the first person."""
+    asked = " ".join(sentence for sentence in split_quotable(message) if not keep_statements(sentence))
+    return asked, to_first_person((asked or message)[:_MAX_QUESTION_CHARS], [name])
 
 
 async def search_everything(query: str, request: AnswerRequest, similarity: SimilarityService) -> Reply | None:
@@ -240,18 +254,24 @@ async def _search_with_decisions(
     left out if that decision has since replaced another.
     """
     scored = await _score_decisions(question, request.decisions, similarity)
-    passages, subjects = list[ChatPassage](), dict[str, list[FoundDecision]]()
+    passages = list[ChatPassage]()
     for passage in request.passages:
-        text = passage.evidence
-        if request.decisions and (text.source == "context" or text.source_file == CONVERSATION):
-            subjects[text.id] = _select_best(await _score_decisions(text.quote, request.decisions, similarity), _CLOSE)
-        if not _is_overtaken(passage, [*subjects.get(text.id, ()), *_select_best(scored, _NEAR)]):
+        may_be_overtaken = _is_overtaken(passage, request.decisions)
+        subjects = await _find_subjects(passage.evidence, request, similarity) if may_be_overtaken else []
+        if not _is_overtaken(passage, [*subjects, *_select_best(scored, _NEAR)]):
             passages.append(passage)
     found = await search_passages(question, replace(request, passages=passages), similarity)
     close = _select_best(scored, _CLOSE)
     for text in found.evidence if found else ():
-        close += [each for each in subjects.get(text.id, [])[:1] if each not in close]
+        close += [each for each in (await _find_subjects(text, request, similarity))[:1] if each not in close]
     return _quote("search", _CLOSEST, close, question, request), found
+
+
+async def _find_subjects(text: Evidence, request: AnswerRequest, similarity: SimilarityService) -> list[FoundDecision]:
+    """Return the decisions that a project's text is about, best first."""
+    if text.source == "preference" or (text.source != "context" and text.source_file != CONVERSATION):
+        return []
+    return _select_best(await _score_decisions(text.quote, request.decisions, similarity), _CLOSE)
 
 
 async def _look_up_day(words: str, request: AnswerRequest) -> Reply | None:

@@ -222,9 +222,8 @@ class ProfileLookup:
         return text if text.endswith((".", "!")) else f"{text}."
 
 
-def asks_about_limits(question: str) -> bool:
-    """Return whether a question in the first person has a form that an unread sentence might answer."""
-    forms = ("portrait", "allergies", "food_limits", "limits", "food")
+def has_form(question: str, *forms: str) -> bool:
+    """Return whether a question in the first person has one of these forms, such as "portrait"."""
     return any(_PATTERNS[form].fullmatch(simplify_question(question)) for form in forms)
 
 

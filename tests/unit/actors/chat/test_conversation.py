@@ -3,7 +3,7 @@
 import asyncio
 from dataclasses import replace
 from typing import Any
-from unittest.mock import AsyncMock
+from unittest.mock import AsyncMock, Mock
 
 import pytest
 
@@ -227,3 +227,15 @@ async def test_no_vote_reaches_the_prompt_of_a_guests_question() -> None:
     assert "after the debate" not in model.prompts[-1]
     await world.ask("ana", "Who voted for Exa?", "m2", "ana")
     assert "Ana voted for Exa after the debate" in model.prompts[-1]
+
+
+async def test_memories_are_indexed_for_the_first_question_and_not_for_a_statement(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    world = make_world()
+    index = Mock(wraps=retrieval.Namespace)
+    monkeypatch.setattr(retrieval, "Namespace", index)
+    assert (await send(world, "My boat is called Gaivota.", "I love chess.")).recorded
+    index.assert_not_called()
+    assert "Gaivota" in (await send(world, "Where is my bike?", "What is my boat called?")).text
+    index.assert_called_once()
