@@ -186,8 +186,7 @@ ORDER BY e.version;
 
 -- name: last_turns
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM (SELECT id FROM chat_message WHERE person = %(person)s AND session_id = %(session_id)s
-      ORDER BY version DESC LIMIT (SELECT %(last)s::int) OFFSET (SELECT %(offset)s::int)) c,
+FROM last_messages(%(person)s, %(session_id)s, %(last)s, %(offset)s) c,
      LATERAL (SELECT * FROM event WHERE id = c.id LIMIT 1) e
 ORDER BY e.version DESC;
 
@@ -196,7 +195,7 @@ SELECT coalesce(max(turn), 0),
        greatest((SELECT max(ts) FROM chat_message WHERE person = %(person)s),
                 (SELECT max(uploaded_at) FROM upload WHERE person = %(person)s AND uploaded_at > %(now)s)),
        coalesce(bool_or(sender = %(sender)s AND ts::date = %(now)s::date), false)
-FROM (SELECT * FROM chat_message WHERE person = %(person)s AND session_id = %(session_id)s ORDER BY version DESC LIMIT 2) c;
+FROM last_messages(%(person)s, %(session_id)s, 2, 0);
 
 -- name: stream_head
 SELECT head FROM stream WHERE address = %(address)s;
@@ -878,7 +877,7 @@ ORDER BY e.version;
 -- name: events_of_kinds
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e
-WHERE e.stream = %(stream)s AND e.kind = ANY(%(kinds)s::text[])
+WHERE e.stream = %(stream)s AND e.kind = ANY(%(kinds)s::text[]) AND e.version > %(after)s
 ORDER BY e.version;
 
 -- See `FileQueries.read_claims`.
@@ -972,9 +971,13 @@ WHERE given IN (e.key, regexp_replace(e.key, ':\d+$', ''));
 -- name: sessions_to_summarise
 SELECT c.person, c.session_id, (SELECT max(version) FROM chat_message WHERE (person, session_id) = (c.person, c.session_id))
 FROM chat_message c
-WHERE c.is_latest AND c.version > coalesce((
+WHERE c.is_latest AND NOT c.is_passed_over AND c.version > coalesce((
     SELECT max((e.payload ->> 'up_to')::bigint) FROM event e
     WHERE e.stream = 'twin/' || c.person AND e.kind = 'session_summarised'
       AND item_of(e.payload) = 'session:' || c.session_id
 ), 0)
 ORDER BY c.person, c.session_id;
+
+-- name: pass_over_session
+UPDATE chat_message SET is_passed_over = true
+WHERE person = %(person)s AND session_id = %(session_id)s AND is_latest AND version <= %(version)s;

@@ -15,7 +15,6 @@ from itertools import groupby
 from pydantic import AwareDatetime, Field
 
 from actors.profile.sentence_types import keep_statements
-from parley.errors import LlmError
 from parley.events.chat import ChatTurn
 from parley.journal import Episode
 from parley.llm.answers import ask_and_read, compose_prompt, get_numbered
@@ -141,8 +140,10 @@ async def summarise_session(
         private: Finds the text to leave out.
 
     Returns:
-        The summary, or None if the session is too short or has no usable statement. Also None if the LLM fails,
-        which leaves the session for the next night.
+        The summary, or None if the session is too short or has no usable statement.
+
+    Raises:
+        LlmError: The LLM gave no usable summary.
     """
     ordered = sorted(turns, key=lambda turn: turn.version)
     sentences = list_public_sentences(ordered, private)
@@ -152,10 +153,7 @@ async def summarise_session(
         return None
     if model is None:
         return _quote_key_sentences(sentences, person_name)
-    try:
-        return await SUMMARISE.run(model, sentences, person_name)
-    except LlmError:
-        return None
+    return await SUMMARISE.run(model, sentences, person_name)
 
 
 def list_public_sentences(turns: Sequence[Episode[ChatTurn]], private: FindPrivateSpans) -> list[TurnSentence]:

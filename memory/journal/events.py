@@ -198,10 +198,12 @@ class PostgresJournal:
         """Return whether there is a room at this address with input that its latest result lacks."""
         return bool(await self._postgres.fetch_value("room_is_counting", stream=stream))
 
-    async def read_kinds[E: JournalEvent](self, stream: str, kinds: Sequence[type[E]]) -> list[Episode[E]]:
-        """Return all events of these classes in a stream such as "twin/ana", oldest first."""
+    async def read_kinds[E: JournalEvent](
+        self, stream: str, kinds: Sequence[type[E]], after: int = 0
+    ) -> list[Episode[E]]:
+        """Return the events of these classes after a version of a stream such as "twin/ana", oldest first."""
         tags = [kind.get_kind() for kind in kinds]
-        return select(await self.query_events("events_of_kinds", stream=stream, kinds=tags), *kinds)
+        return select(await self.query_events("events_of_kinds", stream=stream, kinds=tags, after=after), *kinds)
 
     async def read_unwithdrawn(self, ids: Sequence[str]) -> list[Episode]:
         """Return the events with these IDs, except for messages that have been withdrawn."""
@@ -279,6 +281,10 @@ class PostgresJournal:
     async def list_sessions_to_summarise(self) -> list[tuple[str, str, int]]:
         """List the person, ID and last version of each chat session in which they wrote after its last summary."""
         return await self._postgres.fetch_all("sessions_to_summarise")
+
+    async def pass_over_session(self, person: str, session_id: str, version: int) -> None:
+        """Leave a session out of `list_sessions_to_summarise` until its person writes in it after this version."""
+        await self._postgres.execute("pass_over_session", person=person, session_id=session_id, version=version)
 
     async def find_rooms(self, query: RoomQuery, **parameters: object) -> list[str]:
         """Run a statement of `journal/queries.sql` that selects the addresses of rooms."""

@@ -133,13 +133,22 @@ CREATE TABLE chat_message (
     project        text,
     version        bigint NOT NULL,
     is_latest      boolean NOT NULL DEFAULT false, -- of the person's own messages in its session
+    is_passed_over boolean NOT NULL DEFAULT false, -- up to here, its session has too little for a summary
     transaction_id text NOT NULL,
     UNIQUE (message_id, person, session_id, role) -- in this order, so that no plan reads a whole session through it
 );
 CREATE INDEX chat_message_session ON chat_message (person, session_id, version);
 CREATE INDEX chat_message_latest ON chat_message (person, version) WHERE is_latest;
 
-CREATE FUNCTION mark_latest_message() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan = off AS $$
+-- Newest first. Left alone, the planner expects a short session, and sorts all of a long one.
+CREATE FUNCTION last_messages(uid text, session text, wanted bigint, skipped bigint) RETURNS SETOF chat_message
+LANGUAGE plpgsql STABLE ROWS 6 SET enable_sort = off SET plan_cache_mode = force_generic_plan AS $$
+BEGIN
+    RETURN QUERY SELECT * FROM chat_message WHERE person = uid AND session_id = session
+    ORDER BY version DESC LIMIT wanted OFFSET skipped;
+END $$;
+
+CREATE FUNCTION mark_latest_message() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan = off SET enable_sort = off AS $$
 DECLARE
     changed chat_message := coalesce(NEW, OLD);
 BEGIN

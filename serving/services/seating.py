@@ -44,7 +44,7 @@ async def append_join(
 
     async def decide(query: EventQuery) -> list[Draft]:
         kinds = [RoomOpened.get_kind(), Submitted.get_kind()]
-        episodes = await query("events_of_kinds", stream=room_address(room), kinds=kinds)
+        episodes = await query("events_of_kinds", stream=room_address(room), kinds=kinds, after=0)
         submissions = [each.submission for each in select_events(episodes, Submitted)]
         config = apply_submissions(episodes[0].narrow(RoomOpened).event.config, submissions)
         if join.person in config.proposal.participants:

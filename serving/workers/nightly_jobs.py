@@ -1,6 +1,7 @@
 """The names of the periodic tasks, and the nightly summary of chat sessions."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 
 from actors.profile.summaries import summarise_session
 from ingestion.events.drafts import shorten_key
@@ -8,6 +9,7 @@ from ingestion.events.versions import ItemVersion, hash_parts, reconcile_version
 from ingestion.extraction.privacy import find_private_spans
 from memory.journal.connections import POLL_TASK
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
+from parley.errors import LlmError
 from parley.events.chat import ChatTurn, SessionSummarised
 from parley.events.imports import Revision
 from parley.identity import twin_address
@@ -35,11 +37,11 @@ class SessionSummariser:
         self._model = adapters.model
 
     async def summarise(self, transaction_id: str) -> int:
-        """Summarise every session that has new turns, and return the number of summaries written."""
+        """Summarise every session that has new turns, and return how many. If the LLM fails, it waits a night."""
         written = 0
         for person, session, last in await self._journal.list_sessions_to_summarise():
             turns = await self._journal.read_turns(person, session, _MAX_TURNS)
-            with bind_scope(transaction=transaction_id, twin=person), bind_cause(Cause(person)):
+            with bind_scope(transaction=transaction_id, twin=person), bind_cause(Cause(person)), suppress(LlmError):
                 written += await self._summarise_session(person, session, last, turns, transaction_id)
         return written
 
@@ -51,6 +53,7 @@ class SessionSummariser:
             turns, sanitise_name(known.name, person), self._model, private=find_private_spans
         )
         if summary is None:
+            await self._journal.pass_over_session(person, session, last)
             return False
         if turns != await self._journal.read_turns(person, session, _MAX_TURNS):
             return False  # A turn may have been erased while the LLM was awaited.

@@ -3,6 +3,7 @@
 from pathlib import Path
 from unittest.mock import patch
 
+from parley.errors import LlmUnavailable
 from serving.workers.nightly_jobs import SessionSummariser
 from tests.integration.twin_fixtures import open_harness
 
@@ -26,3 +27,19 @@ async def test_no_summary_is_kept_of_a_turn_that_was_erased_meanwhile(
         with patch.object(journal, "read_turns", side_effect=[turns, turns[1:]]):
             assert await summariser.summarise("first") == 0
         assert await summariser.summarise("second") == 1
+
+
+async def test_a_session_is_read_again_only_after_a_new_message_or_an_outage(
+    tmp_path: Path, fresh_database: str, falkordb_socket: str
+) -> None:
+    async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
+        await harness.person("suki")
+        await harness.say("suki", "Hello", "s", "greeting")
+        summariser = SessionSummariser(harness.adapters)
+        assert await summariser.summarise("too short") == 0
+        assert await harness.adapters.journal.list_sessions_to_summarise() == []
+        for number, text in enumerate(MESSAGES):
+            await harness.say("suki", text, "s", f"m{number}")
+        with patch("serving.workers.nightly_jobs.summarise_session", side_effect=LlmUnavailable("down")):
+            assert await summariser.summarise("outage") == 0
+        assert await summariser.summarise("next night") == 1

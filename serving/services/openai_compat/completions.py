@@ -219,11 +219,12 @@ async def find_replaced_events(
         return []
     history = digest_history(messages)
     replaced = {
-        turn.transaction_id: str(turn.id)
+        turn.transaction_id: turn
         for message_id, turn in sent.items()
         if history in message_id and not message_id.startswith(current)
         if (await replica.twin(uid).call(Twin.reply, session_id, message_id)).kind
         != "command"  # also waits for its extraction
     }
-    entries = await journal.read_kinds(twin_address(uid), [PreferenceStated]) if replaced else []
-    return [*replaced.values(), *(str(entry.id) for entry in entries if entry.transaction_id in replaced)]
+    first = min((turn.version for turn in replaced.values()), default=0)
+    entries = await journal.read_kinds(twin_address(uid), [PreferenceStated], first) if replaced else []
+    return [str(each.id) for each in (*replaced.values(), *entries) if each.transaction_id in replaced]

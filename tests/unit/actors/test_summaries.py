@@ -246,12 +246,14 @@ FAILS = {
 
 
 @pytest.mark.parametrize("answer", FAILS.values(), ids=FAILS.keys())
-async def test_invalid_llm_summary_gives_none(answer: dict[str, object] | Exception) -> None:
-    assert await summarise(make_session(*TRIP), ScriptedModel(answer, answer)) is None
+async def test_invalid_llm_summary_is_an_error(answer: dict[str, object] | Exception) -> None:
+    with pytest.raises(LlmError):
+        await summarise(make_session(*TRIP), ScriptedModel(answer, answer))
 
 
 async def test_a_session_stays_unsummarised_during_an_outage() -> None:
-    assert await summarise(make_session(*TRIP), ScriptedModel(LlmUnavailable("down"))) is None
+    with pytest.raises(LlmUnavailable):
+        await summarise(make_session(*TRIP), ScriptedModel(LlmUnavailable("down")))
 
 
 async def test_llm_may_mention_the_message_date() -> None:
