@@ -21,7 +21,6 @@ from parley.commands import Command, parse_command
 from parley.errors import RetrievalError
 from parley.events.project import CONVERSATION
 from parley.ports import Embedder
-from parley.records import Evidence
 from parley.text.foods import translate_food
 from parley.text.quotation import split_quotable
 from parley.text.times import parse_time_pattern
@@ -254,24 +253,18 @@ async def _search_with_decisions(
     left out if that decision has since replaced another.
     """
     scored = await _score_decisions(question, request.decisions, similarity)
-    passages = list[ChatPassage]()
+    passages, subjects = list[ChatPassage](), dict[str, list[FoundDecision]]()
     for passage in request.passages:
-        may_be_overtaken = _is_overtaken(passage, request.decisions)
-        subjects = await _find_subjects(passage.evidence, request, similarity) if may_be_overtaken else []
-        if not _is_overtaken(passage, [*subjects, *_select_best(scored, _NEAR)]):
+        text = passage.evidence
+        if request.decisions and (text.source == "context" or text.source_file == CONVERSATION):
+            subjects[text.id] = _select_best(await _score_decisions(text.quote, request.decisions, similarity), _CLOSE)
+        if not _is_overtaken(passage, [*subjects.get(text.id, ()), *_select_best(scored, _NEAR)]):
             passages.append(passage)
     found = await search_passages(question, replace(request, passages=passages), similarity)
     close = _select_best(scored, _CLOSE)
     for text in found.evidence if found else ():
-        close += [each for each in (await _find_subjects(text, request, similarity))[:1] if each not in close]
+        close += [each for each in subjects.get(text.id, [])[:1] if each not in close]
     return _quote("search", _CLOSEST, close, question, request), found
-
-
-async def _find_subjects(text: Evidence, request: AnswerRequest, similarity: SimilarityService) -> list[FoundDecision]:
-    """Return the decisions that a project's text is about, best first."""
-    if text.source == "preference" or (text.source != "context" and text.source_file != CONVERSATION):
-        return []
-    return _select_best(await _score_decisions(text.quote, request.decisions, similarity), _CLOSE)
 
 
 async def _look_up_day(words: str, request: AnswerRequest) -> Reply | None:
