@@ -7,7 +7,6 @@ from dataclasses import replace
 from typing import Self
 
 from actors.brief import MemberBrief, TwinAnswer, answer_inquiry, write_brief
-from actors.chat.conversation import TwinChat, build_answer_draft
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.similarity import SimilarityService
 from actors.profile.disclosure import DisclosurePolicy
@@ -20,6 +19,7 @@ from actors.rating.evaluation import Evaluator
 from actors.rating.recommendation import Adviser
 from actors.rating.replay import replay_votes
 from actors.speaking import Speaker
+from actors.twin_chat import TwinChat, build_answer_draft
 from actors.twin_memory import TwinMemory
 from parley.answers import Answer
 from parley.ballots import Ballot

@@ -9,9 +9,9 @@ from contextlib import aclosing
 from textwrap import shorten
 from typing import NamedTuple
 
-from actors.chat.conversation import make_answer_channel
 from actors.chat.retraction import build_edit_draft
 from actors.twin import Twin
+from actors.twin_chat import make_answer_channel
 from ingestion.events.normalise import ChatTurnInput, build_message_draft
 from parley.answers import Answer
 from parley.clock import next_timestamp
