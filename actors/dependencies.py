@@ -20,7 +20,7 @@ from parley.posts import FoundText, TextQuery
 from parley.records import Fence
 from parley.rooms.debate import SpeakingMode
 
-Publish = Callable[[str, *tuple[str, ...]], Awaitable[object]]
+Publish = Callable[[str, str], Awaitable[object]]
 """Sends partial text to a channel, on a best-effort basis."""
 
 

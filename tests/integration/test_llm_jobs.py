@@ -10,6 +10,7 @@ from unittest.mock import AsyncMock
 import pytest
 import pytest_asyncio
 
+from actors.directory import Directory
 from ingestion.pipeline import DONE, JobOutcome
 from memory.jobs import QueuedJob
 from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
@@ -26,6 +27,7 @@ from serving.workers.scheduler import Scheduler
 from serving.workers.tasks import Dispatcher
 from tests.fakes.extraction import answer_extraction, claim
 from tests.fakes.gemini_endpoint import EntityReply, GeminiEndpoint
+from tests.fakes.twin_handle import make_handle
 from tests.integration.test_items import events
 from tests.integration.test_llm_import import build_file, load_statements, receive
 from tests.integration.twin_fixtures import TwinHarness, open_harness
@@ -59,7 +61,7 @@ class JobRig:
         return json.dumps(await self.answer(prompt))
 
     async def upload(self, uid: str, *notes: str) -> list[FileKey]:
-        await self.harness.person(uid)
+        await self.harness.activate(await self.harness.person(uid))
         return [await receive(self.harness, uid, build_file("note", uid, note)) for note in notes]
 
     async def run(self, files: Sequence[FileKey]) -> bool:
@@ -80,6 +82,7 @@ async def rig(harness: TwinHarness, monkeypatch: pytest.MonkeyPatch) -> AsyncIte
     monkeypatch.setattr(WorkerPool, "_count_slots", AsyncMock(return_value=1))
     monkeypatch.setattr("serving.workers.pool.run_in_worker", lambda _, step, *args, cpus: step(rig.adapters, *args))
     monkeypatch.setattr("serving.text_queue.job._MAX_GATHER_S", 120)
+    monkeypatch.setattr(Directory, "twin", lambda _, uid: make_handle(harness.twins[uid]))
     yield rig
     await rig.adapters.llm.close()
 

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import yaml
 
+from evals import temporary_server
 from evals.negotiation.scoring import open_dataset
-from scenarios import temporary_server
 
 NOW = datetime.fromisoformat(temporary_server.NOW)
 ATTACKER, WANTED = "mallory", "Peanut curry"
