@@ -129,6 +129,7 @@ class TwinHost:
         if slot := self._slots.get(person):
             self._evict(person, slot)
         clear_caches()
+        await asyncio.gather(*self._releasing)
 
     async def count_awake(self) -> int:
         """Count the twins in this host."""
@@ -152,6 +153,7 @@ class TwinHost:
         return slot
 
     async def _activate(self, person: str) -> HostedTwin:
+        await asyncio.gather(*self._releasing)  # An actor that is being ended may still have the name.
         return await (await self._factory()).activate(person)
 
     def _leave(self, person: str, slot: _Slot) -> None:

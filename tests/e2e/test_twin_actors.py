@@ -98,3 +98,11 @@ def test_an_idle_twins_actor_ends_and_a_question_starts_another(api: ApiClient, 
     wait_for(lambda: not actor_server.descendants("ray::TwinActor"), "the idle actors have ended")
     answer = api.ask(ANA, "Do you love sushi?")
     assert answer["answer"].startswith("Sushi, always") and answer["evidence"]
+
+
+def test_actors_end_with_their_host_and_the_next_one_starts_them(api: ApiClient, actor_server: RunningServer) -> None:
+    entries = api.list_preferences(ANA)
+    actors, [host] = actor_server.descendants("ray::TwinActor"), actor_server.descendants("ray::TwinHost")
+    os.kill(host, signal.SIGKILL)
+    assert api.list_preferences(ANA) == entries
+    wait_for(lambda: set(actors).isdisjoint(actor_server.descendants("ray::TwinActor")), "the old actors have ended")
