@@ -1334,6 +1334,19 @@ class OwnVeto(Model):
     evidence: parley.records.Evidence | None
 
 
+class Person(Model):
+    """A person who has a twin.
+
+    Attributes:     uid: Their ID.     name: Their display name.     aliases: Other names that identify them in
+    imported text.     timezone: An IANA name, such as Europe/Lisbon.
+    """
+
+    uid: str
+    name: str
+    aliases: list[str] = Field(default_factory=list)
+    timezone: str = "UTC"
+
+
 class PersonOut(Model):
     """A stored person."""
 

@@ -11,7 +11,6 @@ import parley.attributes
 import parley.context
 import parley.decisions
 import parley.outcomes
-import parley.people
 import parley.records
 import parley.schedule
 from parley.client import models
@@ -60,7 +59,7 @@ class Operations:
         person: str | None = NOT_GIVEN,
         name: str | None = NOT_GIVEN,
         timezone: str = NOT_GIVEN,
-    ) -> parley.people.Person:
+    ) -> models.Person:
         """Use a link, and set the cookie. An invitation link always creates a new person."""
 
     @operation("DELETE", "/auth/session", query=["others"])
@@ -901,7 +900,7 @@ class Operations:
         """Erase a memory's sentences wherever the person wrote them. Files keep only their other text."""
 
     @operation("GET", "/people")
-    def list_people(self) -> list[parley.people.Person]:
+    def list_people(self) -> list[models.Person]:
         """List everybody on the server."""
 
     @operation("GET", "/people/{uid}/projects")
