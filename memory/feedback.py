@@ -19,6 +19,10 @@ class FeedbackStore(PostgresStore):
         rows = await self._postgres.fetch_all("feedback_events", stream=twin_address(person))
         return list(parse_valid_episodes(rows))
 
+    async def save_faithfulness(self, person: str, revision: int, report: str) -> None:
+        """Store the JSON that was measured from this revision of a person's feedback, unless that has changed."""
+        await self._postgres.execute("put_faithfulness", person=person, revision=revision, report=report)
+
     async def list_disclosures(self, person: str, limit: int, offset: int) -> list[Episode[Disclosed]]:
         """Return what a person's twin sent to rooms, the newest first. `limit` and `offset` count rooms."""
         return await self._fetch(Disclosed, "disclosures", stream=twin_address(person), limit=limit, offset=offset)

@@ -91,7 +91,7 @@ def twin(team: Team) -> None:
     advice = team.visit("recommend", person=ANA, project=PROJECT, context="What shall I eat?", options=["Stew", "Pie"])
     team.visit("get_recommendation", id=advice["id"])
     team.visit("answer_recommendation", id=advice["id"], option="Stew", answer="yes")
-    room = _open_poll(team)
+    room = _open_poll(team, ("Pizza bianca", "Gumbo"))  # An answer also settles the decisions for its option.
     question = team.visit("list_room_questions", id=room)[0]
     team.visit("answer_question", question=question["id"], answer=question["answers"][0])
     team.call("change_room", id=room, cancelled=True)
@@ -250,9 +250,9 @@ def operator(team: Team) -> None:
     team.visit("sign_out", by=BROWSER)
 
 
-def _open_poll(team: Team) -> str:
+def _open_poll(team: Team, dishes: tuple[str, ...] = DISHES) -> str:
     """Open a room that waits for one more person than it has, and return its ID."""
-    return team.call("open_room", **team.write_room(*DISHES), wait_for_people=True, expected=6)["room_id"]
+    return team.call("open_room", **team.write_room(*dishes), wait_for_people=True, expected=6)["room_id"]
 
 
 def _write_question(team: Team) -> str:

@@ -177,6 +177,10 @@ class DocumentStore:
         """List the files that are journalled and extracted but not yet marked as ingested, oldest first."""
         return await self._postgres.fetch_records(JournalledFile, "files_read")
 
+    async def list_doubtful_files(self, person: str, uploads: int) -> list[FileStatus]:
+        """List the files that may have a question for a person, among this many of their latest uploads."""
+        return await self._postgres.fetch_records(FileStatus, "doubtful_files", person=person, uploads=uploads)
+
     async def mark_ingested(self, file: FileKey) -> bool:
         """Mark a file as fully projected. After a person's last, queue the search for named entities.
 

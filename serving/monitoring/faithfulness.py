@@ -38,5 +38,5 @@ async def load_faithfulness(postgres: Postgres, person: str | None = None) -> di
         decisions = {each.decision.subject: each.decision for each in select_events(feedback, ChoiceMade)}
         ratings = {each.rating.evidence: each.rating for each in select_events(feedback, AnswerRated)}
         twins[uid] = await asyncio.to_thread(measure_faithfulness, decisions.values(), [*ratings.values()], likeness)
-        await postgres.execute("put_faithfulness", person=uid, revision=revision, report=twins[uid].model_dump_json())
+        await FeedbackStore(postgres).save_faithfulness(uid, revision, twins[uid].model_dump_json())
     return twins

@@ -12,7 +12,6 @@ from typing import get_args
 
 from actors.profile_editor import ProfileEditor
 from actors.twin_memory import TwinMemory
-from memory.journal.uploads import FileStatus
 from parley.errors import RequestError, VoteError
 from parley.events.room import PositionWritten
 from parley.journal import select_events
@@ -169,8 +168,7 @@ async def _ask_about_uploads(person: str, replica: Replica) -> AsyncIterator[Que
     def ask(kind: QuestionKind, key: str, title: str, text: str, *answers: str) -> Question:
         return Question(id=f"{_TWIN}:{kind}:{key}", person=person, kind=kind, title=title, text=text, answers=answers)
 
-    postgres = replica.adapters.postgres
-    doubtful = await postgres.fetch_records(FileStatus, "doubtful_files", person=person, uploads=_RECENT_UPLOADS)
+    doubtful = await replica.adapters.documents.list_doubtful_files(person, _RECENT_UPLOADS)
     files = {each.sha256: each for each in doubtful}
     unclear = [(x, await describe_authorship(replica, person, x.sha256)) for x in files.values() if x.needs_answer]
     for group in group_speakers(unclear):
