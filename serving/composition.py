@@ -84,7 +84,7 @@ class Adapters:
 
     @cached_property
     def decisions(self) -> DecisionLog:
-        """The decision log, which is read from the graph."""
+        """The decision log, which is listed from Postgres and searched in the graph."""
         return DecisionLog(DecisionStore(self.postgres, derive_entries), self.stores.graph, self.stores.embedder)
 
     @property
