@@ -165,9 +165,11 @@ class Mem0Recall:
 
     async def list_memories(self, person: str, *, newest: int | None = None) -> list[Memory]:
         """Return all of a person's memories, including expired ones, or the `newest` so many, newest first."""
-        rows = await self._select_rows(
-            vector_collection.NEWEST_ROWS, person, newest
-        )  # A window has the time of its last message.
+        if newest is None:
+            rows = await self._list_rows(user_id=person)
+            rows.sort(key=lambda row: (row.get("metadata", {}).get("created_epoch", 0), row["id"]), reverse=True)
+        else:  # A window has the time of its last message.
+            rows = await self._look_up_rows(vector_collection.NEWEST_IDS, person, newest)
         memories = await asyncio.to_thread(windows.unpack_rows, map(_parse_memory, rows))
         return sorted(memories, key=lambda each: each.metadata.get("created_epoch", 0), reverse=True)[:newest]
 
@@ -193,13 +195,11 @@ class Mem0Recall:
         if NO_EVENT in journal_ids:  # Mem0 has no filter for a missing key
             return await self._list_rows(user_id=person)
         rows = await self._list_rows(user_id=person, journal_id={"in": list(journal_ids)})
-        return rows + await self._select_rows(vector_collection.WINDOWS_OF_EVENTS, list(journal_ids), person)
+        return rows + await self._look_up_rows(vector_collection.WINDOW_IDS, list(journal_ids), person)
 
     async def delete_expired(self, at: datetime) -> int:
         """Delete everyone's memories that have expired by `at` and return their number."""
-        return await self._delete(
-            await self._select_rows(vector_collection.EXPIRED_ROWS, at.astimezone(UTC).date().isoformat())
-        )
+        return await self._delete(await self._list_rows(user_id="*", expires_epoch={"lte": at.timestamp()}))
 
     async def clear(self, person: str) -> int:
         """Delete all of a person's memories and return their number."""
@@ -216,13 +216,11 @@ class Mem0Recall:
         response = await self._run(lambda client: client.get_all(filters=filters, top_k=_NO_LIMIT, show_expired=True))
         return response["results"]
 
-    async def _select_rows(self, query: LiteralString, *parameters: object) -> list[_Row]:
-        """Return the result of one of the collection's own queries, in the form of Mem0's."""
-        rows = []
-        for id, payload in await self._run_in_thread(partial(self._collection.fetch_all, query, parameters)):
-            metadata = {key: value for key, value in payload.items() if key not in _MEM0_KEYS}
-            rows.append({"id": str(id), "user_id": payload["user_id"], "memory": payload["data"], "metadata": metadata})
-        return rows
+    async def _look_up_rows(self, query: LiteralString, *parameters: object) -> list[_Row]:
+        """Get from Mem0 the rows whose IDs one of the collection's indexes gives, in that order."""
+        ids = await self._run_in_thread(partial(self._collection.fetch_ids, query, parameters))
+        rows = await self._run(lambda client: [client.get(id) for id in ids])
+        return [row for row in rows if row is not None]  # It may have been deleted meanwhile.
 
     async def _delete(self, rows: Sequence[_Row]) -> int:
         def delete(client: Any) -> None:
@@ -292,7 +290,7 @@ def build_metadata(memory: NewMemory) -> dict[str, Any]:
 def _parse_memory(row: _Row, score: float = 0.0) -> Memory:
     """A row that Parley did not write may have no metadata, and keeps Mem0's ID."""
     dates = {key: row[key] for key in ("created_at", "expiration_date") if row.get(key) is not None}
-    metadata: _Row = {**(row["metadata"] or {}), **dates}
+    metadata: _Row = {**(row.get("metadata") or {}), **dates}
     text = metadata.pop(_ORIGINAL_TEXT, row["memory"])
     person, event = row["user_id"], metadata.get("journal_id")
     id = derive_id("memory", person, event, metadata.get("part", 0)) if event else row["id"]

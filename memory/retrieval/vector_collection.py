@@ -3,7 +3,7 @@
 import threading
 import time
 from collections.abc import Callable, Sequence
-from typing import Any, LiteralString, override
+from typing import LiteralString, override
 
 import psycopg
 from psycopg import sql
@@ -45,22 +45,21 @@ CREATE INDEX IF NOT EXISTS memory_text_lemmatized_idx
 ALTER INDEX memory_text_lemmatized_idx ALTER COLUMN 1 SET STATISTICS 0;
 
 CREATE INDEX IF NOT EXISTS memory_created ON memory ((payload->>'user_id'), (payload->'created_epoch'), id);
-CREATE INDEX IF NOT EXISTS memory_expiry ON memory ((payload->>'expiration_date'));
+CREATE INDEX IF NOT EXISTS memory_expiry ON memory (((payload->>'expires_epoch')::numeric));
 CREATE INDEX IF NOT EXISTS memory_members ON memory
     USING gin (jsonb_path_query_array((payload->>'members')::jsonb, 'strict $.**.journal_id')) WITH (fastupdate = off);
 """
 
-# Mem0's listing has no order, and would read every row for the other two.
-NEWEST_ROWS = """
-SELECT id, payload FROM memory WHERE payload->>'user_id' = %s ORDER BY payload->'created_epoch' DESC, id DESC LIMIT %s
+# Mem0's listing has no order, and cannot look into a list. These two ask our own indexes for IDs instead.
+NEWEST_IDS = """
+SELECT id FROM memory WHERE payload->>'user_id' = %s ORDER BY payload->'created_epoch' DESC, id DESC LIMIT %s
 """
-EXPIRED_ROWS = "SELECT id, payload FROM memory WHERE payload->>'expiration_date' < %s"
-WINDOWS_OF_EVENTS = """
+WINDOW_IDS = """
 WITH found AS MATERIALIZED (
-    SELECT id, payload FROM memory
+    SELECT id, payload->>'user_id' AS person FROM memory
     WHERE jsonb_path_query_array((payload->>'members')::jsonb, 'strict $.**.journal_id') ?| %s
 )
-SELECT * FROM found WHERE payload->>'user_id' = %s
+SELECT id FROM found WHERE person = %s
 """
 
 
@@ -113,12 +112,12 @@ class VectorCollection:
             except psycopg.Error as cause:
                 raise RetrievalError(f"Memory store query failed: {str(cause).strip()}") from cause
 
-    def fetch_all(self, query: LiteralString, parameters: Sequence[object]) -> list[tuple[Any, ...]]:
-        """Return the rows of one of this module's queries. Raises like `run`."""
+    def fetch_ids(self, query: LiteralString, parameters: Sequence[object]) -> list[str]:
+        """Return the result of one of this module's queries. Raises like `run`."""
 
-        def fetch(pool: ConnectionPool) -> list[tuple[Any, ...]]:
+        def fetch(pool: ConnectionPool) -> list[str]:
             with pool.connection() as connection:
-                return connection.execute(query, parameters).fetchall()
+                return [str(id) for (id,) in connection.execute(query, parameters)]
 
         return self.run(fetch)
 
