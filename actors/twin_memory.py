@@ -8,7 +8,7 @@ from contextlib import suppress
 from actors.chat.retraction import load_restored
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import Principal, TwinDependencies
-from actors.profile.fold import FoldState, ProfileFold
+from actors.profile.fold import ProfileFold, Snapshot
 from actors.profile.memories import (
     build_profile_memory,
     list_retracted_ids,
@@ -36,7 +36,7 @@ log = logging.getLogger(__name__)
 
 _BATCH_SIZE = 1000
 _SNAPSHOT_INTERVAL = 200  # events
-_SNAPSHOT_SCHEMA = "profile-14"  # Change it when the fold changes, so that older snapshots are ignored.
+_SNAPSHOT_SCHEMA = "profile-15"  # Change it when the fold changes, so that older snapshots are ignored.
 
 
 class TwinMemory:
@@ -64,7 +64,8 @@ class TwinMemory:
         epoch, self._position = await self._dependencies.leases.claim(self._stream, owner)
         self._fence = Fence(address=self._stream, epoch=epoch)
         if stored := await self._dependencies.snapshots.load(self._stream, _SNAPSHOT_SCHEMA):
-            self.fold.restore(FoldState.model_validate_json(stored))
+            snapshot, episodes = stored
+            self.fold.restore(Snapshot.model_validate_json(snapshot), episodes)
             self._snapshot_position = self._skipped_to = self.fold.position
         await self.catch_up()
         await self._save_snapshot()
@@ -77,12 +78,10 @@ class TwinMemory:
         return self._fence
 
     async def _save_snapshot(self) -> None:
-        """Save a snapshot if enough events have been read since the last one. A larger one is saved less often."""
-        state, snapshots = self.fold.state, self._dependencies.snapshots
-        size = sum(map(len, (state.statements, state.decisions, state.busy, state.bookings)))
-        if state.position - self._snapshot_position >= max(_SNAPSHOT_INTERVAL, size // 4):
-            self._snapshot_position = state.position
-            await snapshots.save(self.fence, state.position, _SNAPSHOT_SCHEMA, state.model_dump_json())
+        """Save a snapshot if enough events have been read since the last one."""
+        if self.fold.position - self._snapshot_position >= _SNAPSHOT_INTERVAL:
+            self._snapshot_position, (snapshot, ids) = self.fold.position, self.fold.take_snapshot()
+            await self._dependencies.snapshots.save(self.fence, _SNAPSHOT_SCHEMA, snapshot.model_dump_json(), list(ids))
 
     # --- journal
 
@@ -278,7 +277,7 @@ class TwinMemory:
     async def _update_profile_memories(self) -> None:
         """Bring the memories of the person's writing style and of their values up to date."""
         uid = self.principal.uid
-        style = describe_style(self.fold.state.style, self.principal.name)
+        style = describe_style(self.fold.writing.count_style(), self.principal.name)
         if style:
             await self._replace_memory(make_style_memory_id(uid), style)
         if self.fold.state.account.has_begun:
@@ -320,11 +319,7 @@ class TwinMemory:
     async def voice(self) -> StyleTally:
         """Return up-to-date statistics of the person's writing style."""
         await self.catch_up()
-        return self.fold.state.style
-
-    async def count_sources(self) -> tuple[int, int]:
-        """Return the number of imported files, and of chat turns, that the twin has read."""
-        return self.fold.state.documents, self.fold.state.chat_turns
+        return self.fold.writing.count_style()
 
     async def profile(self, only: Collection[str] | None = None) -> Profile:
         """Return the profile, or `only` a `Profile.excerpt`, without waiting for what an LLM has yet to read."""

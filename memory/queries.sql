@@ -166,10 +166,9 @@ FROM unnest((SELECT %(stream)s::text[]), %(after)s::bigint[], %(limit)s::bigint[
      LATERAL (SELECT * FROM event WHERE stream = address AND version > seen ORDER BY version LIMIT most) e
 ORDER BY n, e.version;
 
--- name: event_by_id
-SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
-FROM event e
-WHERE e.id = %(id)s;
+-- name: events_by_id
+SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
+FROM event WHERE id = ANY(%(ids)s::uuid[]) ORDER BY stream, version;
 
 -- name: trail_of_entry
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
@@ -199,6 +198,9 @@ FROM last_messages(%(person)s, %(session_id)s, 2, 0);
 
 -- name: stream_head
 SELECT head FROM stream WHERE address = %(address)s;
+
+-- name: stream_totals
+SELECT documents, chat_turns FROM stream WHERE address = %(address)s;
 
 -- name: events_about
 SELECT n, e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
@@ -471,22 +473,14 @@ WITH ended AS (
 TABLE ended;
 
 -- name: load_snapshot
-SELECT n, state
-FROM unnest(%(address)s::text[], %(shape)s::text[]) WITH ORDINALITY AS call (address, shape, n)
-CROSS JOIN LATERAL (
-    SELECT state FROM snapshot s WHERE (s.address, s.shape) = (call.address, call.shape) ORDER BY version DESC LIMIT 1
-) AS newest;
+SELECT n, state, events::text[]
+FROM unnest(%(address)s::text[], %(shape)s::text[]) WITH ORDINALITY AS call (address, shape, n) JOIN snapshot USING (address, shape);
 
--- Only the current owner may save. An erasure falls back on an earlier snapshot, so one stays for each doubling of age.
 -- name: save_snapshot
-WITH owned AS (SELECT address FROM lease WHERE address = %(address)s AND epoch = %(epoch)s FOR SHARE),
-     kept AS (SELECT shape, min(version) FROM snapshot WHERE address = %(address)s AND shape = %(shape)s
-              GROUP BY shape, floor(log(2, greatest(1, %(version)s - version)))),
-     thinned AS (DELETE FROM snapshot WHERE address IN (TABLE owned) AND (shape, version) NOT IN (TABLE kept)
-                 AND version < %(version)s)
-INSERT INTO snapshot (address, version, shape, state, transaction_id)
-SELECT address, %(version)s, %(shape)s, %(state)s, %(transaction_id)s FROM owned
-ON CONFLICT DO NOTHING;
+WITH owned AS (SELECT address FROM lease WHERE address = %(address)s AND epoch = %(epoch)s FOR SHARE)
+INSERT INTO snapshot SELECT address, %(shape)s, %(state)s, %(ids)s::uuid[], %(transaction_id)s FROM owned
+ON CONFLICT (address) DO UPDATE
+SET (shape, state, events, transaction_id) = (excluded.shape, excluded.state, excluded.events, excluded.transaction_id);
 
 -- name: rewind_leases
 UPDATE lease SET position = 0, epoch = epoch + 1, transaction_id = %(transaction_id)s

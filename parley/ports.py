@@ -102,24 +102,18 @@ class Leases(Protocol):
 
 
 class Snapshots(Protocol):
-    """Saved state of a stream's owner. Without a snapshot, the stream is replayed from its start."""
+    """The saved state of a stream's owner, and the events that complete it. Without one, the whole stream is read."""
 
-    async def load(self, address: str, schema: str) -> str | None:
-        """Return the JSON of the newest state with this schema ID, or None.
+    async def load(self, address: str, schema: str) -> tuple[str, list[Episode]] | None:
+        """Return the state's JSON and those of its events that are not erased, oldest first, or None.
 
         Args:
             address: The address of a journal stream, such as "twin/ana".
-            schema: The ID of the state's format, such as "profile-2".
+            schema: The ID of the state's format, such as "profile-2". A state of another format is ignored.
         """
 
-    async def save(self, fence: Fence, version: int, schema: str, state: str) -> bool:
-        """Save the state at `version`. Return False if the fence is stale or that version is stored.
-
-        Args:
-            fence: The token of the caller's lease. Its address says whose state this is.
-            version: The version of the last journal event that the state includes.
-            schema: The ID of the state's format, such as "profile-2". `load` must ask for the same one.
-        """
+    async def save(self, fence: Fence, schema: str, state: str, event_ids: Sequence[str]) -> None:
+        """Replace the snapshot of the fence's address, unless the fence is stale. `state` must hold nobody's words."""
 
 
 @runtime_checkable

@@ -45,7 +45,7 @@ def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold,
         decisions=found.decisions,
         entry_ranks={evidence_id: rank for rank, evidence_id in enumerate(ranked)},
         history=view.build_history(found.turns),
-        style=fold.state.style,
+        style=fold.writing.count_style(),
     )
 
 

@@ -1,6 +1,6 @@
 """Fold one person's journal into their profile."""
 
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import datetime
 
 from pydantic import BaseModel, Field
@@ -9,9 +9,9 @@ from actors.profile.account import AccountState
 from actors.profile.bookings import find_event_uid
 from actors.profile.told import ToldState
 from actors.profile.validity import make_sort_key, resolve_entries, select_affected
-from actors.profile.voice import derive_tuning, extract_own_writing
-from parley.events.base import ProjectScoped
-from parley.events.chat import AnswerRated, MessageAnswered, MessageSent
+from actors.profile.voice import WritingSample, derive_tuning
+from parley.events.base import Erased, ProjectScoped
+from parley.events.chat import AnswerRated, MessageAnswered, MessageSent, SessionSummarised
 from parley.events.imports import (
     AppointmentImported,
     CalendarCovered,
@@ -25,7 +25,6 @@ from parley.events.twin import (
     ConsentChanged,
     Corrected,
     Disclosed,
-    DisclosureWithdrawn,
     Explained,
     ExtractionFinished,
     Forgotten,
@@ -48,15 +47,14 @@ from parley.profile.ratings import AnswerRating
 from parley.profile.unread import Unread, UnreadSentence
 from parley.profile.wording import word_statement
 from parley.rooms.debate import SpeakingMode
-from parley.style import StyleTally
 from parley.text.credentials import has_credentials
 
 _MAX_RATINGS = 50
-_ENOUGH_STYLE_TEXTS, _STYLE_SAMPLE_STEP = 1_000, 17  # after that many texts, every 17th imported one is counted
 
-_Texts = MessageSent | MessageAnswered | WordsPosted | ItemImported | ChunkImported | EntitiesFound | ExtractionFinished
-_Reports = Disclosed | DisclosureWithdrawn | Explained | Recommended | VerdictRemembered
-"""These two make up most of a journal, and leave the profile as it is."""
+_Texts = MessageSent | MessageAnswered | SessionSummarised | WordsPosted | ItemImported | ChunkImported | Erased
+_Reports = DocumentImported | EntitiesFound | ExtractionFinished
+_RoomReports = Disclosed | Explained | Recommended | VerdictRemembered
+"""These three make up most of a journal, and leave the profile as it is."""
 
 
 class UndoBuffer(BaseModel):
@@ -82,6 +80,7 @@ class _LastMessage(BaseModel):
     `announces_secret` means that the session opened with such a request, which then applies to the next message.
     """
 
+    id: str
     session: str
     transaction: str
     entries: tuple[str, ...] = ()
@@ -111,9 +110,10 @@ def _move_imported(ids: Collection[str], source: "FoldState | _Replaced", target
 
 
 class FoldState(BaseModel):
-    """Everything that a fold has read, as stored in snapshots. Dictionaries are keyed by journal ID."""
+    """Everything that a fold has read. Dictionaries are keyed by journal ID."""
 
     position: int = 0
+    lasting: set[str] = Field(default_factory=set)  # the events that have made this state, apart from a `Snapshot`
     read_at: datetime | None = None
     statements: dict[str, Statement] = Field(default_factory=dict)
     busy: dict[str, KnownBusy] = Field(default_factory=dict)
@@ -124,15 +124,11 @@ class FoldState(BaseModel):
     projects: dict[str, str] = Field(default_factory=dict)  # of each shared statement, appointment and calendar
     shared_with: set[str] = Field(default_factory=set)  # the projects that may have any of the person's words
     scoped_to: set[str] = Field(default_factory=set)  # the projects to which a statement was ever limited
-    documents: int = 0
-    chat_turns: int = 0
     unanswered: dict[str, Episode] = Field(default_factory=dict)  # messages, oldest first, by their answer's key
     decisions: dict[str, Decision] = Field(default_factory=dict)
     replaced: _Replaced = Field(default_factory=_Replaced)
     corrected: dict[str, Change] = Field(default_factory=dict)
     ratings: tuple[AnswerRating, ...] = ()
-    style: StyleTally = StyleTally()  # how the person writes
-    last_quote: tuple[str, int] | None = None
     last_message: _LastMessage | None = None
     confidential_transactions: frozenset[str] = frozenset()
     unextracted: tuple[str, ...] = ()  # messages, posts and choices that wait for extraction, oldest first
@@ -151,12 +147,25 @@ class FoldState(BaseModel):
     told: ToldState = Field(default_factory=ToldState)
 
 
+class Snapshot(BaseModel):
+    """What a fold has from the events that it need not read again. It has no words, so no erasure has to touch it."""
+
+    position: int
+    read_at: datetime | None
+    unanswered: set[str]
+    unextracted: set[str]
+    set_aside: dict[str, int]
+    shared_with: set[str]
+    has_deferred_items: bool
+    checked_version: int
+
+
 class ProfileFold:
     """Reads a person's journal, and gives their profile as they or a guest may see it."""
 
     def __init__(self, person: str, name: str, timezone: str) -> None:
         self.person, self.name, self.timezone = person, name, timezone
-        self.state = FoldState()
+        self.state, self.writing = FoldState(), WritingSample()
         self.is_importing = True  # if so, extraction may still find that a deferred item is private
         self._titles: dict[str, str] = {}
         self._profile: Profile | None = None
@@ -173,24 +182,55 @@ class ProfileFold:
         if titles != self._titles:
             self._titles, self._profile = titles, None
 
-    def restore(self, state: FoldState) -> None:
-        """Continue from a snapshot. The fold takes ownership of `state`."""
-        self.state, self._profile = state, None
+    def take_snapshot(self) -> tuple[Snapshot, set[str]]:
+        """Return what `restore` needs: a snapshot, and the IDs of the events to read again (log compaction)."""
+        state = self.state
+        snapshot = Snapshot(
+            position=state.position,
+            read_at=state.read_at,
+            unanswered={str(each.id) for each in state.unanswered.values()},
+            unextracted=set(state.unextracted),
+            set_aside=state.set_aside,
+            shared_with=state.shared_with,
+            has_deferred_items=state.has_deferred_items,
+            checked_version=state.told.checked_version,
+        )
+        ids = state.lasting.union(snapshot.unanswered, state.unextracted, state.set_aside, self.writing.list_ids())
+        if state.last_message:
+            ids.add(state.last_message.id)
+        return snapshot, ids
+
+    def restore(self, snapshot: Snapshot, episodes: Sequence[Episode]) -> None:
+        """Bring a new fold to a snapshot. `episodes` are those of its events that are not erased, oldest first."""
+        self.read(episodes)
+        state, found = self.state, {str(each.id) for each in episodes}
+        state.position, state.read_at = snapshot.position, snapshot.read_at
+        state.unanswered = {key: each for key, each in state.unanswered.items() if str(each.id) in snapshot.unanswered}
+        state.unextracted = tuple(id for id in state.unextracted if id in snapshot.unextracted)
+        state.set_aside = {id: count for id, count in snapshot.set_aside.items() if id in found}
+        state.shared_with, state.has_deferred_items = snapshot.shared_with, snapshot.has_deferred_items
+        state.told.checked_version = snapshot.checked_version
 
     def read(self, episodes: Iterable[Episode]) -> None:
         """Apply the events whose version is above `position`, and ignore the others."""
+        state = self.state
         for episode in episodes:
-            if episode.version > self.position:
-                self._count_style(episode)
-                self._apply(episode)
-                self.state.account.apply(str(episode.id), episode.event)
-                self.state.told.apply(episode, self.state.statements)
-                self._advance_time(episode.recorded_at)
-                self.state.position = episode.version
-                has_expired = self._next_expiry is not None and self._next_expiry <= episode.recorded_at
-                is_restricted = self.state.told.changed_version == episode.version  # such as by a request for secrecy
-                if has_expired or is_restricted or not isinstance(episode.event, _Texts | _Reports):
-                    self._profile = None
+            if episode.version <= state.position:
+                continue
+            event_id, event = str(episode.id), episode.event
+            is_about_profile = not isinstance(event, _Texts | _Reports | _RoomReports)
+            if is_about_profile or (isinstance(event, Disclosed) and not state.told.covers(event.record)):
+                state.lasting.add(event_id)
+            self.writing.add(event_id, episode)
+            self._apply(event_id, episode)
+            state.account.apply(event_id, event)
+            state.told.apply(episode, state.statements)
+            self._advance_time(episode.recorded_at)
+            state.position = episode.version
+            has_expired = self._next_expiry is not None and self._next_expiry <= episode.recorded_at
+            is_restricted = state.told.changed_version == episode.version  # such as by a request for secrecy
+            if has_expired or is_restricted or is_about_profile:
+                self._profile = None
 
     @property
     def position(self) -> int:
@@ -333,8 +373,8 @@ class ProfileFold:
                 found += (each.replace(busy=each.busy.replace(title="")) for each in self._booked[id])
         return tuple(sorted(found, key=lambda each: (each.busy.start, each.evidence_id)))
 
-    def _apply(self, episode: Episode) -> None:
-        state, event_id, event = self.state, str(episode.id), episode.event
+    def _apply(self, event_id: str, episode: Episode) -> None:
+        state, event = self.state, episode.event
         match event:
             case PreferenceStated(post=post) if post in state.forgotten:  # withdrawn during its extraction
                 self._unpost({event_id})
@@ -380,13 +420,10 @@ class ProfileFold:
                 self._undo_forgetting(event)
                 self._forget(event_id, event)
                 state.forgotten_version = episode.version
-            case DocumentImported():
-                state.documents += 1
             case MessageAnswered():
                 state.unanswered.pop(episode.key, None)
         if isinstance(event, MessageSent):
             state.unanswered[make_chat_key(event.session_id, event.message_id, "twin")] = episode
-        state.chat_turns += isinstance(event, MessageSent | MessageAnswered)
         if isinstance(event, ProjectScoped) and event.project:
             state.shared_with.add(event.project)
             if isinstance(event, PreferenceStated | AppointmentImported | CalendarCovered):
@@ -436,13 +473,16 @@ class ProfileFold:
 
     def _add_message(self, episode: Episode, message: MessageSent) -> None:
         """A request for confidentiality applies to the previous message or, if there is none, to the next."""
-        state, session = self.state, message.session_id
+        state, event_id, session = self.state, str(episode.id), message.session_id
         if message.needs_extraction:
-            state.unextracted += (str(episode.id),)
+            state.unextracted += (event_id,)
         if state.undo_buffer and state.undo_buffer.next_message is None:
-            state.undo_buffer.next_message = str(episode.id)
-        previous = state.last_message if state.last_message and state.last_message.session == session else None
-        requests_secrecy = message.requests_secrecy
+            state.undo_buffer.next_message = event_id
+            state.lasting.add(event_id)
+        last, requests_secrecy = state.last_message, message.requests_secrecy
+        if requests_secrecy or message.is_amendment or (last and last.announces_secret):
+            state.lasting.update([event_id, last.id] if last else [event_id])  # They must stay neighbours.
+        previous = last if last and last.session == session else None
         awaits_secret = previous is None or (previous.announces_secret and not previous.entries)
         if previous and requests_secrecy:
             state.confidential_transactions |= {previous.transaction}  # It may not have been extracted yet.
@@ -453,6 +493,7 @@ class ProfileFold:
             if amends_secret or (awaits_secret and not requests_secrecy):
                 state.confidential_transactions |= {episode.transaction_id}
         state.last_message = _LastMessage(
+            id=event_id,
             session=session,
             transaction=episode.transaction_id,
             announces_secret=requests_secrecy and awaits_secret,
@@ -515,18 +556,6 @@ class ProfileFold:
         for items in (state.statements, state.decisions, state.busy, state.projects):
             for event_id in ids:
                 items.pop(event_id, None)
-
-    def _count_style(self, episode: Episode) -> None:
-        is_sampled = isinstance(episode.event, ItemImported) and self.state.style.texts >= _ENOUGH_STYLE_TEXTS
-        if (is_sampled and episode.version % _STYLE_SAMPLE_STEP) or not (text := extract_own_writing(episode.event)):
-            return
-        if isinstance(episode.event, PreferenceStated) and episode.event.statement.span:
-            span = episode.event.statement.span
-            place = (span.document, span.start)
-            if place == self.state.last_quote:  # One sentence may state several things.
-                return
-            self.state.last_quote = place
-        self.state.style += StyleTally.from_text(text)
 
     def _advance_time(self, now: datetime) -> None:
         self.state.read_at = max(self.state.read_at or now, now)

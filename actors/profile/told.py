@@ -59,8 +59,9 @@ class ToldState(BaseModel):
                 self.changed_version = episode.version
 
     def covers(self, record: DisclosureRecord) -> bool:
-        """Return whether nothing of a record that was just read has been taken back."""
-        return all(self.sources[record.project][id].reach >= reach for id, reach in record.reaches.items())
+        """Return whether all of a record has gone at least as far, and has not been taken back."""
+        sources = self.sources.get(record.project, {})
+        return all(id in sources and sources[id].reach >= reach for id, reach in record.reaches.items())
 
     def list_unchecked(self, project: str) -> dict[str, Told]:
         """Return what may have to leave a project's rooms, by ID."""

@@ -2,13 +2,16 @@
 
 import re
 from collections.abc import Iterable, Sequence
+from datetime import datetime
 from statistics import median
+from typing import NamedTuple
 
 from actors.profile.sentence_types import keep_statements
 from parley.events.base import Event
 from parley.events.chat import MessageSent
 from parley.events.imports import ItemImported
 from parley.events.twin import PreferenceStated, WordsPosted
+from parley.journal import Episode
 from parley.profile.entries import Profile
 from parley.profile.ratings import AnswerRating, Manner, VoiceRequest
 from parley.profile.tastes import Preference
@@ -17,6 +20,7 @@ from parley.style import StyleTally, describe_style
 from parley.style.description import measure_formality, measure_median_length
 from parley.text.quotation import split_by_author, split_quotable
 
+_MAX_SAMPLE_TEXTS, _MAX_SAMPLE_CHARS = 200, 20_000
 _MIN_QUOTES = 5
 _MIN_SENTENCES = 10  # from which offline answers imitate the style
 _TRAIT_THRESHOLD = 0.5  # weaker traits have no effect
@@ -33,6 +37,55 @@ _INSTRUCTIONS = {
 }
 _CONTRACTIONS = {"I am": "I'm", "I would": "I'd", "do not": "don't", "cannot": "can't", "That is": "That's"}
 _GREETINGS_WITH_NAME = frozenset({"dear", "liebe", "lieber", "sehr geehrte"})
+
+
+class _Text(NamedTuple):
+    written_at: datetime
+    version: int
+    event_id: str
+    text: str
+
+
+class WritingSample:
+    """A person's latest texts, by the time of writing: up to 200 of them, or 20,000 characters."""
+
+    def __init__(self) -> None:
+        self._texts: dict[object, _Text] = {}  # by their place in a file, or else by journal ID
+        self._counted, self._tally = set[_Text](), StyleTally()
+
+    def add(self, event_id: str, episode: Episode) -> None:
+        """Read the next event of the person's journal. A sentence that states several things counts once."""
+        if not (text := extract_own_writing(episode.event)):
+            return
+        span = episode.event.statement.span if isinstance(episode.event, PreferenceStated) else None
+        place = (span.document, span.start) if span else event_id
+        self._texts.setdefault(place, _Text(episode.occurred_at, episode.version, event_id, text[:_MAX_SAMPLE_CHARS]))
+        if len(self._texts) > 2 * _MAX_SAMPLE_TEXTS:
+            self._drop_oldest()
+
+    def list_ids(self) -> list[str]:
+        """Return the journal IDs of the texts."""
+        self._drop_oldest()
+        return [each.event_id for each in self._texts.values()]
+
+    def count_style(self) -> StyleTally:
+        """Return the texts' style. Only those that have come or gone since the last call are counted."""
+        self._drop_oldest()
+        texts = set(self._texts.values())
+        for each in texts - self._counted:
+            self._tally += StyleTally.from_text(each.text)
+        for each in self._counted - texts:
+            self._tally -= StyleTally.from_text(each.text)
+        self._counted = texts
+        return self._tally
+
+    def _drop_oldest(self) -> None:
+        newest_first = sorted(self._texts.items(), key=lambda item: item[1], reverse=True)
+        self._texts, chars = {}, 0
+        for place, each in newest_first[:_MAX_SAMPLE_TEXTS]:
+            if chars < _MAX_SAMPLE_CHARS:
+                self._texts[place] = each
+                chars += len(each.text)
 
 
 def extract_own_writing(event: Event) -> str:

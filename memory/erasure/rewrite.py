@@ -13,14 +13,16 @@ from memory.jobs import enqueue
 from memory.journal.events import append_within
 from memory.journal.rows import encode_payload, normalise_event, parse_episode, parse_valid_episodes
 from memory.journal.uploads import FileKey
-from memory.postgres import Connection, parse_statements
+from memory.postgres import SQL, Connection, parse_statements
 from memory.text_queue.store import move_texts
 from parley.events.base import Event
 from parley.events.twin import PreferenceStated
 from parley.identity import new_transaction
 from parley.journal import Draft, Episode, select_events
 
-STATEMENTS = parse_statements((Path(__file__).parent / "statements.sql").read_text())
+STATEMENTS = parse_statements((Path(__file__).parent / "statements.sql").read_text()) | {
+    "events_by_id": SQL["events_by_id"]
+}
 
 
 class JournalRewrite:
@@ -34,7 +36,6 @@ class JournalRewrite:
         restored: By stream, the IDs of unchanged events that the projections must write again.
         blanked: The former IDs of blanked events.
         blanked_keys: The keys of the statements among them.
-        versions: The version of each touched event, by ID.
         since: The `ordinal` of the oldest erased event. Nothing written before it can derive from what is erased.
         replaced: The new version of each replaced event, by ID.
         removed: Row counts for the receipt.
@@ -48,7 +49,6 @@ class JournalRewrite:
         self.restored = defaultdict[str, set[str]](set)
         self.blanked: set[str] = set()
         self.blanked_keys: set[str] = set()
-        self.versions: dict[str, int] = {}
         self.since = sys.maxsize
         self.replaced: dict[str, Episode] = {}
         self.removed = Counter[str]()
@@ -79,7 +79,7 @@ class JournalRewrite:
         """Return the existing events with these IDs, ordered by stream and version."""
         if not ids:
             return []
-        return [parse_episode(row) for row in await self.fetch_all("episodes", ids=list(ids))]
+        return [parse_episode(row) for row in await self.fetch_all("events_by_id", ids=list(ids))]
 
     async def find_file_events(
         self, person: str, files: Iterable[str], kind: str | None = None, transactions: Iterable[str] = ()
@@ -111,8 +111,8 @@ class JournalRewrite:
         await self.run("drop_messages", ids=erased)
         statements = parse_valid_episodes(await self.fetch_all("statements_among", ids=erased))
         self.blanked_keys.update(each.statement.key for each in select_events(statements, PreferenceStated))
-        for stream, version, ordinal, id, kind in await self.fetch_all("blank", ids=erased):
-            self.touched[stream][id], self.versions[id], self.since = kind, version, min(self.since, ordinal)
+        for stream, ordinal, id, kind in await self.fetch_all("blank", ids=erased):
+            self.touched[stream][id], self.since = kind, min(self.since, ordinal)
             self.blanked.add(id)
             self.removed["journal"] += 1
 
@@ -122,8 +122,8 @@ class JournalRewrite:
             return
         updated = original.replace(event=normalise_event(event))
         rows = await self.fetch_all("replace", id=original.id, payload=encode_payload(event))
-        for stream, version, ordinal, id, kind in rows:
-            self.touched[stream][id], self.versions[id], self.since = kind, version, min(self.since, ordinal)
+        for stream, ordinal, id, kind in rows:
+            self.touched[stream][id], self.since = kind, min(self.since, ordinal)
             self.replaced[id] = updated
             self.removed["journal_redacted"] += 1
 

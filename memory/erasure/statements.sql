@@ -23,10 +23,6 @@ SELECT FROM stream WHERE address = ANY(%(addresses)s) ORDER BY address FOR UPDAT
 -- name: lock_person
 SELECT uid FROM person WHERE uid = %(person)s FOR UPDATE;
 
--- name: episodes
-SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
-FROM event WHERE id = ANY(%(ids)s::uuid[]) ORDER BY stream, version;
-
 -- name: drop_messages
 DELETE FROM chat_message WHERE id = ANY(%(ids)s::uuid[]);
 
@@ -38,14 +34,10 @@ SET kind = 'erased', key = 'erased:' || gen_random_uuid(), id = gen_random_uuid(
     occurred_at = e.recorded_at
 FROM unnest(%(ids)s::uuid[]) AS target (id) JOIN event was USING (id)
 WHERE e.id = target.id
-RETURNING e.stream, e.version, e.ordinal, target.id::text, was.kind;
+RETURNING e.stream, e.ordinal, target.id::text, was.kind;
 
 -- name: replace
-UPDATE event SET payload = %(payload)s::jsonb WHERE id = %(id)s RETURNING stream, version, ordinal, id::text, kind;
-
--- A snapshot from before the first changed event has nothing of it.
--- name: drop_snapshot
-DELETE FROM snapshot WHERE address = %(address)s AND version >= %(since)s;
+UPDATE event SET payload = %(payload)s::jsonb WHERE id = %(id)s RETURNING stream, ordinal, id::text, kind;
 
 -- name: drop_cached_responses
 DELETE FROM model_answer WHERE person = ANY(%(people)s);

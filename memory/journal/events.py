@@ -222,6 +222,11 @@ class PostgresJournal:
         """Return the version of the stream's last event, or 0 if it has none."""
         return await self._postgres.fetch_value("stream_head", address=stream) or 0
 
+    async def count_sources(self, stream: str) -> tuple[int, int]:
+        """Return the number of imported files, and of chat turns, in a stream such as "twin/ana"."""
+        rows = await self._postgres.fetch_all("stream_totals", address=stream)
+        return rows[0] if rows else (0, 0)
+
     async def find(self, stream: str, key: str) -> Episode | None:
         """Return the stream's event with this natural key, or None.
 
@@ -233,7 +238,7 @@ class PostgresJournal:
 
     async def find_by_id(self, id: str) -> Episode | None:
         """Return the event with this journal ID, as cited by `Evidence`, or None."""
-        events = await self.query_events("event_by_id", id=id)
+        events = await self.query_events("events_by_id", ids=[id])
         return events[0] if events else None
 
     async def read_trail(self, id: str) -> list[Episode]:

@@ -3,10 +3,12 @@
 from collections.abc import Sequence
 from functools import partial
 
+from memory.journal.rows import parse_episode
 from memory.postgres import SQL, Connection, Postgres, PostgresStore
 from parley.batching import Batcher
 from parley.errors import Fenced
 from parley.identity import new_transaction, twin_address
+from parley.journal import Episode
 from parley.records import Fence
 
 
@@ -109,23 +111,12 @@ class PostgresLeases:
 class PostgresSnapshots(PostgresStore):
     """Implements `parley.ports.Snapshots`. All methods raise `SyncError` if Postgres fails."""
 
-    async def load(self, address: str, schema: str) -> str | None:
-        """Return the JSON of the newest state with this schema ID, or None.
+    async def load(self, address: str, schema: str) -> tuple[str, list[Episode]] | None:
+        """Return the state of a stream such as "twin/ana" as JSON, and its events, or None if none has `schema`."""
+        for state, ids in await self._postgres.fetch_batched("load_snapshot", address=address, shape=schema):
+            return state, list(map(parse_episode, await self._postgres.fetch_all("events_by_id", ids=ids)))
+        return None
 
-        Args:
-            address: The address of a journal stream, such as "twin/ana".
-            schema: The ID of the state's format, such as "profile-2".
-        """
-        rows = await self._postgres.fetch_batched("load_snapshot", address=address, shape=schema)
-        return rows[0][0] if rows else None
-
-    async def save(self, fence: Fence, version: int, schema: str, state: str) -> bool:
-        """Save the state at `version`. Return False if the fence is stale or that version is stored.
-
-        Args:
-            fence: The token of the caller's lease. Its address says whose state this is.
-            version: The version of the last journal event that the state includes.
-            schema: The ID of the state's format, such as "profile-2". `load` must ask for the same one.
-        """
-        values = {"version": version, "shape": schema, "state": state}
-        return bool(await self._postgres.execute("save_snapshot", **dict(fence), **values))
+    async def save(self, fence: Fence, schema: str, state: str, event_ids: Sequence[str]) -> None:
+        """Replace the snapshot of the fence's address, unless the fence is stale."""
+        await self._postgres.execute("save_snapshot", **dict(fence), shape=schema, state=state, ids=list(event_ids))

@@ -74,7 +74,7 @@ class MessageStore:
             parsed = UUID(id)
         except ValueError:
             return None
-        found = select(await self._read("event_by_id", id=parsed), MessagePosted)
+        found = select(await self._read("events_by_id", ids=[parsed]), MessagePosted)
         return found[0] if found and found[0].stream == self._stream else None
 
     async def list_updates(self, messages: Sequence[StoredMessage]) -> list[Episode]:

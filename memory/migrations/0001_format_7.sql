@@ -43,7 +43,9 @@ CREATE INDEX project_member_person ON project_member (person);
 CREATE TABLE stream (
     address        text PRIMARY KEY,
     head           bigint NOT NULL DEFAULT 0,
-    transaction_id text NOT NULL
+    transaction_id text NOT NULL,
+    documents      bigint NOT NULL DEFAULT 0, -- These two count a twin's events: see count_sources.
+    chat_turns     bigint NOT NULL DEFAULT 0
 );
 
 -- What an event refers to, so that an erasure finds it without reading the others:
@@ -119,6 +121,20 @@ CREATE TABLE event (
     PRIMARY KEY (stream, version),
     UNIQUE (stream, key)
 );
+
+CREATE FUNCTION count_sources() RETURNS trigger LANGUAGE plpgsql AS $$
+DECLARE
+    step int := CASE TG_OP WHEN 'INSERT' THEN 1 ELSE -1 END;
+    is_document boolean := coalesce(OLD.kind, NEW.kind) = 'document_imported';
+BEGIN
+    UPDATE stream SET documents = documents + step * is_document::int, chat_turns = chat_turns + step * (NOT is_document)::int
+    WHERE address = NEW.stream;
+    RETURN NULL;
+END $$;
+CREATE TRIGGER count_new AFTER INSERT ON event FOR EACH ROW
+    WHEN (NEW.kind IN ('document_imported', 'message_sent', 'message_answered')) EXECUTE FUNCTION count_sources();
+CREATE TRIGGER count_erased AFTER UPDATE OF kind ON event FOR EACH ROW
+    WHEN (OLD.kind IN ('document_imported', 'message_sent', 'message_answered')) EXECUTE FUNCTION count_sources();
 
 -- An index of the journal's chat turns by session. Written and erased in the transaction of their events.
 CREATE TABLE chat_message (
@@ -409,14 +425,13 @@ END $$;
 CREATE TRIGGER track_totals AFTER INSERT OR UPDATE OF source, state, items, done OR DELETE ON upload_file
     FOR EACH ROW EXECUTE FUNCTION track_totals();
 
--- A stream's folded state up to `version`. A cache: without it, the stream is replayed.
+-- Where a stream's owner has got to, and the few events that it must read again. Without it, the stream is replayed.
 CREATE TABLE snapshot (
-    address        text REFERENCES stream (address),
-    version        bigint NOT NULL,
+    address        text PRIMARY KEY REFERENCES stream (address),
     shape          text NOT NULL,
-    state          text NOT NULL, -- jsonb would lose the order of keys
-    transaction_id text NOT NULL,
-    PRIMARY KEY (address, shape, version)
+    state          text NOT NULL,
+    events         uuid[] NOT NULL,
+    transaction_id text NOT NULL
 );
 
 -- Versioned items, dead letters and connected sources. Jobs are in procrastinate's tables: see memory/jobs.py.

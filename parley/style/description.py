@@ -1,6 +1,7 @@
 # ruff: noqa: RUF001  typographic punctuation is intended
 """Derive metrics and plain-English descriptions of a writing style from a `StyleTally`."""
 
+from collections import Counter
 from math import comb
 
 from parley.style.tally import StyleTally
@@ -24,7 +25,8 @@ def measure_diversity(tally: StyleTally) -> float | None:
     if total < _SAMPLE_WORDS:
         return None
     samples = comb(total, _SAMPLE_WORDS)
-    chances = [1 - comb(total - count, _SAMPLE_WORDS) / samples for count in sorted(tally.vocabulary.values())]
+    words_by_count = sorted(Counter(tally.vocabulary.values()).items())
+    chances = [words * (1 - comb(total - count, _SAMPLE_WORDS) / samples) for count, words in words_by_count]
     return sum(chances) / _SAMPLE_WORDS
 
 

@@ -4,8 +4,9 @@
 import re
 import unicodedata
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from itertools import pairwise
+from operator import add, sub
 from typing import Any, NamedTuple, Self, cast
 from zlib import crc32
 
@@ -101,19 +102,23 @@ class StyleTally(Value):
 
     def __add__(self, other: Self) -> Self:
         """Return the sum as a new tally."""
-        return type(self).model_construct(
-            **{name: _add_counts(getattr(self, name), getattr(other, name)) for name in type(self).model_fields}
-        )
+        return self._combine(other, add)
 
+    def __sub__(self, other: Self) -> Self:
+        """Return a new tally without one that was added before."""
+        return self._combine(other, sub)
 
-def _add_counts(a: Any, b: Any) -> Any:
-    if isinstance(a, int):
-        return a + b
-    more, fewer = (a, b) if len(a) >= len(b) else (b, a)
-    both = dict(more)
-    for key, count in fewer.items():
-        both[key] = both.get(key, 0) + count
-    return both
+    def _combine(self, other: Self, operator: Callable[[int, int], int]) -> Self:
+        fields: dict[str, Any] = {}
+        for name, counts in self:
+            if isinstance(counts, int):
+                fields[name] = operator(counts, getattr(other, name))
+                continue
+            fields[name] = dict(counts)
+            for key, count in getattr(other, name).items():
+                if total := operator(fields[name].pop(key, 0), count):
+                    fields[name][key] = total
+        return self.model_construct(**fields)
 
 
 class _TextCounter:

@@ -18,10 +18,8 @@ from parley.events.project import MessagePosted, NoteAdded, PassageShared
 from parley.events.room import ResultReached
 from parley.events.twin import (
     Corrected,
-    Explained,
     Forgotten,
     PreferenceStated,
-    Recommended,
     Retracted,
     TimeBooked,
     VerdictRemembered,
@@ -50,8 +48,6 @@ _HAS_SEVERAL_SENTENCES = (
 )
 _WRITTEN_BY_ROOMS = VerdictRemembered | TimeBooked
 _CITED_KINDS = (NoteAdded.get_kind(), PassageShared.get_kind(), ResultReached.get_kind())
-_KINDS_NOT_IN_SNAPSHOTS = {each.get_kind() for each in (MessageAnswered, VerdictRemembered, Recommended, Explained)}
-"""A twin's snapshot has at most the IDs of these events."""
 _ADOPTED = "The wording and values of each decision that a room adopted. DELETE /rooms/{id} erases a room."
 _KEPT_IN_ROOMS = (
     "In earlier rooms: sealed scores and vetoes, and the messages and notes that people typed themselves, even if "
@@ -130,10 +126,7 @@ class JournalErasure:
         await remove_erased_keys(rewrite, self._person)
         await rewrite.fence(rewrite.touched)
         for stream in self._list_touched("twin/"):
-            kinds = rewrite.touched[stream]
-            pending.streams[stream] = [*rewrite.restored[stream], *kinds]
-            if folded := [rewrite.versions[id] for id, kind in kinds.items() if kind not in _KINDS_NOT_IN_SNAPSHOTS]:
-                rewrite.removed["snapshot"] += await rewrite.run("drop_snapshot", address=stream, since=min(folded))
+            pending.streams[stream] = [*rewrite.restored[stream], *rewrite.touched[stream]]
         pending.person = self._person or None
         pending.twins = sorted(each for each in rewrite.fenced if each.startswith("twin/") and each != "twin/")
         return pending

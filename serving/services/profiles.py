@@ -63,7 +63,7 @@ async def get_profile(
     person = await replica.adapters.registry.get_person(uid)
     stored = await replica.twin(uid).call(TwinMemory.profile)
     entries, stream = [*list_entries(stored), *find_routines(stored, replica.adapters.clock.now())], twin_address(uid)
-    documents, chat_turns = await replica.twin(uid).call(TwinMemory.count_sources)
+    documents, chat_turns = await replica.adapters.journal.count_sources(stream)
     stats = ProfileStats(
         entries=len(entries),
         superseded=sum(entry.superseded for entry in entries),

@@ -9,10 +9,10 @@ from unittest.mock import AsyncMock, patch
 import psycopg
 import pytest
 
+from actors.twin_memory import _SNAPSHOT_SCHEMA
 from graph import local_neo4j
 from memory.erasure.inventory import IMPERSONAL_TABLES, INDIRECTLY_ERASED_TABLES, PERSONAL_TABLES
 from memory.erasure.rewrite import JournalRewrite
-from memory.journal.leases import PostgresSnapshots
 from memory.postgres import Connection
 from parley.clock import FixedClock
 from parley.errors import RequestError, SyncError
@@ -114,35 +114,20 @@ async def state_facts(harness: TwinHarness, uid: str, texts: list[str]) -> list[
     return [ErasureTarget(what="memory", of=uid, name=str(each.id)) for each in drafts]
 
 
-async def test_a_snapshot_is_deleted_only_if_it_has_read_what_is_erased(harness: TwinHarness) -> None:
+async def test_a_snapshot_outlasts_an_erasure_and_gives_nothing_of_what_is_erased(harness: TwinHarness) -> None:
     uid, eraser = await harness.person("snap"), make_eraser(harness, rewrite_after_s=3600)
-    [old] = await state_facts(harness, uid, ["I keep axolotls"])
+    old, _ = await state_facts(harness, uid, ["I keep axolotls", "I breed newts"])
     await harness.activate(uid)
     with patch("actors.twin_memory._SNAPSHOT_INTERVAL", 1):
         await harness.project_everything()
-    [new] = await state_facts(harness, uid, ["I breed newts"])
 
-    assert "snapshot" not in (await eraser.erase(new)).removed
-    assert [each.quote for each in (await (await harness.activate(uid)).memory.profile()).entries] == [
-        "I keep axolotls"
-    ]
-    assert (await eraser.erase(old)).removed["snapshot"] == 1
-    assert not (await (await harness.activate(uid)).memory.profile()).entries
+    await eraser.erase(old)
 
-
-async def test_few_snapshots_stay_and_one_is_never_far_before_an_erased_event(harness: TwinHarness) -> None:
-    uid, postgres = await harness.person("thin"), make_eraser(harness).adapters.postgres
-    await state_facts(harness, uid, ["I keep bees"])
-    fence, snapshots = (await harness.activate(uid)).memory.fence, PostgresSnapshots(postgres)
-    for version in range(1, 201):
-        await snapshots.save(fence, version, "test", str(version))
-
-    dropped = 0
-    for age in (1, 5, 20, 40):
-        since = {"address": fence.address, "since": 200 - age}
-        dropped += await postgres.run(lambda db, since=since: JournalRewrite(db).run("drop_snapshot", **since))
-        assert age < 200 - int(await snapshots.load(fence.address, "test") or 0) <= 4 * age
-    assert dropped < 10
+    [(state, event_ids)] = await harness.adapters.postgres.fetch_batched(
+        "load_snapshot", address=twin_address(uid), shape=_SNAPSHOT_SCHEMA
+    )
+    assert old.name in event_ids and "axolotl" not in state
+    assert [each.quote for each in (await (await harness.activate(uid)).memory.profile()).entries] == ["I breed newts"]
 
 
 async def test_explanations_go_only_if_their_twin_knew_what_is_erased(harness: TwinHarness) -> None:

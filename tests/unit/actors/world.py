@@ -111,8 +111,8 @@ class NoSnapshots:
     async def load(self, address: str, schema: str) -> None:
         return None
 
-    async def save(self, *_: object) -> bool:
-        return True
+    async def save(self, *_: object) -> None:
+        pass
 
 
 class TwinWorld:

@@ -1,5 +1,6 @@
 """The fold: retractions, expiry, writing style, confidentiality and snapshots."""
 
+from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 from random import Random
 from typing import Any
@@ -8,9 +9,22 @@ from uuid import uuid4
 import pytest
 
 from actors.profile.disclosure import DisclosurePolicy
-from actors.profile.fold import FoldState, ProfileFold
-from parley.events.twin import PreferenceStated, Retracted, TwinEvent, ValuesWritten, VerdictRemembered
-from parley.journal import Episode
+from actors.profile.fold import ProfileFold, Snapshot
+from parley.disclosure import DisclosureRecord
+from parley.events.chat import MessageSent
+from parley.events.twin import (
+    Disclosed,
+    ExtractionFinished,
+    Forgotten,
+    PreferenceStated,
+    Retracted,
+    TwinEvent,
+    ValuesWritten,
+    VerdictRemembered,
+)
+from parley.identity import make_chat_key
+from parley.journal import Episode, select
+from parley.style import StyleTally
 from tests.fakes.events import make_chat_turn, make_imported_item
 
 AT = datetime(2026, 5, 3, 12, tzinfo=UTC)
@@ -47,17 +61,20 @@ def fold(*episodes: Episode) -> ProfileFold:
     return folded
 
 
+def reload(folded: ProfileFold, episodes: Sequence[Episode]) -> ProfileFold:
+    """Restore a fold from its snapshot, and from those of the journal's `episodes` that it names."""
+    (snapshot, ids), again = folded.take_snapshot(), fold()
+    again.restore(Snapshot.model_validate_json(snapshot.model_dump_json()), [x for x in episodes if str(x.id) in ids])
+    return again
+
+
 def list_current(folded: ProfileFold) -> list[str]:
     return [each.value.to_edge().object for each in folded.profile.current]
 
 
-def test_retraction_applies_to_profile_and_snapshot() -> None:
+def test_retraction_applies_to_profile() -> None:
     sushi, tea = make_preference(1, "sushi"), make_preference(2, "tea")
-    folded = fold(sushi, tea, make_event(3, Retracted(ids=[str(sushi.id), str(uuid4())])))
-    assert list_current(folded) == ["tea"]
-    again = ProfileFold("ana", "Ana", "UTC")
-    again.restore(FoldState.model_validate_json(folded.state.model_dump_json()))
-    assert list_current(again) == ["tea"]
+    assert list_current(fold(sushi, tea, make_event(3, Retracted(ids=[str(sushi.id), str(uuid4())])))) == ["tea"]
 
 
 def test_retraction_restores_superseded_statement() -> None:
@@ -88,15 +105,22 @@ def test_style_counts_each_own_sentence_once() -> None:
         make_preference(6, "sushi", span=span, quote="I like sushi and tea."),
         make_preference(7, "tea", span=span, quote="I like sushi and tea."),
     )
-    assert folded.state.style.sentences == 3
-    again = ProfileFold("ana", "Ana", "UTC")
-    again.restore(FoldState.model_validate_json(folded.state.model_dump_json()))
-    again.read([make_preference(8, "more", span=span, quote="I like sushi and tea.")])
-    assert again.state.style.sentences == 3
+    assert folded.writing.count_style().sentences == 3
+
+
+def test_style_follows_the_texts_that_were_written_last() -> None:
+    def write(numbers: range, text: str, days: int) -> list[Episode]:
+        events = [make_event(number, make_imported_item(text, own=True)) for number in numbers]
+        return [each.replace(occurred_at=AT + timedelta(days=days)) for each in events]
+
+    folded = fold(*write(range(1, 6), "hey there!!! 🙂", days=0))
+    assert folded.writing.count_style().emoji == {"🙂": 5}
+    folded.read([*write(range(6, 506), "I walk a lot.", days=1), *write(range(506, 520), "yo", days=-1)])
+    assert folded.writing.count_style() == sum([StyleTally.from_text("I walk a lot.")] * 200, StyleTally())
 
 
 def make_message(number: int, session: str = "s", **fields: Any) -> Episode:
-    event = make_event(number, make_chat_turn("...", session_id=session, **fields))
+    event = make_event(number, make_chat_turn("Why?", session_id=session, **fields))
     return event.model_copy(update={"transaction_id": f"t{number}"})
 
 
@@ -130,12 +154,60 @@ def test_opening_secrecy_request_covers_next_message() -> None:
     ) == ["tea"]
 
 
-def test_secrecy_request_works_across_snapshot() -> None:
-    early = fold(make_message(1), make_extracted(2, "karaoke"))
-    late = ProfileFold("ana", "Ana", "UTC")
-    late.restore(FoldState.model_validate_json(early.state.model_dump_json()))
-    late.read([make_message(3, requests_secrecy=True)])
-    assert (DisclosurePolicy(late, "p").list_entries("group"), list_current(late)) == ([], ["karaoke"])
+def test_a_snapshot_needs_no_settled_message_but_the_last_and_has_no_words() -> None:
+    events = list[Episode]()
+    for number in range(1, 100, 3):
+        events += [
+            make_message(number, "axolotls", message_id=str(number)),
+            make_answer(number + 1, number, "axolotls"),
+        ]
+        events.append(make_event(number + 2, make_imported_item("Newts are better.", own=False)))
+    events.append(make_preference(100, "axolotls"))
+    snapshot, ids = fold(*events).take_snapshot()
+    assert ids == {str(events[-4].id), str(events[-1].id)} and "axolotl" not in snapshot.model_dump_json()
+
+
+def make_answer(number: int, message: int, session: str) -> Episode:
+    answer = make_event(number, make_chat_turn("Yes.", "twin", session_id=session, message_id=str(message)))
+    return answer.replace(key=make_chat_key(session, str(message), "twin"))
+
+
+def make_next_event(random: Random, events: Sequence[Episode]) -> Episode:
+    number, messages = len(events) + 1, select(events, MessageSent)
+    stated = [str(each.id) for each in select(events, PreferenceStated)]
+    kind, recent = random.choice("mmmmaaeessdfi"), random.choice(messages[-2:] or [None])
+    if recent and kind == "a":
+        answer = make_answer(number, recent.version, recent.event.session_id)
+        if all(each.key != answer.key for each in events):
+            return answer
+    if recent and kind == "e":
+        finished = ExtractionFinished(source=str(recent.id), statements=0, is_set_aside=random.random() < 0.1)
+        return make_event(number, finished)
+    if recent and kind == "s":
+        return make_preference(number, f"dish {number}").replace(transaction_id=recent.transaction_id)
+    if stated and kind == "d":
+        record = DisclosureRecord(project="p", room=f"r{number}", audience=(), named=[random.choice(stated[:3])])
+        return make_event(number, Disclosed(record=record.replace(is_unsent=random.random() < 0.5)))
+    if stated and kind == "f":
+        ids = [random.choice(stated)]
+        return make_event(number, Forgotten(ids=ids, restorable=ids, awaits_erasure=True))
+    if kind == "i":
+        return make_event(number, make_imported_item("I walk a lot.", own=True).replace(project=f"p{number}"))
+    flags = {name: random.random() < 0.15 for name in ("requests_secrecy", "is_amendment", "needs_extraction")}
+    return make_message(number, random.choice("sst"), message_id=str(number), **flags)
+
+
+@pytest.mark.parametrize("seed", range(30))
+def test_a_fold_that_is_restored_again_and_again_equals_one_that_has_read_everything(seed: int) -> None:
+    random, events, whole, restored = Random(seed), list[Episode](), fold(), fold()
+    for _ in range(100):
+        events.append(make_next_event(random, events))
+        whole.read(events)
+        restored.read(events)
+        if random.random() < 0.3:
+            restored = reload(restored, events)
+        assert restored.state == whole.state
+    assert restored.writing.count_style() == whole.writing.count_style()
 
 
 def test_secrecy_request_covers_late_extraction() -> None:
