@@ -205,11 +205,11 @@ class TwinMemory:
 
     async def _read(self, event_ids: Sequence[str], *, states_nothing: bool = False) -> None:
         """Extract messages in order, so that each can supersede the one before."""
-        while any(map(self.recorder.is_unread, event_ids)):
+        while self.recorder.list_unread(event_ids):
             acquiring = self._extraction_lock.acquire()  # Its holder may have more time for the LLM than this caller.
             await (wait_for_llm(acquiring) if self._dependencies.model else acquiring)
             try:
-                if unread := list(filter(self.recorder.is_unread, event_ids)):
+                if unread := self.recorder.list_unread(event_ids):
                     with bind_cause(Cause(self.principal.uid, Priority.INTERACTIVE)):  # The author pays, whoever asks.
                         written = await self.recorder.record(unread, self.fence, states_nothing=states_nothing)
                     await self._apply_written(written)

@@ -49,9 +49,10 @@ class Recorder:
         self._dependencies = dependencies
         self._last_report: Episode | None = None
 
-    def is_unread(self, event_id: str) -> bool:
-        """Return whether an event is pending or was set aside."""
-        return event_id in self._fold.state.unextracted or event_id in self._fold.state.set_aside
+    def list_unread(self, event_ids: Sequence[str]) -> list[str]:
+        """Return those of these events that are pending or were set aside."""
+        unread = {*self._fold.state.unextracted, *self._fold.state.set_aside}
+        return [id for id in event_ids if id in unread]
 
     async def record(self, event_ids: Sequence[str], fence: Fence, *, states_nothing: bool = False) -> list[Episode]:
         """Extract the first of these unread events, a post together with the others of its project.
@@ -171,7 +172,7 @@ class Recorder:
         key, last = _make_report_key(event_id), self._last_report
         stored = last if last and last.key == key else await self._journal.find(self._stream, key)
         if stored is None or not isinstance(stored.event, ExtractionFinished):
-            return ProfileUpdate(is_waiting=self.is_unread(event_id))
+            return ProfileUpdate(is_waiting=bool(self.list_unread([event_id])))
         report, profile = stored.event, self._fold.profile
         ids = self._list_statement_ids(event_id, report.statements)
         by_id = {entry.id: entry for entry in profile.entries}
