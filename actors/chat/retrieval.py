@@ -123,10 +123,9 @@ class Retrieval:
         """Return the index, which is built on first use. Raises `RetrievalError`."""
         async with self._indexing:
             if self._namespace is None:
-                everything = await self._dependencies.recall.list_memories(self._principal.uid)
-                self._namespace = await asyncio.to_thread(
-                    Namespace, self._principal.uid, self._dependencies.recall, everything
-                )
+                uid, recall = self._principal.uid, self._dependencies.recall
+                oldest_first = reversed(await recall.list_memories(uid))  # A file's passages then arrive in order.
+                self._namespace = await asyncio.to_thread(Namespace, uid, recall, oldest_first)
             return self._namespace
 
     async def update_index(self, memories: Sequence[NewMemory], removed: Sequence[str]) -> None:
