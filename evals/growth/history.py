@@ -27,8 +27,12 @@ _MESSAGES_PER_CHAT_TURN = 40
 _FIRST_QUESTIONS = 25  # as many as a twin ever looks back
 
 
-def found_project(team: Team) -> None:
-    """Create the people and their project, with just enough history to fill a page of each list."""
+def found_project(team: Team, tours: int) -> None:
+    """Create the people and their project, with just enough history to fill a page of each list.
+
+    Args:
+        tours: How often each tour will be taken. One of them erases an entry of the first day each time.
+    """
     for uid in PEOPLE:
         team.call("put_person", by=uid, name=uid.title(), aliases=[OWNER] if uid == ANA else [])
     team.call("put_project", title="Team", members=PEOPLE)
@@ -36,6 +40,8 @@ def found_project(team: Team) -> None:
         if team.state and uid != ANA:
             team.call("join_project", by=uid)
         team.call("chat", by=uid, message=f"I love pizza. {team.prose.make_tastes()}")
+    for _ in range(tours):
+        team.first_entries.append(team.add_liking())
     for _ in range(_FIRST_QUESTIONS):
         team.send("chat", message=team.prose.make_question())
     for number in range(PAGE + 1):

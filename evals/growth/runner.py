@@ -82,7 +82,7 @@ def _measure_checkout(checkout: Installation, bench: Bench) -> dict[str, Figures
         )
         sizes = options["rooms"], options["messages"], options["memories"]
         age = partial(age_project, team, *sizes, at_once=1 if is_stepped else 6, is_baseline=checkout != Installation())
-        found_project(team)
+        found_project(team, 2 * options["repeats"])
         if options["twice"]:
             age()
         fresh, failed = _take_tours(team, tours, options["repeats"])

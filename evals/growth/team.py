@@ -47,6 +47,7 @@ class Team:
         site: The URL of a web server that has a calendar.
         reads: How often a GET is sent for one sample.
         samples: What the visits have used, by name.
+        first_entries: The IDs of entries that Ana made before any history.
     """
 
     http: httpx.Client
@@ -56,6 +57,7 @@ class Team:
     prose: ProseGenerator
     reads: int
     samples: defaultdict[str, list[Usage]] = field(default_factory=lambda: defaultdict(list))
+    first_entries: list[str] = field(default_factory=list)
 
     def visit(self, name: str, /, **arguments: Any) -> Any:
         """Like `call`, but measured. After a colon, `name` may tell apart several uses of an operation."""
@@ -115,6 +117,10 @@ class Team:
         question = f"What shall we eat at the {self.prose.make_word()} meeting in {self.prose.make_word().title()}?"
         issues = [{"name": "Dish", "kind": "choice", "options": options}]
         return {"project": PROJECT, "participants": PEOPLE, "question": question, "issues": issues}
+
+    def add_liking(self) -> str:
+        """Have Ana state a new liking, and return the ID of its entry."""
+        return self.call("chat", message=f"I like {self.prose.make_word()} cake.")["recorded"][0]["id"]
 
     def add_person(self) -> str:
         """Register somebody new, and return their UID."""

@@ -23,7 +23,7 @@ EXEMPT = {
 SEARCHES = {
     "chat: question", "chat: a colleague", "chat: about a decision", "complete_chat", "list_memories: search",
     "list_decisions: search", "ask_twins", "get_brief: topic", "run_selftest", "chat: after an erasure",
-    "chat: questions in a row",
+    "chat: questions in a row", "erase_memory", "erase_memory: of the first day",
 }  # fmt: skip
 WHOLE_HISTORY = {
     "export_person": "returns all of a person's history",
@@ -220,6 +220,7 @@ def erasure(team: Team) -> None:
     [entry] = team.visit("add_entries", entries=[{"value": liking}])["entries"]
     team.visit("correct_entry", entry=entry["id"], change="weaker")
     team.visit("erase_memory", id=entry["id"])
+    team.visit("erase_memory: of the first day", id=team.first_entries.pop())
     team.visit("chat: after an erasure", message=_write_question(team))
     team.visit("export_person")
     newcomer, link = team.add_person(), team.call("create_link")
