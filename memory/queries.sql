@@ -473,8 +473,12 @@ WITH ended AS (
 TABLE ended;
 
 -- name: load_snapshot
-SELECT n, state, events::text[]
+SELECT n, state
 FROM unnest(%(address)s::text[], %(shape)s::text[]) WITH ORDINALITY AS call (address, shape, n) JOIN snapshot USING (address, shape);
+
+-- name: snapshot_events
+SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
+FROM event WHERE id = ANY((SELECT events FROM snapshot WHERE address = %(address)s)::uuid[]) ORDER BY version;
 
 -- name: save_snapshot
 WITH owned AS (SELECT address FROM lease WHERE address = %(address)s AND epoch = %(epoch)s FOR SHARE)

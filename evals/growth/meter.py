@@ -37,8 +37,12 @@ UNION SELECT 'projections' WHERE EXISTS (SELECT FROM outbox) OR EXISTS (SELECT F
 UNION SELECT 'erasures' FROM erasure WHERE pending ->> 'person' IS NOT NULL
 UNION SELECT 'notifications' FROM notification_outbox WHERE next_at <= now()
 """
-# What a search returns is counted as `hits`, not as `rows`: a young project has fewer than the search asks for.
-_SEARCH = re.compile(r"(<=>|ts_rank).*LIMIT|^(search_texts|decisions_matched)$")
+_NOT_HISTORY = {
+    "hits": re.compile(r"(<=>|ts_rank).*LIMIT|^(search_texts|decisions_matched)$"),
+    "loaded": re.compile(r'^snapshot_events$|^SELECT id, payload FROM "memory" WHERE payload->>\? = \? LIMIT'),
+}
+"""What is counted apart from other `rows`. A young project has fewer `hits` than a search asks for. A twin that wakes
+has `loaded` its profile and, before its first search, the memories that it searches."""
 _IDLE_S = 10
 
 
@@ -140,7 +144,8 @@ class Meter:
         for query, calls, rows, blocks in self._sql.execute(_STATEMENTS):
             name = name_statement(query)
             usage["statements", name] += calls
-            usage["hits" if _SEARCH.search(name) else "rows", name] += rows
+            figure = next((figure for figure, pattern in _NOT_HISTORY.items() if pattern.search(name)), "rows")
+            usage[figure, name] += rows
             usage["blocks", name] += blocks
         info: Any = self._graph.info("stats", "commandstats")
         usage["graph_queries", ""] = sum(each["calls"] for name, each in info.items() if "_graph." in name.lower())

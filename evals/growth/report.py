@@ -12,7 +12,7 @@ from evals.growth.meter import Usage
 from evals.growth.tours import SEARCHES, WHOLE_HISTORY
 from scenarios.reporting import Figures
 
-_FIGURES = ("cpu_ms", "statements", "rows", "hits", "scanned", "blocks", "graph_queries", "graph_kb")
+_FIGURES = ("cpu_ms", "statements", "rows", "hits", "loaded", "scanned", "blocks", "graph_queries", "graph_kb")
 _NOTABLE_GROWTH = 5  # calls or rows of one statement
 
 

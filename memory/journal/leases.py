@@ -113,8 +113,8 @@ class PostgresSnapshots(PostgresStore):
 
     async def load(self, address: str, schema: str) -> tuple[str, list[Episode]] | None:
         """Return the state of a stream such as "twin/ana" as JSON, and its events, or None if none has `schema`."""
-        for state, ids in await self._postgres.fetch_batched("load_snapshot", address=address, shape=schema):
-            return state, list(map(parse_episode, await self._postgres.fetch_all("events_by_id", ids=ids)))
+        for (state,) in await self._postgres.fetch_batched("load_snapshot", address=address, shape=schema):
+            return state, list(map(parse_episode, await self._postgres.fetch_all("snapshot_events", address=address)))
         return None
 
     async def save(self, fence: Fence, schema: str, state: str, event_ids: Sequence[str]) -> None:

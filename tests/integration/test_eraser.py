@@ -13,11 +13,12 @@ from actors.twin_memory import _SNAPSHOT_SCHEMA
 from graph import local_neo4j
 from memory.erasure.inventory import IMPERSONAL_TABLES, INDIRECTLY_ERASED_TABLES, PERSONAL_TABLES
 from memory.erasure.rewrite import JournalRewrite
+from memory.journal.leases import PostgresSnapshots
 from memory.postgres import Connection
 from parley.clock import FixedClock
 from parley.errors import RequestError, SyncError
 from parley.events.twin import Explained, Retracted
-from parley.identity import person_group, project_group, twin_address
+from parley.identity import new_transaction, person_group, project_group, twin_address
 from parley.journal import Draft
 from parley.ports import FactGraph
 from parley.profile.facts import PersonalFact
@@ -110,7 +111,7 @@ async def test_a_later_statement_does_not_keep_the_key_of_an_erased_one(harness:
 async def state_facts(harness: TwinHarness, uid: str, texts: list[str]) -> list[ErasureTarget]:
     events = {text: make_stated(make_entry(PersonalFact(text=text), quote=text)) for text in texts}
     drafts = [Draft(stream=twin_address(uid), key=text, occurred_at=NOW, event=each) for text, each in events.items()]
-    await harness.adapters.journal.append(drafts, texts[0])
+    await harness.adapters.journal.append(drafts, new_transaction())
     return [ErasureTarget(what="memory", of=uid, name=str(each.id)) for each in drafts]
 
 
@@ -123,10 +124,8 @@ async def test_a_snapshot_outlasts_an_erasure_and_gives_nothing_of_what_is_erase
 
     await eraser.erase(old)
 
-    [(state, event_ids)] = await harness.adapters.postgres.fetch_batched(
-        "load_snapshot", address=twin_address(uid), shape=_SNAPSHOT_SCHEMA
-    )
-    assert old.name in event_ids and "axolotl" not in state
+    stored = await PostgresSnapshots(harness.adapters.postgres).load(twin_address(uid), _SNAPSHOT_SCHEMA)
+    assert stored and "axolotl" not in str(stored) and "newts" in str(stored)
     assert [each.quote for each in (await (await harness.activate(uid)).memory.profile()).entries] == ["I breed newts"]
 
 

@@ -21,6 +21,7 @@ from parley.events.twin import (
     TwinEvent,
     ValuesWritten,
     VerdictRemembered,
+    WordsPosted,
 )
 from parley.identity import make_chat_key
 from parley.journal import Episode, select
@@ -154,17 +155,25 @@ def test_opening_secrecy_request_covers_next_message() -> None:
     ) == ["tea"]
 
 
-def test_a_snapshot_needs_no_settled_message_but_the_last_and_has_no_words() -> None:
-    events = list[Episode]()
-    for number in range(1, 100, 3):
+def test_a_snapshot_has_no_words_and_needs_none_of_the_history() -> None:
+    liking = make_preference(1, "axolotls")
+    events = [liking]
+    for number in range(2, 200, 7):
+        post = make_event(number + 2, WordsPosted(project="p", text=""))
+        record = DisclosureRecord(project="p", room=f"r{number}", audience=(), named=[str(liking.id)])
         events += [
             make_message(number, "axolotls", message_id=str(number)),
             make_answer(number + 1, number, "axolotls"),
+            post,
+            make_event(number + 3, ExtractionFinished(source=str(post.id), statements=0)),
+            make_event(number + 4, make_imported_item("Newts are better.", own=False)),
+            make_event(number + 5, Disclosed(record=record)),
+            make_event(number + 6, VerdictRemembered(project="p", room=f"r{number}", text="Axolotls won.")),
         ]
-        events.append(make_event(number + 2, make_imported_item("Newts are better.", own=False)))
-    events.append(make_preference(100, "axolotls"))
     snapshot, ids = fold(*events).take_snapshot()
-    assert ids == {str(events[-4].id), str(events[-1].id)} and "axolotl" not in snapshot.model_dump_json()
+    first_disclosure, last_message = events[6], events[-7]
+    assert ids == {str(each.id) for each in (liking, first_disclosure, last_message)}
+    assert "xolotl" not in snapshot.model_dump_json()
 
 
 def make_answer(number: int, message: int, session: str) -> Episode:
