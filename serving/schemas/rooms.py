@@ -45,7 +45,7 @@ class _RoomQuestion(RoomTerms):
         }
     )
     question: FreeText = Field(min_length=3, max_length=2_000)
-    participants: list[PersonId] = Field(min_length=1, max_length=MAX_PARTICIPANTS)
+    participants: list[PersonId] = Field([], max_length=MAX_PARTICIPANTS, description="Defaults to all members.")
     issues: list[IssueRequest] | None = Field(None, max_length=MAX_ISSUES + MAX_TASKS)
     goal: Goal | None = Field(None, description=_GOAL)
     topics: list[Topic] | None = Field(
@@ -99,7 +99,7 @@ class PreviewIn(_RoomQuestion):
     @model_validator(mode="after")
     def _check_without_project(self) -> Self:
         others = self.model_fields_set - {"project", "question", "issues", "participants"}
-        if self.project is None and (others or len(self.participants) > 1):
+        if self.project is None and (others or len(self.participants) != 1):
             raise ValueError("without a project, give only the question, its issues and one participant")
         return self
 

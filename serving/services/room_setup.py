@@ -77,11 +77,11 @@ async def load_plan_proposal(room: str, project: str, replica: Replica) -> Propo
 
 def require_group(request: RoomRequest) -> RoomRequest:
     """Return the request. Raises RequestError (422) for one participant, whose preferences it would only reveal."""
-    if len(request.participants) == 1:
+    if len(request.participants) < 2:
         raise RequestError(
             "A room needs at least two people.",
             422,
-            "Name more participants, or ask one person's twin: POST /recommendations/generate.",
+            "Name more participants or invite members, or ask one person's twin: POST /recommendations/generate.",
         )
     return request
 

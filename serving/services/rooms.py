@@ -5,6 +5,7 @@ import uuid
 from collections.abc import AsyncGenerator, Awaitable, Callable
 from contextlib import aclosing
 from dataclasses import replace
+from functools import partial
 from typing import Annotated
 
 from pydantic import BaseModel, Field
@@ -52,16 +53,13 @@ async def open_room(replica: Replica, access: Access, body: RoomIn, idempotency_
 
     Repeating a request with the same `Idempotency-Key` returns the same room.
     """
-    request = build_room_request(body, access)
-    config = await create_room(
-        body, lambda room: configure_room(room, request, replica), replica, access, idempotency_key
-    )
+    config = await create_room(body, partial(_configure, body, replica, access), replica, access, idempotency_key)
     understanding = describe_understanding(config)
     return RoomOut(room_id=config.proposal.room, proposal_id=config.proposal.id, understanding=understanding)
 
 
 @operation(
-    (in_project("body.project") & shares_project("body.participants"))
+    (in_project("body.project") & if_present(shares_project, "body.participants"))
     | (is_self("body.participants") & is_omitted("body.project")),
     limit="rooms",
 )
@@ -70,13 +68,22 @@ async def preview_room(replica: Replica, access: Access, body: PreviewIn) -> Pre
     if body.project is None:
         config = await _configure_without_project(replica, body)
     else:
-        config = await configure_room("preview", build_room_request(body, access), replica)
+        config = await _configure(body, replica, access, "preview")
     return PreviewOut(
         title=config.title,
         asked_at=config.proposal.asked_at,
         timezone=config.proposal.timezone,
         understanding=describe_understanding(config),
     )
+
+
+async def _configure(body: RoomIn | PreviewIn, replica: Replica, access: Access, room: str) -> RoomConfig:
+    """A room of one would only reveal that person's preferences, so only they can open it, to wait for the others."""
+    fields = body.model_dump(exclude={"issues", "rules", "participants"})
+    people = body.participants or (await replica.adapters.registry.get_project(fields["project"])).members
+    request = RoomRequest(**fields, participants=tuple(people), rules=body.rules, issues=tuple(body.issues or ()))
+    awaits_others = body.asks_to_wait and people and access.may_speak_as(people[0])
+    return await configure_room(room, request if awaits_others else require_group(request), replica)
 
 
 async def _configure_without_project(replica: Replica, body: PreviewIn) -> RoomConfig:
@@ -118,20 +125,6 @@ async def create_room(
             )
         await replica.hosts.start_room(room)
     return stored[0].narrow(RoomOpened).event.config
-
-
-def build_room_request(body: RoomIn | PreviewIn, access: Access | None = None) -> RoomRequest:
-    """Convert a request body to the negotiation layer's type.
-
-    Raises:
-        RequestError: There is only one participant (422). Such a room would only reveal their preferences, so
-            only they can open it, to wait for the others.
-    """
-    request = RoomRequest(
-        **body.model_dump(exclude={"issues", "rules"}), rules=body.rules, issues=tuple(body.issues or ())
-    )
-    awaits_others = body.asks_to_wait and access and access.may_speak_as(body.participants[0])
-    return request if awaits_others else require_group(request)
 
 
 @operation(in_room("id"))

@@ -96,6 +96,20 @@ def test_a_brief_has_open_rooms_and_the_relevant_ones_of_many_decisions(client: 
     assert [each.room_id for each in brief.open_questions] == [room.room_id]
 
 
+def test_participants_default_to_the_members_at_the_first_attempt(client: ApiClient, family: str) -> None:
+    asked, members = {"project": family, "question": "Tea or cake?"}, list_members(family)
+    assert "cake" in client.api.preview_room(**asked).understanding.text
+    room = client.api.open_room(**asked, idempotency_key="1").room_id
+    assert client.api.get_room(room).participants == members
+
+    client.api.put_project(family, title="Alone", members=members[:1])
+    assert client.api.open_room(**asked, idempotency_key="1").room_id == room
+    with pytest.raises(Problem, match="at least two people"):
+        client.api.open_room(**asked)
+    with pytest.raises(Problem, match="one participant"):
+        client.api.preview_room(question="Tea or cake?")
+
+
 def test_a_proposal_in_prose_needs_an_llm(client: ApiClient, family: str) -> None:
     with pytest.raises(Problem, match="needs an LLM"):
         client.api.open_room(

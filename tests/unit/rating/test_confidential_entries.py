@@ -8,6 +8,7 @@ import pytest
 
 from actors.rating.ballot import cast_ballot
 from actors.twin import Twin
+from negotiation.config import RoomRequest
 from parley.errors import RequestError
 from parley.events.room import PositionWritten
 from parley.options import Candidate
@@ -19,8 +20,7 @@ from parley.questions.time import TimeIssue
 from parley.recommendations import RecommendationRequest
 from parley.schedule import Recurrence
 from scenarios.simulation.room import build_profile_draft
-from serving.schemas.rooms import RoomIn
-from serving.services.rooms import build_room_request
+from serving.services.room_setup import require_group
 from tests.fakes.room_people import RoomHarness, make_config
 from tests.fakes.room_people import ScriptedTwin as RoomPerson
 from tests.profiles import NOW, make_entry
@@ -98,7 +98,7 @@ async def test_recommendations_use_confidential_entries() -> None:
 
 def test_room_of_one_is_rejected_with_advice() -> None:
     with pytest.raises(RequestError) as refused:
-        build_room_request(RoomIn(project="trip", question="Karaoke or chess?", participants=["gus"]))
+        require_group(RoomRequest(project="trip", question="Karaoke or chess?", participants=["gus"]))
     assert refused.value.status == 422
     assert "POST /recommendations/generate" in refused.value.what_to_do
 
