@@ -10,6 +10,7 @@ import argparse
 import asyncio
 import json
 import sys
+import time
 import warnings
 from dataclasses import dataclass
 from datetime import date
@@ -33,6 +34,7 @@ type Json = dict[str, Any]
 
 MAX_QUESTIONS = 3
 MAX_VERSIONS = 5
+POLL_S = 3
 
 ROLE = """You plan for a team. Each member has a digital twin that reviews your plan, item by item. Keep to standing
 decisions and hard constraints, and invent no fact about the team. Write in the language of the goal. The JSON that
@@ -108,10 +110,11 @@ class PlanningAgent:
 
 @dataclass(frozen=True)
 class Team:
-    """A project on a Parley server."""
+    """A project on a Parley server, whose people get `patience_s` seconds to answer what their twins cannot."""
 
     parley: Client
     project: str
+    patience_s: float
 
     async def send(self, skill: str, **arguments: object) -> StreamResponse:
         """Call one of Parley's skills. Sending the same message again would be safe."""
@@ -126,36 +129,45 @@ class Team:
 
     async def decide(self, skill: str, **arguments: object) -> Json:
         """Call a skill that opens a room, and return the room once it has been counted."""
-        task = (await self.send(skill, project=self.project, **arguments)).task
+        response = await self.send(skill, project=self.project, **arguments)
+        return await self.read(response.task.id)
+
+    async def read(self, room_id: str) -> Json:
+        """Return a room once it has been counted."""
         while True:
-            response = await self.send("get_room", room_id=task.id, wait_s=50)
-            [room] = get_data_parts(response.message.parts)
-            if room["verdict"]:
+            [room] = get_data_parts((await self.send("get_room", room_id=room_id)).message.parts)
+            if room["status"] != "counting":
                 return room
-            if room["status"] != "open":
-                raise NeedsPeople("A room has no result.", room)
+
+    async def wait_for_people(self, room: Json) -> Json:
+        """Return a plan's room once people have answered what their twins could not. Raises NeedsPeople."""
+        show(f"Waiting for people to answer on the page: /#/rooms/{room['room_id']}", summarise(room))
+        deadline = time.monotonic() + self.patience_s
+        while room["plan"]["status"] == "awaiting_people":
+            if time.monotonic() >= deadline:
+                raise NeedsPeople("The twins cannot accept this plan without their people.", room)
+            await asyncio.sleep(POLL_S)
+            room = await self.read(room["room_id"])
+        return room
 
 
 async def pursue(goal: str, today: date, planner: PlanningAgent, team: Team) -> None:
     """Take a goal to an accepted plan and a timeline, and print each step. Raises NeedsPeople."""
     brief = await team.ask("get_brief", topic=goal)
-    members = [each["person"] for each in brief["members"]]
     preparation = await planner.write(Preparation, PREPARE, goal=goal, today=str(today), brief=brief["sections"])
-    findings = await consult(preparation, members, team)
+    findings = await consult(preparation, team)
     plan = await agree(await planner.write(WrittenPlan, DRAFT, findings=findings), planner, team)
-    await schedule(plan.title, members, planner, team)
+    await schedule(plan.title, planner, team)
 
 
-async def consult(preparation: Preparation, members: list[str], team: Team) -> Json:
+async def consult(preparation: Preparation, team: Team) -> Json:
     """Ask the twins, and open a room for each contested point. Return the answer to each question."""
     findings: Json = {}
     for question in preparation.inquiries[:MAX_QUESTIONS]:
-        answers = (await team.ask("ask_twins", question=question))["items"]
-        findings[question] = [" ".join([each["text"], *each["details"]]) for each in answers]
+        findings[question] = (await team.ask("ask_twins", question=question))["answers"]
         show(question, findings[question])
     for question in preparation.votes[:MAX_QUESTIONS]:
-        room = await team.decide("open_room", question=question, participants=members)
-        findings[question] = summarise(room)
+        findings[question] = summarise(await team.decide("open_room", question=question))
         show(question, findings[question])
     return findings
 
@@ -166,42 +178,40 @@ async def agree(plan: WrittenPlan, planner: PlanningAgent, team: Team) -> Writte
     while True:
         items = [{"label": each} for each in plan.items]
         room = await team.decide("submit_plan", title=plan.title, items=items, revises=previous)
-        review, previous = room["review"], room["room_id"]
-        show(
-            f"{plan.title}, version {review['version']:g}: {review['status']}",
-            [*(f"- {each}" for each in plan.items), *review["report"]],
-        )
+        show(f"{plan.title}, version {room['plan']['version']:g}", [f"- {each}" for each in plan.items])
+        if room["plan"]["status"] == "awaiting_people":
+            room = await team.wait_for_people(room)
+        review, previous = room["plan"], room["room_id"]
+        show(room["result"], review["findings"])
         if review["status"] == "accepted":
             await team.send("close_room", room_id=room["room_id"])
             return plan
         if review["status"] != "needs_revision":
-            raise NeedsPeople("The twins cannot accept this plan without their people.", room)
+            raise NeedsPeople("The plan's review has ended without a result.", room)
         if review["version"] >= MAX_VERSIONS:
             raise NeedsPeople(f"None of {MAX_VERSIONS} versions was accepted.", room)
-        plan = await planner.write(WrittenPlan, REVISE, review=review["report"])
+        plan = await planner.write(WrittenPlan, REVISE, review=review["findings"])
 
 
-async def schedule(title: str, members: list[str], planner: PlanningAgent, team: Team) -> None:
+async def schedule(title: str, planner: PlanningAgent, team: Team) -> None:
     """Get owners and dates. If the work does not fit even after a correction, the team chooses what gives way."""
     work = await planner.write(Work, SPLIT)
-    room = await assign(title, work, members, team)
-    if not room["verdict"]["timeline"]:
+    room = await assign(title, work, team)
+    if "timeline" not in room:
         corrected = await planner.write(Work, RESPLIT, result=summarise(room))
         if corrected != work:
-            room = await assign(title, corrected, members, team)
-    timeline = room["verdict"]["timeline"]
-    if timeline:
-        show("Timeline", ["{start} to {end}  {name}: {task} ({hours:g} h)".format(**x) for x in timeline])
-    if not timeline or room["verdict"]["provisional"]:
+            room = await assign(title, corrected, team)
+    if "timeline" in room:
+        show("Timeline", room["timeline"])
+    if "timeline" not in room or room.get("provisional"):
         raise NeedsPeople("The plan is accepted, but its tasks are not settled.", room)
 
 
-async def assign(title: str, work: Work, members: list[str], team: Team) -> Json:
+async def assign(title: str, work: Work, team: Team) -> Json:
     """Open a room that shares out the work, and return it."""
     room = await team.decide(
         "open_room",
         question=f"Who does what for “{title}”?",
-        participants=members,
         issues=[{"kind": "assignment", **each.model_dump(mode="json")} for each in work.tasks],
         period={"start": str(work.start), "end": str(work.end)},
     )
@@ -210,12 +220,11 @@ async def assign(title: str, work: Work, members: list[str], team: Team) -> Json
 
 
 def summarise(room: Json) -> list[str]:
-    """Return a room's record as lines."""
-    record = room["record"]
-    lines = [record["headline"], record["count"]]
-    for section in record["sections"]:
+    """Return a room's result and record as lines."""
+    lines = [room["result"]]
+    for section in room.get("record", ()):
         lines += [f"{section['title']}:", *(f"- {line}" for line in section["lines"])]
-    return list(filter(None, lines))
+    return lines
 
 
 def show(heading: str, lines: list[str]) -> None:
@@ -245,6 +254,7 @@ async def main(arguments: list[str]) -> None:
     parser.add_argument("project")
     parser.add_argument("goal")
     parser.add_argument("--url", default="http://127.0.0.1:8000")
+    parser.add_argument("--wait", type=float, default=30, help="minutes to wait if people have to answer (default: 30)")
     options = parser.parse_args(arguments)
 
     settings = load_settings()
@@ -253,7 +263,8 @@ async def main(arguments: list[str]) -> None:
     try:
         async with httpx.AsyncClient(headers=headers, timeout=600) as http:
             parley = await create_client(options.url, ClientConfig(httpx_client=http, streaming=False))
-            await pursue(options.goal, settings.clock.now().date(), PlanningAgent(model), Team(parley, options.project))
+            team = Team(parley, options.project, patience_s=options.wait * 60)
+            await pursue(options.goal, settings.clock.now().date(), PlanningAgent(model), team)
     except (NeedsPeople, A2AError, OpenAIError, ValidationError) as error:
         sys.exit(f"Stopped: {error}")
     finally:

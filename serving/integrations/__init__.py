@@ -1,1 +1,1 @@
-"""Twins and rooms over other protocols: OpenAI, MCP, WebSocket, webhooks and iCalendar."""
+"""Twins and rooms over other protocols: MCP, A2A and WebSocket."""

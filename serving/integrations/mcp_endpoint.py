@@ -13,8 +13,8 @@ router = APIRouter(include_in_schema=False)
 
 class _McpResponse(Response):
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        tools = await asyncio.to_thread(import_module, "serving.integrations.mcp_tools")  # The SDK loads on first use.
-        await tools.handle_request(scope, receive, send)
+        server = await asyncio.to_thread(import_module, "serving.integrations.mcp_server")
+        await server.handle_request(scope, receive, send)
 
 
 @router.post("/mcp", dependencies=[Depends(hold_stream)])

@@ -1,4 +1,4 @@
-"""Chat over a WebSocket, as POST /twin/{uid}/chat, and call the agents' operations. Each frame is JSON."""
+"""Chat over a WebSocket, as POST /twin/{uid}/chat. Each frame is JSON."""
 
 import asyncio
 import uuid
@@ -14,8 +14,6 @@ from parley.errors import RequestError, TwinError
 from parley.identity import SessionId
 from serving.api.dependencies import AccessDep, ReplicaDep, hold_stream
 from serving.auth.access import Access
-from serving.integrations.agent_operation import OperationCall
-from serving.integrations.operations import get_operation
 from serving.replica import Replica
 from serving.schemas.base import StreamEvent, Uid
 from serving.schemas.chat import ChatIn
@@ -102,13 +100,7 @@ async def _answer_frame(
     """Answer one frame. Access is checked each time, because a socket can outlive a membership."""
     try:
         await access.admit_request()
-        request = _parse_frame(frame, session_id)
-        if not isinstance(request, ChatIn):
-            operation = get_operation(str(request.pop("operation")))
-            result = await operation.run(operation.parse_arguments(request), OperationCall(replica, access))
-            yield StreamEvent("done", result.model_dump(mode="json"))
-            return
-        events = await stream_message(replica, access, uid, request)
+        events = await stream_message(replica, access, uid, _parse_frame(frame, session_id))
     except (RequestError, TwinError) as error:
         yield StreamEvent("error", Problem.from_error(error).model_dump())
         return
@@ -117,11 +109,9 @@ async def _answer_frame(
             yield event
 
 
-def _parse_frame(frame: str | bytes, session_id: str) -> ChatIn | dict[str, Any]:
-    """Return a chat message, or the fields of a frame that names an `operation`."""
+def _parse_frame(frame: str | bytes, session_id: str) -> ChatIn:
     try:
-        fields = _FIELDS.validate_json(frame)
-        return fields if "operation" in fields else ChatIn.model_validate({"session_id": session_id} | fields)
+        return ChatIn.model_validate({"session_id": session_id} | _FIELDS.validate_json(frame))
     except ValidationError as cause:
         raise convert_validation_error(
             cause, 'Send {"message": "..."}, with the fields of POST /twin/{uid}/chat.'

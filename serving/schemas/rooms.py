@@ -364,20 +364,6 @@ class AnswerIn(Schema):
         return self
 
 
-class UnderstandingIn(Schema):
-    """A confirmation or correction of a room's issues."""
-
-    model_config = ConfigDict(
-        json_schema_extra={
-            "examples": [{"issues": [{"name": "film", "options": [{"label": "Up"}, {"label": "Heat"}]}]}]
-        }
-    )
-    issues: list[IssueRequest] = Field(
-        [], max_length=MAX_ISSUES + MAX_TASKS, description=f"{_ISSUES} Omit it to confirm."
-    )
-    goal: Goal | None = Field(None, description=_GOAL)
-
-
 class SubmissionOut(Schema):
     """An accepted submission."""
 

@@ -69,13 +69,13 @@ async def check_twin(replica: Replica, access: Access, uid: Uid) -> None:
 
 
 @operation(_CAN_CHAT)
-async def send_message(replica: Replica, access: Access, uid: Uid, body: ChatIn, *, as_guest: bool = False) -> ChatOut:
+async def send_message(replica: Replica, access: Access, uid: Uid, body: ChatIn) -> ChatOut:
     """Send a message to a twin. The message is stored before the answer begins.
 
     The response is a stream of provisional `token` events, then `done` with the stored answer and its verified
     evidence. With `stream=false` it is that answer as JSON. Repeating a `message_id` returns the same answer.
     """
-    thread = await resolve_thread(uid, body, access, as_guest=as_guest)
+    thread = await resolve_thread(uid, body, access)
     return await fetch_answer(thread, await store_message(thread, body, replica), replica, access)
 
 

@@ -1,20 +1,18 @@
-"""Operations for the planner's loop: submit a plan, read the findings, submit a revision."""
+"""The operation that submits a plan, or a revision of one."""
 
 from functools import partial
 
 from negotiation.config import RoomRequest
-from parley.errors import RequestError
 from parley.public.plans import PlanReview
 from parley.questions.request import PlanRequest
 from parley.rooms.config import RoomConfig
 from serving.auth.access import Access
-from serving.auth.rules import if_present, in_project, in_room, shares_project
+from serving.auth.rules import if_present, in_project, shares_project
 from serving.replica import Replica
-from serving.schemas.base import Uid
 from serving.schemas.briefs import PlanIn
 from serving.services.operation import operation
 from serving.services.room_setup import configure_plan, load_plan_proposal
-from serving.services.rooms import WaitSeconds, create_room, load_room, wait_for_room
+from serving.services.rooms import create_room, load_room
 
 
 @operation(in_project("body.project") & if_present(shares_project, "body.participants"), limit="rooms")
@@ -25,7 +23,9 @@ async def submit_plan(replica: Replica, access: Access, body: PlanIn, idempotenc
     `review`. Repeating a request with the same `Idempotency-Key` returns the same room.
     """
     config = await create_room(body, partial(_configure, body, replica), replica, access, idempotency_key)
-    return await get_plan(replica, access, config.proposal.room)
+    review = (await load_room(config.proposal.room, replica, access)).build_state().review
+    assert review is not None
+    return review
 
 
 async def _configure(body: PlanIn, replica: Replica, room: str) -> RoomConfig:
@@ -40,12 +40,3 @@ async def _configure(body: PlanIn, replica: Replica, room: str) -> RoomConfig:
     )
     plan = PlanRequest.model_validate(body.model_dump(include=set(PlanRequest.model_fields), exclude_none=True))
     return await configure_plan(room, request, plan, previous, replica)
-
-
-@operation(in_room("id"))
-async def get_plan(replica: Replica, access: Access, id: Uid, wait_s: WaitSeconds = 0) -> PlanReview:
-    """Get a plan's review: which items block it and why, a change for each, and what it omits."""
-    await wait_for_room(replica, access, id, wait_s)
-    if (review := (await load_room(id, replica, access)).build_state().review) is None:
-        raise RequestError(f"The room {id!r} is not about a plan.", 404, f"Read it with GET /rooms/{id}.")
-    return review

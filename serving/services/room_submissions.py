@@ -19,6 +19,7 @@ from parley.journal import Draft
 from parley.messages import Message
 from parley.options import Goal
 from parley.outcomes import Question
+from parley.questions.request import IssueRequest
 from parley.rooms.config import check_deadline
 from parley.rooms.submissions import (
     AttendanceChanged,
@@ -39,7 +40,7 @@ from serving.auth.access import Access
 from serving.auth.rules import in_room, is_self, manages_room
 from serving.replica import Replica
 from serving.schemas.base import Uid
-from serving.schemas.rooms import AnswerIn, RoomChangeIn, SubmissionOut, UnderstandingIn, VoteIn
+from serving.schemas.rooms import AnswerIn, RoomChangeIn, SubmissionOut, VoteIn
 from serving.services.choices import (
     build_answer_drafts,
     build_plan_answer_drafts,
@@ -64,11 +65,10 @@ async def change_room(replica: Replica, access: Access, id: Uid, body: RoomChang
 
     Returns how the room now understands its question.
     """
-    if body.confirmed or body.goal or body.issues is not None:
-        return await correct_understanding(
-            replica, access, id, UnderstandingIn(issues=body.issues or [], goal=body.goal)
-        )
     history = await load_history(id, replica)
+    if body.confirmed or body.goal or body.issues is not None:
+        await access.spend("rooms")
+        return await (_reverse(history, body.goal, replica) if body.goal else _review(history, body.issues, replica))
     config = history.get_config()
     if body.cancelled:
         await cancel_room(replica, access, id)
@@ -82,17 +82,11 @@ async def change_room(replica: Replica, access: Access, id: Uid, body: RoomChang
     return describe_understanding(config)
 
 
-@operation(manages_room("id"), limit="rooms")
-async def correct_understanding(replica: Replica, access: Access, id: Uid, body: UnderstandingIn) -> Understanding:
-    """Confirm, correct or reverse a room's issues."""
-    history = await load_history(id, replica)
-    if body.goal and not body.issues:
-        return await _reverse(history, body.goal, replica)
-    config = history.get_config()
-    issues = ()
-    if body.issues:
-        parsed = await read_correction(history, body.issues, replica.parser)
-        issues = apply_goal(parsed.issues, body.goal)
+async def _review(history: RoomHistory, corrected: list[IssueRequest] | None, replica: Replica) -> Understanding:
+    """Replace a room's issues or, without any, confirm them."""
+    config, issues = history.get_config(), ()
+    if corrected:
+        issues = apply_goal((await read_correction(history, corrected, replica.parser)).issues, goal=None)
     await submit(IssuesReviewed(issues=issues), history, replica)
     return describe_understanding(config.apply_review(issues))
 

@@ -10,9 +10,10 @@ from websockets.exceptions import InvalidStatus
 
 from serving.auth.rate_limits import RATES
 from serving.auth.tokens import issue_local_token
+from tests.e2e.mcp_client import call_expecting_error, connect_mcp
 from tests.e2e.server import ApiClient, RunningServer, assert_accepted, assert_problem, make_options, wait_for
 from tests.e2e.test_chat_tools import use
-from tests.e2e.test_integrations import call_expecting_error, connect_mcp, make_user_message, open_socket
+from tests.e2e.test_integrations import make_user_message, open_socket
 from tests.openapi import list_operations
 
 type SignedIn = Callable[..., ApiClient]
@@ -138,13 +139,15 @@ async def assert_agents_are_refused(server: RunningServer, who: str, reason: str
 @pytest.mark.usefixtures("club")
 async def test_no_entry_point_lets_a_stranger_ask_a_twin(server: RunningServer, signed_in: SignedIn) -> None:
     eve, question = signed_in(EVE), "What do you love?"
-    reason = assert_problem(eve.chat(ANA, question), 403)["detail"]
+    assert_problem(eve.chat(ANA, question), 403)
     assert_problem(eve.http.post(f"/twin/{ANA}/chat?stream=true", json={"message": question}), 403)
     completion = {"model": ANA, "messages": [make_user_message(question)]}
     assert eve.http.post("/v1/chat/completions", json=completion).status_code == 403
     with pytest.raises(InvalidStatus, match="403"), open_socket(server, ANA, issue_local_token(server.state, EVE)):
         pass
-    await assert_agents_are_refused(server, EVE, reason, "ask_twin", person=ANA, question=question)
+    await assert_agents_are_refused(server, EVE, "403", "tell_twin", person=ANA, message=question)
+    reason = assert_problem(eve.http.post(f"/projects/{CLUB}/inquiries", json={"question": question}), 403)["detail"]
+    await assert_agents_are_refused(server, EVE, reason, "ask_twins", project=CLUB, question=question)
 
 
 async def test_no_entry_point_lets_a_stranger_read_a_room(

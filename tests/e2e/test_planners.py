@@ -10,14 +10,9 @@ from websockets.exceptions import InvalidStatus
 
 from memory.journal.membership import MAX_PLANNERS
 from serving.auth.tokens import issue_local_token
+from tests.e2e.mcp_client import call_tool, connect_mcp
 from tests.e2e.server import ApiClient, RunningServer, assert_problem, make_options
-from tests.e2e.test_integrations import (
-    call_tool,
-    connect_mcp,
-    exchange,
-    make_user_message,
-    open_socket,
-)
+from tests.e2e.test_integrations import exchange, make_user_message, open_socket
 
 DINNER = [{"name": "Dinner", "options": make_options("Sushi", "Pizza")}]
 QUESTION = "What do you love?"
@@ -76,11 +71,9 @@ async def probe_access(server: RunningServer, club: Club) -> dict[str, bool]:
         reached["socket"] = False
     async with connect_mcp(server, club.token) as mcp_client:
         reached["mcp projects"] = (await call_tool(mcp_client, "list_projects"))["projects"]
-        reached["mcp proposals"] = (await call_tool(mcp_client, "list_open_proposals"))["proposals"]
         reached["mcp room"] = not (await mcp_client.call_tool("get_room", {"room_id": club.room})).is_error
-        reached["mcp twin"] = not (
-            await mcp_client.call_tool("ask_twin", {"person": ana, "question": QUESTION})
-        ).is_error
+        asked = {"project": club.id, "question": QUESTION}
+        reached["mcp twins"] = not (await mcp_client.call_tool("ask_twins", asked)).is_error
     return {way: bool(result) for way, result in reached.items()}
 
 

@@ -1,4 +1,4 @@
-"""The planner's loop over HTTP, MCP and A2A, each through its official client."""
+"""The planner's loop over HTTP and A2A, each through its official client."""
 
 import asyncio
 import json
@@ -12,12 +12,10 @@ from a2a.client import Client, ClientConfig, create_client
 from a2a.helpers import get_data_parts, new_data_message, new_text_message
 from a2a.types import TaskState
 from a2a.utils import errors
-from autogen_core.utils import schema_to_pydantic_model
 
 from parley.client import Problem
 from serving.auth.tokens import issue_local_token
 from tests.e2e.server import ApiClient, RunningServer
-from tests.e2e.test_integrations import call_expecting_error, call_tool, connect_mcp
 
 CRETE = {
     "items": [{"label": "Fly to Crete"}, {"label": "Beach hotel"}],
@@ -137,31 +135,6 @@ def test_people_answer_for_what_twins_cannot_check(client: ApiClient, family: st
         api.submit_plan(**plan | {"project": other}, revises=room)
 
 
-async def test_the_loop_over_mcp(server: RunningServer, client: ApiClient, family: str) -> None:
-    helen, mark, _ = members = list_members(family)
-    async with connect_mcp(server, "") as mcp:
-        tools = {each.name: each.input_schema for each in (await mcp.list_tools()).tools}
-        assert "$ref" not in json.dumps(tools)
-        assert all(map(schema_to_pydantic_model, tools.values()))  # as AutoGen's MCP tools do
-        await call_tool(mcp, "put_project", project=family, title="Ours", members=members)
-        budget = {"type": "budget", "limit": {"amount": 2000, "currency": "GBP", "per": "group"}}
-        await call_tool(mcp, "add_context", project=family, value=budget)
-        brief = await call_tool(mcp, "get_brief", project=family, topic="A holiday")
-        assert [len(each["needs"] + each["wants"]) for each in brief["members"]] == [1, 0, 2]
-        assert brief["context"] == (await call_tool(mcp, "list_context", project=family))["entries"] != []
-        assert [(each.brief, len(each.named)) for each in client.api.list_disclosures(helen)] == [(True, 1)]
-
-        room = (await call_tool(mcp, "submit_plan", project=family, title="Nice", **NICE))["room_id"]
-        review = await call_tool(mcp, "get_plan", room_id=room, wait_s=50)
-        assert review["status"] == "needs_revision" and brief["context"][0]["text"] in "\n".join(review["report"])
-        assert "action" in await call_expecting_error(mcp, "record_action", room_id=room, action="accepted")
-        assert client.api.get_room(room).actions == []
-        asked = {"project": family, "participants": members, "question": "Pizza or sushi?"}
-        assert "sushi" in (await call_tool(mcp, "preview_room", **asked))["text"]
-        answer = await call_tool(mcp, "ask_twin", person=mark, question="What kind of holiday would you like?")
-        assert "Helen" not in answer["answer"]
-
-
 async def test_a_repeated_a2a_message_acts_once(http: httpx.AsyncClient, client: ApiClient, family: str) -> None:
     agent = await connect_a2a(http)
     message = write("submit_plan", project=family, title="Crete", **CRETE)
@@ -170,47 +143,65 @@ async def test_a_repeated_a2a_message_acts_once(http: httpx.AsyncClient, client:
     [room] = (each.room_id for each in client.api.list_rooms(family))
     assert {(each.task.id, each.task.context_id) for each in copies} == {(room, message.context_id)}
 
-    booked, paid = (write("record_action", room_id=room, status=each) for each in ("accepted", "done"))
-    for each in (booked, paid, booked):
+    helen = list_members(family)[0]
+    poll = client.api.open_room(project=family, question="Tea or cake?", wait_for_people=True).room_id
+    tea, cake = (
+        write("cast_vote", poll, person=helen, answers=[{"option": each, "answer": "yes"}]) for each in ("tea", "cake")
+    )
+    for each in (tea, cake, tea):
         await send(agent, each)
-    assert [each.status for each in client.api.get_room(room).actions] == ["accepted", "done"]
-    paid.message_id = booked.message_id
+    assert [row.answer for row in client.api.get_ballot(poll, helen).sections[0].rows] == [None, "yes"]
+    cake.message_id = tea.message_id
     with pytest.raises(errors.InvalidParamsError, match="409"):
-        await send(agent, paid)
+        await send(agent, cake)
 
-    prose = new_text_message("The train to Nice instead", context_id=message.context_id, role=types.Role.ROLE_USER)
-    revision = write("submit_plan", project=family, title="Nice", **NICE)
+    revision = write("submit_plan", project=family, title="Nice", revises=room, **NICE)
     revision.context_id = message.context_id
-    for each in (prose, revision):
-        each.reference_task_ids.append(room)
-    with pytest.raises(errors.InvalidParamsError, match="needs an LLM"):
-        await send(agent, prose)
     [review] = get_data_parts((await send(agent, revision)).task.artifacts[0].parts)
-    assert (review["status"], review["revises"]) == ("accepted", room)
+    assert (review["plan"]["status"], review["plan"]["version"]) == ("accepted", 2)
     listing = types.ListTasksRequest(context_id=message.context_id, page_size=1)
     listing.page_token = (page := await agent.list_tasks(listing)).next_page_token
     assert {each.id for each in (*page.tasks, *(await agent.list_tasks(listing)).tasks)} == {room, review["room_id"]}
+
+
+async def test_a_reference_to_a_plan_is_no_revision(http: httpx.AsyncClient, client: ApiClient, family: str) -> None:
+    """Microsoft's Agent Framework refers to the last task in every message, and sends only text."""
+    agent = await connect_a2a(http)
+    plan = (await send(agent, write("submit_plan", project=family, title="Crete", **CRETE))).task.id
+
+    async def say(text: str) -> str:
+        message = new_text_message(text, context_id=family, role=types.Role.ROLE_USER)
+        message.reference_task_ids.append(plan)
+        return (await send(agent, message)).task.id
+
+    question = client.api.get_room(await say("Hiking or a cruise?"))
+    assert (question.review, question.winner, question.participants) == (None, "Hiking", list_members(family))
+    other = await say(json.dumps({"skill": "submit_plan", "project": family, "title": "Nice", **NICE}))
+    assert client.api.get_room(other).review.revises is None
+    with pytest.raises(errors.InvalidParamsError, match="room_id: Field required"):
+        await say('{"skill": "cancel_room"}')
+    with pytest.raises(errors.InvalidParamsError, match="must be JSON"):
+        await say('{"skill": ')
 
 
 async def test_rooms_are_a2a_tasks(
     server: RunningServer, http: httpx.AsyncClient, client: ApiClient, family: str
 ) -> None:
     agent, streaming = await connect_a2a(http), await connect_a2a(http, streaming=True)
-    await send(agent, write("put_project", project=family, title="Ours", members=list_members(family)))
     client.api.admit_planner(family, "bot")
     http.headers["Authorization"] = f"Bearer {issue_local_token(server.state, 'bot', plans=[family])}"
-    await send(agent, write("add_context", project=family, text="We leave from Leeds."))
-    assert "Leeds" in str(await send(agent, write("list_context", project=family)))
 
-    asked = {"project": family, "participants": list_members(family), "question": "Hiking or a cruise?", "quorum": 2}
-    task, other = [(await send(agent, write("open_room", **asked, confirm=True))).task for _ in range(2)]
-    assert task.status.state == TaskState.TASK_STATE_INPUT_REQUIRED
-    assert (await agent.cancel_task(types.CancelTaskRequest(id=other.id))).status.state == TaskState.TASK_STATE_CANCELED
-    await send(streaming, write("correct_room", task.id))
-    [report] = get_data_parts((await agent.get_task(types.GetTaskRequest(id=task.id))).artifacts[0].parts)
+    asked = {"project": family, "question": "Hiking or a cruise?"}
+    draft, other = (client.api.open_room(**asked, confirm=True).room_id for _ in range(2))
+    assert (await agent.get_task(types.GetTaskRequest(id=draft))).status.state == TaskState.TASK_STATE_INPUT_REQUIRED
+    assert (await agent.cancel_task(types.CancelTaskRequest(id=other))).status.state == TaskState.TASK_STATE_CANCELED
+    request = types.SendMessageRequest(message=write("open_room", **asked))
+    first, *_ = [each async for each in streaming.send_message(request)]
+    task = await agent.get_task(types.GetTaskRequest(id=first.task.id))
+    [report] = get_data_parts(task.artifacts[0].parts)
     assert report["winner"] == "Hiking"
     with pytest.raises(errors.UnsupportedOperationError):
-        await send(agent, write("correct_room", task.id))
+        await send(agent, write("close_room", task.id))
     waiting = (await send(agent, write("open_room", **asked, wait_for_people=True))).task
     assert (waiting.status.state, [*waiting.artifacts]) == (TaskState.TASK_STATE_WORKING, [])
     assert (await send(agent, write("close_room", waiting.id))).task.status.state == TaskState.TASK_STATE_COMPLETED

@@ -298,12 +298,8 @@ def test_an_llms_reasons_reach_only_their_person_and_go_with_anything_erased(
             f"/recommendations/{advice.id}",
             f"/twin/{ana}/sessions/ideas",
         ]
-        call = {"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": {"name": "recommend", "arguments": asked}}
         for reader in (club.ana, club.ben, club.planner):
             responses = [reader.http.get(path) for path in paths]
-            responses.append(
-                reader.http.post("/mcp", json=call, headers={"accept": "application/json, text/event-stream"})
-            )
             assert {OWN_EYES in each.text for each in responses} == {reader is club.ana}
         assert OWN_EYES not in club.read_room(club.planner, room)
         assert "plimsor" in http.get(paths[0]).text.lower() and "plimsor" not in club.read_everything([room])

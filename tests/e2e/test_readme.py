@@ -1,5 +1,6 @@
 """The examples in the README and the tutorial work as written."""
 
+import asyncio
 import os
 import re
 import shlex
@@ -16,11 +17,12 @@ from unittest.mock import patch
 import pytest
 
 from examples import planner
+from parley.client import Client
 from parley.settings import REPOSITORY, load_settings
 from serving.runtime.record import find_server
 from tests.cli import run_cli
 from tests.e2e.conftest import NO_ENTITIES
-from tests.e2e.server import JUNE, SINGLE_PROCESS, server_environment
+from tests.e2e.server import JUNE, SINGLE_PROCESS, server_environment, wait_for
 from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
 
 
@@ -85,12 +87,12 @@ def test_readme_example_prints_what_it_shows() -> None:
         assert printed == shown
 
 
-async def run_planner(*scripted: dict[str, Any]) -> list[str]:
+async def run_planner(*scripted: dict[str, Any], wait: str = "0") -> list[str]:
     """Run the tutorial's planner command on an LLM with these scripted answers, and return its prompts."""
     _, script, *arguments = shlex.split(read_blocks("docs/tutorial.md", "sh").splitlines()[-1])
     assert Path(script).samefile(planner.__file__)
     with ModelEndpoint(map(ChatReply, scripted)) as llm, patch.dict(os.environ, OPENAI_BASE_URL=llm.base_url):
-        await planner.main([*arguments, "--url", find_server(load_settings()).url])
+        await planner.main([*arguments, "--wait", wait, "--url", find_server(load_settings()).url])
     return [each.prompt for each in llm.requests]
 
 
@@ -108,7 +110,7 @@ async def test_the_planner_revises_its_plan_and_gets_a_timeline(capsys: pytest.C
         {"start": "2026-07-06", "end": "2026-08-14", "tasks": tasks},
     )
     printed = capsys.readouterr().out
-    assert "version 1: needs_revision" in printed and "version 2: accepted" in printed
+    assert re.search("version 1.*needs changes.*version 2.*plan is accepted", printed, re.DOTALL)
     assert printed.index("Omar: Design (6 h)") < printed.index("Mia: Backend (8 h)")
     assert "people forget to shop" in prompts[0] and "There is no majority for it." in prompts[1]
     assert "Must change: Video ads" in prompts[2]
@@ -120,6 +122,27 @@ async def test_the_planner_revises_its_plan_and_gets_a_timeline(capsys: pytest.C
 async def test_the_planner_stops_when_no_twin_can_judge_its_plan() -> None:
     with pytest.raises(SystemExit, match="without their people"):
         await run_planner({"inquiries": [], "votes": []}, {"title": "Office", "items": ["Granite doorstop"]})
+
+
+@pytest.mark.usefixtures("tutorial")
+async def test_the_planner_waits_for_people_to_accept_what_no_twin_can_judge() -> None:
+    client = Client(find_server(load_settings()).url)
+
+    def accept_as_mia() -> None:
+        wait_for(lambda: "Waiting for people" in str(show.call_args_list), "the planner waits")
+        [question] = (each for each in client.list_questions("mia") if each.title == "Team day")
+        client.answer_question("mia", question=question.id, answer="yes")
+
+    tasks = [{"name": "Hire canoes", "hours": 1, "after": [], "due": None}]
+    planning = run_planner(
+        {"inquiries": [], "votes": []},
+        {"title": "Team day", "items": ["Canoe trip"]},
+        {"start": "2026-09-01", "end": "2026-09-11", "tasks": tasks},
+        wait="10",
+    )
+    with client, patch.object(planner, "show") as show:
+        await asyncio.gather(planning, asyncio.to_thread(accept_as_mia))
+        assert ("Canoe trip",) in [each.items for each in client.list_decisions("recipes")]
 
 
 @pytest.mark.usefixtures("shell")

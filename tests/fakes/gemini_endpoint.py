@@ -44,6 +44,14 @@ class RawReply:
 
 
 @dataclass(frozen=True)
+class CallReply:
+    """A response that calls a tool."""
+
+    name: str
+    arguments: Mapping[str, Any]
+
+
+@dataclass(frozen=True)
 class ErrorReply:
     status: int
     name: str = "UNAVAILABLE"
@@ -51,7 +59,7 @@ class ErrorReply:
     retry_delay: str | None = None
 
 
-Reply = EntityReply | RawReply | ErrorReply
+Reply = EntityReply | RawReply | CallReply | ErrorReply
 
 
 @dataclass(frozen=True)
@@ -111,11 +119,14 @@ class _Handler(QuietHandler):
         return self._json(200, _answer(reply))
 
 
-def _answer(reply: EntityReply | RawReply) -> dict[str, Any]:
+def _answer(reply: EntityReply | RawReply | CallReply) -> dict[str, Any]:
     if isinstance(reply, RawReply) and reply.blocked:
         return {"promptFeedback": {"blockReason": "SAFETY"}, "modelVersion": "scripted"}
     reason = reply.finish_reason if isinstance(reply, RawReply) else "STOP"
-    content = {"role": "model", "parts": [{"text": reply.text}]}
+    if isinstance(reply, CallReply):
+        content = {"role": "model", "parts": [{"functionCall": {"name": reply.name, "args": reply.arguments}}]}
+    else:
+        content = {"role": "model", "parts": [{"text": reply.text}]}
     usage = {"promptTokenCount": 100, "candidatesTokenCount": 20, "thoughtsTokenCount": 3}
     return {
         "candidates": [{"content": content, "finishReason": reason, "index": 0}],

@@ -20,6 +20,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import batched
 from typing import Any
+from uuid import uuid4
 
 from evals.local_endpoint import find_schema_name, list_tool_names
 from tests.fakes.http_server import LocalServer, QuietHandler
@@ -152,6 +153,10 @@ class _Handler(QuietHandler):
 
     def _answer(self, reply: ChatReply, request: Request) -> None:
         message: dict[str, Any] = {"role": "assistant", "content": reply.text, "refusal": None}
+        if reply.calls and "tools" in request.body:  # Parley's own calls are JSON text.
+            functions = [{"name": name, "arguments": json.dumps(arguments)} for name, arguments in reply.calls]
+            calls = [{"id": uuid4().hex, "type": "function", "function": each} for each in functions]
+            message |= {"content": None, "tool_calls": calls}
         choice = {"index": 0, "message": message, "logprobs": None, "finish_reason": reply.finish_reason}
         head = _head(request.body, "chat.completion")
         self._json(200, {**head, "choices": [choice], "usage": _usage(request, reply)})
@@ -236,7 +241,7 @@ def _find_request_error(body: dict[str, Any]) -> str | None:
     for message in messages:
         if message.get("role") not in ("system", "developer", "user", "assistant", "tool"):
             return f"{message.get('role')!r} is not a role"
-        if not isinstance(message.get("content"), str | list):
+        if not isinstance(message.get("content"), str | list) and not message.get("tool_calls"):
             return "a message needs content"
     return None
 

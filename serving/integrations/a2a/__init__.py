@@ -1,1 +1,1 @@
-"""The Agent2Agent protocol: operations are skills, and a room or a plan is a task."""
+"""The Agent2Agent protocol: tools are skills, and a room or a plan is a task."""

@@ -40,13 +40,15 @@ from a2a.utils.errors import (
 )
 from a2a.utils.task import validate_page_size
 from fastapi import Request, Response
+from pydantic_core import from_json
 
 from negotiation.record import format_markdown
 from parley.errors import RequestError, TwinError
 from parley.identity import UID_PATTERN, derive_id
 from serving.auth.access import Access
-from serving.integrations.agent_operation import AgentOperation, OperationCall
-from serving.integrations.operations import INSTRUCTIONS, OPERATIONS, build_room_report, get_operation
+from serving.integrations.agent_tool import AgentTool, ToolCall
+from serving.integrations.reports import report_room
+from serving.integrations.toolset import INSTRUCTIONS, TOOLS, get_tool
 from serving.replica import Replica
 from serving.schemas.problems import Problem
 from serving.schemas.rooms import RoomState
@@ -62,8 +64,8 @@ MAX_WAIT_S = 300
 _STARTS_TASK = ("open_room", "submit_plan")
 _MEDIA_TYPES = ("application/json", "text/plain")
 _USAGE = (
-    'Send one data part, {"skill": ID, ...arguments}; the arguments are typed as in /openapi.json. Text alone is put '
-    "to all members of your project as a question or a proposal."
+    'Send {"skill": ID, ...arguments} as one data part, or as text. Any other text is put to all members of your '
+    "project as a question or a proposal."
 )
 OPEN_STATES = (TaskState.TASK_STATE_WORKING, TaskState.TASK_STATE_INPUT_REQUIRED)
 
@@ -79,7 +81,7 @@ _STATES = {
 
 async def handle_request(request: Request, replica: Replica, access: Access) -> Response:
     """Answer one JSON-RPC request of protocol 1.0 or 0.3."""
-    (route,) = create_jsonrpc_routes(_Handler(OperationCall(replica, access)), "/a2a", enable_v0_3_compat=True)
+    (route,) = create_jsonrpc_routes(_Handler(ToolCall(replica, access)), "/a2a", enable_v0_3_compat=True)
     return await route.endpoint(request)
 
 
@@ -99,7 +101,7 @@ def _convert_errors() -> Generator[None]:
 
 
 class _Handler(RequestHandler):
-    def __init__(self, call: OperationCall) -> None:
+    def __init__(self, call: ToolCall) -> None:
         self._call = call
 
     @override
@@ -188,7 +190,7 @@ class _Handler(RequestHandler):
 # in Postgres also stops a late copy from undoing later changes.
 
 
-async def _handle_message(message: Message, call: OperationCall) -> Task | Message:
+async def _handle_message(message: Message, call: ToolCall) -> Task | Message:
     """Return the task that a message starts or continues, or else a message with the operation's result.
 
     Raises:
@@ -197,57 +199,63 @@ async def _handle_message(message: Message, call: OperationCall) -> Task | Messa
     """
     key = derive_id("a2a", call.access.caller.subject, message.message_id).hex
     skill, values = await _read_request(message, call)
-    operation, call = get_operation(skill), replace(call, key=key)
-    arguments = operation.parse_arguments(values)
-    if operation.effect == "reads" or skill == "ask_twin":  # a twin repeats its stored answer
-        return _reply(message, key, (await operation.run(arguments, call)).model_dump(mode="json"))
+    tool, call = get_tool(skill), replace(call, key=key)
+    arguments = tool.parse_arguments(values)
+    if tool.effect == "reads" or skill == "tell_twin":  # a twin repeats its stored answer
+        return _reply(message, key, await tool.run(arguments, call))
     receipts = call.replica.receipts
     receipt = await receipts.claim(key, _hash_content(message))
     if receipt.done:
         return await _load_task(receipt.task, call) if receipt.task else _reply(message, key, {"repeated": True})
     if message.task_id and (await _load_task(message.task_id, call)).status.state not in OPEN_STATES:
-        raise UnsupportedOperationError("The task has ended. Leave out `taskId`, and name it in `referenceTaskIds`.")
-    result = (await operation.run(arguments, call)).model_dump(mode="json")
+        raise UnsupportedOperationError("The task has ended. Leave out `taskId`, and give it as `room_id`.")
+    result = await tool.run(arguments, call)
     task, context = (result["room_id"], message.context_id) if skill in _STARTS_TASK else (message.task_id, "")
     await receipts.complete(key, task, context)
     return await _load_task(task, call) if task else _reply(message, key, result)
 
 
-async def _read_request(message: Message, call: OperationCall) -> tuple[str, dict[str, Any]]:
-    """Return the skill and its arguments. The text and the referenced task fill those that the data leaves out."""
+async def _read_request(message: Message, call: ToolCall) -> tuple[str, dict[str, Any]]:
+    """Return the skill and its arguments. The text and `taskId` fill those that the data leaves out.
+
+    `referenceTaskIds` is ignored: it only says that tasks are related, and some clients set it on every message.
+    """
     if any(part.WhichOneof("content") not in ("text", "data") for part in message.parts):
         raise ContentTypeNotSupportedError("Send text and data parts, not files.")
     if not re.fullmatch(r"[ -~]{0,200}", message.context_id):
         raise InvalidParamsError("`contextId` may have at most 200 printable ASCII characters.")
     data, text = get_data_parts(message.parts), get_message_text(message)
+    if not data and text.lstrip().startswith("{"):  # Some clients cannot send data parts.
+        data, text = [_parse_json(text)], ""
     if data[1:] or not all(isinstance(each, dict) for each in data):
         raise InvalidParamsError('Send one data part: {"skill": ID, ...arguments}.')
-    values: dict[str, Any] = data[0] if data else await _address_text(message, call)
-    skill, referenced = str(values.pop("skill", "")), next(iter(message.reference_task_ids), "")
+    values: dict[str, Any] = data[0] if data else {"skill": "open_room", "project": await _find_project(message, call)}
+    skill = str(values.pop("skill", ""))
     if message.task_id and skill in _STARTS_TASK:
-        raise UnsupportedOperationError("This starts a new task. Leave out `taskId`, or move it to `referenceTaskIds`.")
-    implied = dict.fromkeys(("text", "question", "topic"), text)
-    implied |= {"revises": referenced, "room_id": message.task_id or referenced}
-    fields = get_operation(skill).arguments.model_fields
-    return skill, {name: value for name, value in implied.items() if value and name in fields} | values
+        raise UnsupportedOperationError("This starts a new task. Leave out `taskId`.")
+    implied = dict.fromkeys(("text", "question", "topic", "message"), text) | {"room_id": message.task_id}
+    offered = get_tool(skill).input_schema["properties"]
+    return skill, {name: value for name, value in implied.items() if value and name in offered} | values
 
 
-async def _address_text(message: Message, call: OperationCall) -> dict[str, Any]:
-    """Text alone revises the plan that it references. Otherwise it is a question for all members."""
-    for room in message.reference_task_ids[:1]:
-        await _load_task(room, call)  # reports a missing room as a missing task
-        state = await get_room(call.replica, call.access, room)
-        if state.review:
-            return {"skill": "submit_plan", "project": state.project, "title": f"Version {state.review.version + 1}"}
+def _parse_json(text: str) -> Any:
+    try:
+        return from_json(text)
+    except ValueError as error:
+        raise InvalidParamsError(f'Text that starts with "{{" must be JSON: {error}.') from error
+
+
+async def _find_project(message: Message, call: ToolCall) -> str:
+    """Return the ID of the project that `contextId` names, or else of the caller's only one."""
     projects = await list_accessible_projects(call.replica, call.access)
     projects = [each for each in projects if each.id == message.context_id] or projects
     if len(projects) != 1:
         raise InvalidParamsError('Set `contextId` to the ID of one of your projects: {"skill": "list_projects"}.')
-    return {"skill": "open_room", "project": projects[0].id, "participants": projects[0].members}
+    return projects[0].id
 
 
 def _hash_content(message: Message) -> str:
-    content = [get_data_parts(message.parts), get_message_text(message), message.task_id, *message.reference_task_ids]
+    content = [get_data_parts(message.parts), get_message_text(message), message.task_id]
     return derive_id("content", message.message_id, json.dumps(content, sort_keys=True)).hex
 
 
@@ -257,7 +265,7 @@ def _reply(message: Message, key: str, data: dict[str, Any]) -> Message:
     )
 
 
-# --- The agent card: one skill per operation.
+# --- The agent card: one skill per tool.
 
 
 def build_agent_card(url: str, *, needs_token: bool) -> dict[str, Any]:
@@ -272,7 +280,7 @@ def build_agent_card(url: str, *, needs_token: bool) -> dict[str, Any]:
         capabilities=AgentCapabilities(streaming=True, push_notifications=False),
         default_input_modes=_MEDIA_TYPES,
         default_output_modes=_MEDIA_TYPES,
-        skills=[_describe_skill(*each) for each in OPERATIONS.items()],
+        skills=[_describe_skill(*each) for each in TOOLS.items()],
     )
     agent.security_schemes["bearer"].http_auth_security_scheme.scheme = "Bearer"
     if needs_token:
@@ -280,21 +288,21 @@ def build_agent_card(url: str, *, needs_token: bool) -> dict[str, Any]:
     return agent_card_to_dict(agent)
 
 
-def _describe_skill(name: str, operation: AgentOperation) -> AgentSkill:
-    fields = operation.arguments.model_fields
+def _describe_skill(name: str, tool: AgentTool) -> AgentSkill:
+    schema = tool.input_schema
     return AgentSkill(
         id=name,
         name=name.replace("_", " ").capitalize(),
-        description=f"{operation.description} Arguments: {', '.join(fields) or 'none'}.",
-        tags=["group decisions", operation.effect],
-        examples=[json.dumps({"skill": name} | {key: "..." for key, each in fields.items() if each.is_required()})],
+        description=f"{tool.description} Arguments: {json.dumps(schema['properties'], ensure_ascii=False)}",
+        tags=["group decisions", tool.effect],
+        examples=[json.dumps({"skill": name} | dict.fromkeys(schema.get("required", ()), "..."))],
     )
 
 
 # --- Show rooms as A2A tasks. A task is built from the journal on every read, under the permissions of that moment.
 
 
-async def _load_task(room: str, call: OperationCall) -> Task:
+async def _load_task(room: str, call: ToolCall) -> Task:
     """Return a room as a task. Raises TaskNotFoundError alike if it is missing and if it is somebody else's."""
     if not re.fullmatch(UID_PATTERN, room):
         raise TaskNotFoundError
@@ -311,13 +319,12 @@ async def _load_task(room: str, call: OperationCall) -> Task:
     if task.status.state in OPEN_STATES:
         _explain_wait(task, state)
     elif state.verdict:
-        name, result = ("review", state.review) if state.review else ("verdict", build_room_report(state))
-        parts = [new_data_part(result.model_dump(mode="json")), new_text_part(_describe_result(state))]
-        task.artifacts.append(Artifact(artifact_id=f"{room}-{state.round}", name=name, parts=parts))
+        parts = [new_data_part(report_room(state)), new_text_part(_describe_result(state))]
+        task.artifacts.append(Artifact(artifact_id=f"{room}-{state.round}", name="result", parts=parts))
     return task
 
 
-async def list_tasks(request: ListTasksRequest, call: OperationCall) -> ListTasksResponse:
+async def list_tasks(request: ListTasksRequest, call: ToolCall) -> ListTasksResponse:
     """List the rooms of the caller's projects, by their last change of state. Only those that go on are replayed."""
     validate_page_size(size := request.page_size or _DEFAULT_PAGE_SIZE)
     moment, _, room = request.page_token.partition("/")
@@ -345,7 +352,7 @@ def _build_task(room: RoomTask) -> Task:
 def _explain_wait(task: Task, state: RoomState) -> None:
     text = ""
     if state.status == "draft":
-        text = f'{state.understanding.text}\nConfirm with {{"skill": "correct_room"}}, or add the correct `issues`.'
+        text = f"{state.understanding.text}\nConfirm this on the page, or with PATCH /rooms/{task.id}."
     elif state.waiting_for:
         text = state.headline
     if text:

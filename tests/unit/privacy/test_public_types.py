@@ -14,14 +14,13 @@ from parley.ballots import CountedBallot, PrivateRating, Veto
 from parley.outcomes import Question, QuestionPart, Turnout
 from parley.proposals import Proposal
 from parley.public import Public
-from serving.integrations.operations import RoomReport
 from serving.routes.table import ROUTES
 from serving.schemas.rooms import ProposalStatus, RoomState, VoteOut
 from serving.schemas.streams import RoomStreamEvent, SentEvent
 from tests.fakes.room_people import view_openly
 from tests.unit.negotiation.test_pass import PROPOSAL, Outing
 
-ROOM_VIEWS = (RoomState, RoomStreamEvent, ProposalStatus, RoomReport)
+ROOM_VIEWS = (RoomState, RoomStreamEvent, ProposalStatus)
 PUBLISHED_FIELDS = Path(__file__).with_name("published_fields.txt")
 MARKER = "not for readers"
 SEALED_MODULES = (

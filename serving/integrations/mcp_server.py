@@ -1,5 +1,6 @@
-"""Serve the planner's operations as MCP tools (protocol 2026-07-28, and the earlier versions with a handshake)."""
+"""Serve the tools over MCP (protocol 2026-07-28, and the earlier versions with a handshake)."""
 
+import json
 import logging
 from importlib.metadata import version
 from typing import Any, cast
@@ -11,47 +12,46 @@ from starlette.requests import Request
 from starlette.types import Receive, Scope, Send
 
 from parley.errors import RequestError, TwinError
-from serving.integrations.agent_operation import OperationCall
-from serving.integrations.operations import INSTRUCTIONS, OPERATIONS, get_operation
+from serving.integrations.agent_tool import ToolCall
+from serving.integrations.toolset import INSTRUCTIONS, TOOLS, get_tool
 from serving.schemas.problems import Problem
 
 log = logging.getLogger(__name__)
 
-_TOOLS = [
+_LISTED = [
     Tool(
         name=name,
-        description=operation.description,
-        input_schema=operation.input_schema,
-        output_schema=operation.result.model_json_schema(mode="serialization"),
+        description=tool.description,
+        input_schema=tool.input_schema,
         annotations=ToolAnnotations(
-            read_only_hint=operation.effect == "reads",
-            destructive_hint=operation.effect == "replaces",
-            idempotent_hint=operation.effect != "adds",
+            read_only_hint=tool.effect == "reads",
+            destructive_hint=tool.effect == "replaces",
+            idempotent_hint=tool.effect != "adds",
             open_world_hint=False,
         ),
     )
-    for name, operation in OPERATIONS.items()
+    for name, tool in TOOLS.items()
 ]
 
 
 async def _list_tools(*_: object) -> ListToolsResult:
-    return ListToolsResult(tools=_TOOLS)
+    return ListToolsResult(tools=_LISTED)
 
 
 async def _call_tool(context: ServerRequestContext[Any], params: CallToolRequestParams) -> CallToolResult:
     """Errors become results, from which an LLM can recover."""
     request = cast(Request, context.request)
-    call = OperationCall(request.scope["replica"], request.scope["access"])
+    call = ToolCall(request.scope["replica"], request.scope["access"])
     try:
-        operation = get_operation(params.name)
-        result = await operation.run(operation.parse_arguments(params.arguments or {}), call)
+        tool = get_tool(params.name)
+        result = await tool.run(tool.parse_arguments(params.arguments or {}), call)
     except (RequestError, TwinError) as error:
         return CallToolResult(content=[TextContent(text=Problem.from_error(error).summary)], is_error=True)
     except Exception:  # The SDK would send its message to the caller.
         log.exception("An MCP tool failed")
         return CallToolResult(content=[TextContent(text="Internal error. See the server's log.")], is_error=True)
-    text = TextContent(text=result.model_dump_json())
-    return CallToolResult(content=[text], structured_content=result.model_dump(mode="json"))
+    text = json.dumps(result, ensure_ascii=False, separators=(",", ":"))
+    return CallToolResult(content=[TextContent(text=text)])  # google-genai would send structured content as well.
 
 
 _server = Server(

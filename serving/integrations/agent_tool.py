@@ -1,0 +1,161 @@
+"""An operation as an agent sees it: a few flat arguments with a plain schema, and a short result."""
+
+import inspect
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import Any, Literal
+
+from pydantic import BaseModel, Field, ValidationError, create_model
+from pydantic_core import from_json
+
+from parley.errors import RequestError
+from parley.identity import UID_PATTERN, PersonId
+from serving.auth.access import Access
+from serving.replica import Replica
+from serving.schemas.base import Schema
+from serving.schemas.problems import convert_validation_error
+from serving.services.operation import Operation
+
+type Json = dict[str, Any]
+
+_KEY = (str | None, Field(None, max_length=200, description="A repeated call with this key acts once."))
+_PERSON = (PersonId | None, Field(None, description="Your person. Needed only on a server without sign-in."))
+_FORMATS = {"date": "YYYY-MM-DD", "date-time": "ISO 8601, with its UTC offset"}
+
+
+@dataclass(frozen=True)
+class ToolCall:
+    """Who calls a tool. `key` is its idempotency key, unless the arguments have one."""
+
+    replica: Replica
+    access: Access
+    key: str | None = None
+
+
+@dataclass(frozen=True)
+class AgentTool:
+    """One MCP tool and A2A skill. Its arguments are a selection of its operation's parameters and `body` fields.
+
+    Attributes:
+        operation: Takes `replica` and `access` first, and checks access. Its `uid` is the argument `person`, which
+            defaults to the caller.
+        effect: Whether it only reads, adds data or replaces data.
+        description: What it does, for an LLM.
+        arguments: The names that are offered. `items.label` offers a field of an object, or of a list's objects.
+        report: Shortens the operation's result. By default, that is a report already, or else means only "done".
+        hints: Descriptions by argument name, in place of the operation's own.
+        id: The argument that fills the parameter `id`.
+    """
+
+    operation: Callable[..., Awaitable[Any]]
+    effect: Literal["reads", "adds", "replaces"]
+    description: str
+    arguments: Sequence[str]
+    report: Callable[[Any], Json] = lambda result: result if isinstance(result, dict) else {"done": True}
+    hints: Mapping[str, str] = field(default_factory=dict[str, str])
+    id: str = "room_id"
+
+    @cached_property
+    def input_schema(self) -> Json:
+        """The JSON Schema of its arguments, with only the keywords that every SDK and model takes.
+
+        These are `type`, `description`, `enum`, `items`, `properties` and `required`. Bounds are checked on a call.
+        """
+        schema = self._model.model_json_schema()
+        return self._simplify(schema, "", schema.get("$defs", {}))
+
+    def parse_arguments(self, values: Mapping[str, object]) -> BaseModel:
+        """Return validated arguments. Null counts as omitted. Raises RequestError (422) for a bad or unknown one."""
+        offered, given = self.input_schema["properties"], dict[str, object]()
+        advice = f"The arguments are: {', '.join(offered) or 'none'}."
+        for name, value in values.items():
+            if name not in offered:
+                raise RequestError(f"There is no argument {name[:80]!r}.", 422, advice)
+            if isinstance(value, str) and offered[name]["type"] in ("array", "object"):
+                with suppress(ValueError):  # Some clients send these as JSON text. Validation reports any other text.
+                    value = from_json(value)
+            if value is not None:
+                given[name] = value
+        try:
+            return self._model.model_validate(given)
+        except ValidationError as error:
+            raise convert_validation_error(error, advice) from error
+
+    async def run(self, arguments: BaseModel, call: ToolCall) -> Json:
+        """Call the operation with what `parse_arguments` returned, and return its report. Raises what that raises."""
+        values = dict[str, Any]()
+        for name, parameter in self._parameters.items():
+            if name == "body":
+                given = arguments.model_fields_set & parameter.annotation.model_fields.keys()
+                values[name] = parameter.annotation(**{each: getattr(arguments, each) for each in given})
+            elif name == "idempotency_key":
+                values[name] = getattr(arguments, name) or call.key
+            elif parameter.name == "uid":
+                values["uid"] = getattr(arguments, name) or _get_own_person(call.access)
+            else:
+                values[parameter.name] = getattr(arguments, name)
+        return self.report(await self.operation(call.replica, call.access, **values))
+
+    @cached_property
+    def _parameters(self) -> dict[str, inspect.Parameter]:
+        """The operation's own parameters, by the names that an agent uses."""
+        operation, names = self.operation, {"id": self.id, "uid": "person"}
+        signature = operation.signature if isinstance(operation, Operation) else inspect.signature(operation)
+        _replica, _access, *own = signature.parameters.values()
+        return {names.get(each.name, each.name): each for each in own}
+
+    @cached_property
+    def _model(self) -> type[BaseModel]:
+        """The operation's parameters and the fields of its `body`, side by side."""
+        base, fields = Schema, dict[str, Any]()
+        for name, parameter in self._parameters.items():
+            if name == "body":
+                base = parameter.annotation
+            elif name == "idempotency_key":
+                fields[name] = _KEY
+            elif parameter.name == "id":
+                fields[name] = (str, Field(pattern=UID_PATTERN))
+            elif name == "person":
+                fields[name] = _PERSON
+            else:
+                is_required = parameter.default is parameter.empty
+                fields[name] = (parameter.annotation, ... if is_required else parameter.default)
+        return create_model("Arguments", __base__=base, **fields)
+
+    def _simplify(self, node: Json, path: str, definitions: Json) -> Json:
+        """Return the plain schema of the argument at `path`. Of a union, that is the first member."""
+        node = node.get("anyOf", [node])[0]
+        if "$ref" in node:
+            node = definitions[node["$ref"].rpartition("/")[2]]
+        plain = {key: node[key] for key in ("type", "enum") if key in node}
+        if node.get("format") in _FORMATS:
+            plain["description"] = _FORMATS[node["format"]]
+        if plain["type"] == "array":
+            plain["items"] = self._simplify(node["items"], path, definitions)
+        if plain["type"] == "object":
+            plain["properties"] = {}
+            for name, inner_path in self._list_offered(path).items():
+                original = node["properties"][name]
+                plain["properties"][name] = inner = self._simplify(original, inner_path, definitions)
+                hint = self.hints.get(inner_path, original.get("description"))
+                if hint:
+                    inner["description"] = " ".join([hint, inner.get("description", "")]).strip()
+            if "required" in node:
+                plain["required"] = node["required"]
+        return plain
+
+    def _list_offered(self, path: str) -> dict[str, str]:
+        """Return the paths of the fields that are offered of the object at `path`, by their names."""
+        prefix = f"{path}." if path else ""
+        names = [each.removeprefix(prefix).partition(".")[0] for each in self.arguments if each.startswith(prefix)]
+        return {name: prefix + name for name in names}
+
+
+def _get_own_person(access: Access) -> str:
+    if access.caller.person:
+        return access.caller.person
+    if access.caller.owner:
+        raise RequestError("Nobody is signed in.", 422, "Give `person`: the ID of the person whose agent you are.")
+    raise RequestError("This is restricted to a person's own agent.", 403, "Connect with that person's token.")

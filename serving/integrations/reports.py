@@ -1,0 +1,140 @@
+"""What tools return: the words that an LLM needs and the fields that a program tests.
+
+Empty and false fields are left out. What has an order is a list, because A2A reorders an object's fields.
+"""
+
+from collections.abc import Iterable, Sequence
+
+from negotiation.people.ballot_form import BallotRow
+from parley.outcomes import Question
+from parley.people import Project
+from parley.public.messages import PublicMessage
+from parley.public.plans import PlanReview
+from parley.public.results import DatedTask, GridRow
+from serving.integrations.agent_tool import Json
+from serving.schemas.briefs import Brief, InquiryOut, ReportItem
+from serving.schemas.chat import ChatOut
+from serving.schemas.disclosure import OwnBallot
+from serving.schemas.notifications import Inbox
+from serving.schemas.rooms import RoomOut, RoomState
+
+_MAX_MESSAGES = 20
+
+
+def report_projects(projects: Sequence[Project]) -> Json:
+    """Report each project's ID, title and members' IDs."""
+    return {"projects": [{"id": each.id, "title": each.title, "members": list(each.members)} for each in projects]}
+
+
+def report_brief(brief: Brief) -> Json:
+    """Report a brief's sections. A section's note is its last line."""
+    sections = []
+    for section in brief.sections:
+        lines = _join_items(section.items) + ([section.note] if section.note else [])
+        if lines:
+            sections.append({"title": section.title, "lines": lines})
+    return {"sections": sections}
+
+
+def report_answers(inquiry: InquiryOut) -> Json:
+    """Report one line for each twin, with its quotes."""
+    return {"answers": _join_items(inquiry.items)}
+
+
+def report_submitted_plan(plan: PlanReview) -> Json:
+    """Report the items that the twins will check, and the sentences that belong to none."""
+    items = [each.label for each in plan.items]
+    return _drop_empty({"room_id": plan.room_id, "items": items, "unread": list(plan.unread)})
+
+
+def report_opened_room(room: RoomOut) -> Json:
+    """Report how the question was understood."""
+    return {
+        "room_id": room.room_id,
+        "understood": f"{room.understanding.text}\n{room.understanding.assumption}".strip(),
+    }
+
+
+def report_room(state: RoomState, ballot: OwnBallot | None = None) -> Json:
+    """Report a room's result, record and latest messages. Its `status` is `counting` until all input is counted."""
+    report = {
+        "room_id": state.room_id,
+        "question": state.question,
+        "status": "counting" if state.progress else state.status,
+        "closes_at": state.closes_at and state.closes_at.isoformat(),
+        "result": f"{state.record.headline} {state.record.count} {state.sequel}".strip(),
+        "record": [{"title": each.title, "lines": list(each.lines)} for each in state.record.sections],
+        "votes": state.grid and [_describe_votes(row, state) for row in state.grid.rows if row.votes],
+        "conversation": [each.describe() for each in state.conversation[-_MAX_MESSAGES:]],
+        "earlier_messages": len(state.conversation[:-_MAX_MESSAGES]),
+        "ballot": ballot and _report_ballot(ballot),
+    }
+    if state.review:
+        review = state.review
+        report["plan"] = {"version": review.version, "status": review.status, "findings": list(review.report)}
+    if state.verdict:
+        report["winner"] = state.winner
+        report["provisional"] = state.verdict.provisional
+        report["best_guess"] = state.verdict.best_guess
+        report["timeline"] = list(map(_describe_task, state.verdict.timeline))
+    return _drop_empty(report)
+
+
+def report_reply(reply: ChatOut) -> Json:
+    """Report a twin's answer, with the profile entries that the message added, or else the words that it rests on."""
+    recorded = [each.description for each in reply.recorded if not each.ended]
+    evidence = [] if recorded else list(dict.fromkeys(each.quote for each in reply.evidence))
+    return _drop_empty({"answer": reply.answer, "recorded": recorded, "evidence": evidence})
+
+
+def report_inbox(waiting: Sequence[Question], inbox: Inbox) -> Json:
+    """Report the questions with the answers that each takes, and the unread notifications that are no questions."""
+    questions = []
+    for each in waiting:
+        question = {"question": each.id, "room_id": each.room, "about": each.title, "text": each.text}
+        parts = [part.label for part in each.parts]
+        questions.append(_drop_empty(question | {"parts": parts, "answers": list(each.answers)}))
+    unread = [each for each in inbox.notifications if not each.read and each.kind != "question"]
+    news = [_drop_empty({"room_id": each.room_id, "about": each.title, "text": each.text}) for each in unread]
+    return {"questions": questions, "news": news}
+
+
+def report_message(message: PublicMessage) -> Json:
+    """Report a message as the room sees it."""
+    return {"posted": message.describe()}
+
+
+def name_rows(ballot: OwnBallot) -> dict[str, tuple[str, BallotRow]]:
+    """Return each row of a ballot with its issue's name, by its label. Of several issues, that is "ISSUE: LABEL"."""
+    rows = {}
+    for section in ballot.sections:
+        for row in section.rows:
+            is_clear = len(ballot.sections) == 1 or row.option.label == section.issue
+            rows[row.option.label if is_clear else f"{section.issue}: {row.option.label}"] = (section.issue, row)
+    return rows
+
+
+def _report_ballot(ballot: OwnBallot) -> Json:
+    options = []
+    for label, (_, row) in name_rows(ballot).items():
+        options.append(_drop_empty({"option": label, "answer": row.answer, "twin_suggests": row.suggested}))
+    proposal = ballot.proposal and ballot.proposal.model_dump(include={"id", "wording", "answer"}, exclude_none=True)
+    return _drop_empty({"options": options, "proposal": proposal, "notice": ballot.notice})
+
+
+def _describe_votes(row: GridRow, state: RoomState) -> str:
+    votes = [f"{state.names.get(uid, uid)} {cell.answer or cell.score}" for uid, cell in row.votes.items()]
+    return f"{row.label}: {', '.join(votes)}"
+
+
+def _describe_task(task: DatedTask) -> str:
+    hours = f" ({task.hours:g} h)" if task.hours else ""
+    return f"{task.start} to {task.end}  {task.name}: {task.task}{hours}"
+
+
+def _join_items(items: Iterable[ReportItem]) -> list[str]:
+    return [" | ".join([each.text, *each.details]) for each in items]
+
+
+def _drop_empty(fields: Json) -> Json:
+    return {name: value for name, value in fields.items() if value}

@@ -1,0 +1,44 @@
+"""The official MCP client, connected to a test server."""
+
+import json
+from collections.abc import AsyncGenerator
+from contextlib import asynccontextmanager
+from typing import Any
+
+import httpx2
+
+from tests.e2e.server import RunningServer
+
+
+def load_mcp(server: RunningServer) -> str:
+    """Have the server import the SDK, for which a client waits only 10 s. Returns the endpoint's URL."""
+    httpx2.post(url := f"{server.url}/mcp", trust_env=False, timeout=90)
+    return url
+
+
+@asynccontextmanager
+async def connect_mcp(server: RunningServer, token: str, mode: str = "auto") -> AsyncGenerator[Any]:
+    from mcp import Client
+    from mcp.client.streamable_http import streamable_http_client
+
+    headers = {"Authorization": f"Bearer {token}"} if token else {}
+    async with (
+        httpx2.AsyncClient(headers=headers, timeout=90, trust_env=False) as http,
+        Client(streamable_http_client(load_mcp(server), http_client=http), mode=mode) as mcp_client,
+    ):
+        yield mcp_client
+
+
+async def call_tool(mcp_client: Any, tool: str, **arguments: object) -> Any:
+    """Return a tool's result. While a room is counting, ask again, as an agent is told to."""
+    while True:
+        result = await mcp_client.call_tool(tool, arguments)
+        assert not result.is_error, result.content[0].text
+        if (report := json.loads(result.content[0].text)).get("status") != "counting":
+            return report
+
+
+async def call_expecting_error(mcp_client: Any, tool: str, **arguments: object) -> str:
+    result = await mcp_client.call_tool(tool, arguments)
+    assert result.is_error
+    return result.content[0].text

@@ -1,0 +1,220 @@
+"""The MCP tools, through the real clients of `mcp`, google-genai and Pydantic AI. The LLMs' answers are scripted."""
+
+import json
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Any
+from uuid import uuid4
+
+import pytest
+
+from serving.auth.tokens import issue_local_token
+from serving.integrations.toolset import TOOLS
+from tests.e2e.mcp_client import call_expecting_error, call_tool, connect_mcp, load_mcp
+from tests.e2e.server import ApiClient, RunningServer, wait_for
+from tests.fakes.gemini_endpoint import CallReply, GeminiEndpoint, RawReply
+from tests.fakes.model_endpoint import ChatReply, ModelEndpoint
+
+ALLERGY = "Is there anything you cannot eat?"
+
+
+@dataclass
+class Team:
+    """A project with a planner. Ben lets the group hear that he loves corn; Ana's allergy is private."""
+
+    id: str
+    ana: str
+    ben: str
+    tokens: dict[str, str]
+
+
+@pytest.fixture
+def team(server: RunningServer, client: ApiClient) -> Team:
+    id = f"team{uuid4().hex[:8]}"
+    ana, ben = client.create_group(id, {"ana": {}, "ben": {}})
+    client.ask(ana, "I am allergic to peanuts.")
+    client.ask(ben, "I love grilled corn.")
+    client.opt_in(ben, id)
+    client.api.admit_planner(id, "bot")
+    tokens = {"ana": issue_local_token(server.state, ana), "ben": issue_local_token(server.state, ben)}
+    return Team(id, ana, ben, tokens | {"planner": issue_local_token(server.state, "bot", plans=[id])})
+
+
+def label(*labels: str) -> list[dict[str, str]]:
+    return [{"label": each} for each in labels]
+
+
+def answer(**answers: str) -> list[dict[str, str]]:
+    return [{"option": option, "answer": each} for option, each in answers.items()]
+
+
+def list_answers(client: ApiClient, room: str, person: str) -> dict[str, str]:
+    rows = [row for section in client.api.get_ballot(room, person).sections for row in section.rows]
+    return {row.option.label: row.answer for row in rows if row.answer}
+
+
+async def test_gemini_plans_until_the_twins_accept(server: RunningServer, client: ApiClient, team: Team) -> None:
+    from google import genai
+
+    def read_last_result() -> Any:
+        [part] = gemini.requests[-1].body["contents"][-1]["parts"]
+        return json.loads(part["functionResponse"]["response"]["result"]["content"][0]["text"])
+
+    def review(*items: str, **terms: str) -> Iterator[CallReply]:
+        yield CallReply("submit_plan", {"project": team.id, "title": "Picnic", "items": label(*items), **terms})
+        room = {"room_id": read_last_result()["room_id"]}
+        while read_last_result().get("status", "counting") == "counting":
+            yield CallReply("get_room", room)
+
+    def script() -> Iterator[CallReply | RawReply]:
+        yield CallReply("list_projects", {})
+        yield CallReply("get_brief", {"project": read_last_result()["projects"][0]["id"]})
+        yield from review("Grilled corn", "Peanut satay")
+        yield from review("Grilled corn", revises=read_last_result()["room_id"])
+        yield CallReply("close_room", {"room_id": read_last_result()["room_id"]})
+        yield RawReply("Done.")
+
+    async with connect_mcp(server, team.tokens["planner"]) as mcp:
+        with GeminiEndpoint(script()) as gemini:
+            async with genai.Client(api_key="scripted", http_options={"base_url": gemini.base_url}).aio as sdk:
+                config: Any = {"tools": [mcp.session], "automatic_function_calling": {"maximum_remote_calls": 50}}
+                response = await sdk.models.generate_content(model="scripted", contents="A picnic", config=config)
+
+    assert response.text == "Done."
+    declared = {x["name"]: x for tool in gemini.requests[0].body["tools"] for x in tool["functionDeclarations"]}
+    assert declared.keys() == TOOLS.keys()
+    assert declared["submit_plan"]["parameters"]["properties"]["items"]["items"]["required"] == ["label"]
+    seen = json.dumps(gemini.requests[-1].body["contents"])
+    assert "I love grilled corn" in seen and "Must change: Peanut satay" in seen and "llergic" not in seen
+    assert len(seen) < 8_000
+    assert [each.items for each in client.api.list_decisions(team.id)] == [("Grilled corn",)]
+
+
+async def test_pydantic_ai_tells_a_twin_and_votes_from_the_inbox(
+    server: RunningServer, client: ApiClient, team: Team
+) -> None:
+    from pydantic_ai import Agent
+    from pydantic_ai.mcp import MCPToolset
+    from pydantic_ai.models.openai import OpenAIChatModel
+    from pydantic_ai.providers.openai import OpenAIProvider
+
+    room = client.decide(team.id, "Bowling or karaoke?", [], wait_for_people=True)["room_id"]
+    wait_for(lambda: client.api.list_notifications(team.ana).unread, "Ana is invited")
+
+    def call(name: str, **arguments: object) -> ChatReply:
+        return ChatReply("", calls=[(name, arguments)])
+
+    def read_last_result() -> str:
+        return llm.requests[-1].body["messages"][-1]["content"]
+
+    def script() -> Iterator[ChatReply]:
+        yield call("tell_twin", message="I love jazz.")
+        yield call("get_inbox")
+        invited = json.loads(read_last_result())["news"][0]["room_id"]
+        yield call("cast_vote", room_id=invited, answers=answer(darts="yes"))
+        yield call("cast_vote", room_id=invited, answers=answer(karaoke="yes", bowling="no"))
+        yield call("post_room_message", room_id=invited, text="I will bring a microphone.")
+        yield ChatReply("Done.")
+
+    with ModelEndpoint(script()) as llm:
+        model = OpenAIChatModel("scripted", provider=OpenAIProvider(base_url=llm.base_url, api_key="scripted"))
+        tools = MCPToolset(load_mcp(server), auth=team.tokens["ana"], init_timeout=90)
+        assert (await Agent(model, toolsets=[tools]).run("Vote for karaoke.")).output == "Done."
+
+    assert {each["function"]["name"] for each in llm.requests[0].body["tools"]} == TOOLS.keys()
+    assert "Use one of: Bowling; karaoke." in llm.requests[-1].prompt
+    assert "like jazz" in client.list_preferences(team.ana)
+    assert list_answers(client, room, team.ana) == {"Bowling": "no", "karaoke": "yes"}
+    said = client.api.get_room(room).conversation[-1]
+    assert (said.author, said.voice, said.text) == (team.ana, "person", "I will bring a microphone.")
+
+
+@pytest.mark.parametrize(("mode", "version"), [("auto", "2026-07-28"), ("legacy", "2025-11-25")])
+async def test_a_planner_asks_and_gets_a_timeline(
+    server: RunningServer, team: Team, mode: str, version: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("mcp.client.session.DISCOVER_TIMEOUT_SECONDS", 120)  # after 10 it takes the older protocol
+    async with connect_mcp(server, team.tokens["planner"], mode) as planner:
+        assert planner.protocol_version == version
+        asked = await call_tool(planner, "ask_twins", project=team.id, question="What about corn or peanuts?")
+        assert "I love grilled corn" in str(asked) and "peanut" not in str(asked)
+
+        work = {"project": team.id, "question": "Who does what?", "idempotency_key": "1"}
+        work["issues"] = [{"name": "Shop", "kind": "assignment", "hours": 2}]
+        work["period"] = {"start": "2026-06-08", "end": "2026-06-12"}
+        opened = await call_tool(planner, "open_room", **work)
+        assert await call_tool(planner, "open_room", **work) == opened
+        [task] = (await call_tool(planner, "get_room", room_id=opened["room_id"]))["timeline"]
+        assert task.startswith("2026-06-08") and task.endswith("Shop (2 h)")
+        await call_tool(planner, "cancel_room", room_id=opened["room_id"])
+        assert (await call_tool(planner, "get_room", room_id=opened["room_id"]))["status"] == "cancelled"
+
+
+async def test_a_result_is_a_best_guess_until_people_answer(server: RunningServer, team: Team) -> None:
+    async with connect_mcp(server, team.tokens["planner"]) as planner:
+        room = (await call_tool(planner, "open_room", project=team.id, question="Which logo: owl or fox?"))["room_id"]
+        await call_tool(planner, "get_room", room_id=room)
+        for name, is_guess, result in (("ana", True, "Best guess: fox."), ("ben", False, "Decided: fox.")):
+            async with connect_mcp(server, team.tokens[name]) as own:
+                [card] = (await call_tool(own, "get_inbox"))["questions"]
+                ratings = ", ".join({"owl": "if_need_be", "fox": "yes"}[each] for each in card["parts"])
+                await call_tool(own, "answer_question", question=card["question"], answer=ratings)
+            report = await call_tool(planner, "get_room", room_id=room)
+            assert ("best_guess" in report, report["result"].startswith(result)) == (is_guess, True)
+
+
+async def test_no_to_a_day_on_the_ballot_rules_it_out(server: RunningServer, client: ApiClient, team: Team) -> None:
+    question = "Which day, 12 or 13 June, and bowling or karaoke?"
+    room = client.api.open_room(project=team.id, question=question, wait_for_people=True).room_id
+    async with connect_mcp(server, team.tokens["ana"]) as ana, connect_mcp(server, team.tokens["planner"]) as planner:
+        day = (await call_tool(ana, "get_room", room_id=room))["ballot"]["options"][0]["option"]
+        await call_tool(ana, "cast_vote", room_id=room, answers=answer(**{day: "no"}), why="My hearing is then.")
+        own, public = [await call_tool(each, "get_room", room_id=room) for each in (ana, planner)]
+    assert own["ballot"]["options"][0] == {"option": "day: 12 June", "answer": "no"}
+    assert own["votes"] == [f"12 June: {client.api.get_room(room).names[team.ana]} no"]
+    assert "Not possible for somebody: 12 June." in str(public["record"])
+    assert not {"ballot", "votes"} & public.keys() and "hearing" not in str(public)
+
+
+async def test_a_vote_reopens_a_firm_result_only_if_asked(server: RunningServer, client: ApiClient, team: Team) -> None:
+    room = client.decide(team.id, "Grilled corn or soup?", [], wait_for_people=True)["room_id"]
+    client.api.transfer_project(team.id, owner=team.ben)
+    client.api.close_room(room)
+    vote = {"room_id": room, "answers": answer(soup="yes")}
+    async with connect_mcp(server, team.tokens["ben"]) as ben:
+        ballot = (await call_tool(ben, "get_room", room_id=room))["ballot"]
+        assert ballot["options"][0] == {"option": "Grilled corn", "twin_suggests": "yes"}
+        assert "409" in await call_expecting_error(ben, "cast_vote", **vote)
+        stale = {"proposal": "yes", "proposal_id": "replaced", "reopen": True}
+        assert "That proposal is not" in await call_expecting_error(ben, "cast_vote", **vote, **stale)
+        await call_tool(ben, "cast_vote", **vote, reopen=True)
+    assert list_answers(client, room, team.ben) == {"soup": "yes"}
+
+
+@pytest.mark.parametrize("caller", ["planner", "ben"])
+async def test_nobody_else_acts_as_a_person(server: RunningServer, client: ApiClient, team: Team, caller: str) -> None:
+    room = client.decide(team.id, "Bowling or karaoke?", [], wait_for_people=True)["room_id"]
+    [card] = client.api.list_questions(team.ana)
+    calls: dict[str, dict[str, Any]] = {
+        "tell_twin": {"message": ALLERGY},
+        "get_inbox": {},
+        "answer_question": {"question": card.id, "answer": "skip"},
+        "cast_vote": {"room_id": room, "answers": answer(karaoke="yes")},
+        "post_room_message": {"room_id": room, "text": "Karaoke!"},
+        "get_room": {"room_id": room},
+    }
+    assert calls.keys() == {name for name, tool in TOOLS.items() if "person" in tool.arguments}
+    async with connect_mcp(server, team.tokens[caller]) as mcp:
+        for tool, arguments in calls.items():
+            assert (await call_expecting_error(mcp, tool, **arguments, person=team.ana)).startswith("403"), tool
+            if caller == "planner" and tool != "get_room":
+                assert (await call_expecting_error(mcp, tool, **arguments)).startswith("403"), tool
+
+
+async def test_without_sign_in_an_agent_names_its_person(server: RunningServer, client: ApiClient, team: Team) -> None:
+    async with connect_mcp(server, "") as mcp:
+        assert "Give `person`" in await call_expecting_error(mcp, "tell_twin", message="I love liver.")
+        reply = await call_tool(mcp, "tell_twin", person=team.ana, message=ALLERGY)
+    assert "peanuts" in reply["answer"] and reply["evidence"] == ["I am allergic to peanuts."]
+    broken = client.http.post("/mcp", content="{", headers={"content-type": "application/json"})
+    assert (broken.status_code, broken.json()["error"]["code"]) == (400, -32700)

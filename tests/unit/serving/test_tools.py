@@ -1,0 +1,56 @@
+"""The schemas and arguments of MCP tools and A2A skills."""
+
+import json
+from typing import Any
+
+import pytest
+from autogen_core.utils import schema_to_pydantic_model
+
+from parley.errors import RequestError
+from serving.integrations.toolset import INSTRUCTIONS, TOOLS
+
+ROOM = {"project": "club", "question": '["Bowling", "karaoke"]', "participants": ["ana", "ben"]}
+
+
+def assert_plain(schema: dict[str, Any]) -> None:
+    assert schema.keys() <= {"type", "description", "enum", "items", "properties", "required"}
+    assert set(schema.get("required", ())) <= schema.get("properties", {}).keys()
+    inner = [schema["items"]] if schema["type"] == "array" else schema.get("properties", {}).values()
+    for each in inner:
+        assert each["type"] != "object" or each["properties"], "Gemini refuses an object without properties."
+        assert_plain(each)
+
+
+def test_all_tools_fit_in_12000_characters() -> None:
+    texts = [INSTRUCTIONS, *(each.description + json.dumps(each.input_schema) for each in TOOLS.values())]
+    assert sum(map(len, texts)) <= 12_000
+
+
+@pytest.mark.parametrize("name", TOOLS)
+def test_a_schema_is_plain(name: str) -> None:
+    tool = TOOLS[name]
+    assert_plain(tool.input_schema)
+    schema_to_pydantic_model(tool.input_schema)  # as AutoGen's MCP tools do
+    assert tool.hints.keys() <= {*tool.arguments, *tool.input_schema["properties"]}
+
+
+def test_a_list_may_be_json_text_and_null_is_omitted() -> None:
+    parse = TOOLS["open_room"].parse_arguments
+    assert parse(ROOM | {"participants": '["ana", "ben"]', "secret": None}) == parse(ROOM)
+
+
+@pytest.mark.parametrize(
+    ("tool", "arguments", "problem"),
+    [
+        ("open_room", ROOM | {"participants": "ana and ben"}, "participants"),
+        ("open_room", ROOM | {"question": "?" * 2001}, "at most 2000"),
+        ("open_room", ROOM | {"confirm": True}, "no argument 'confirm'"),
+        ("tell_twin", {"message": "Hello", "asker": "ben"}, "no argument 'asker'"),
+        ("cast_vote", {"room_id": "r"}, "give `answers`"),
+        ("cast_vote", {"room_id": "r", "proposal": "yes"}, "give `proposal_id`"),
+    ],
+)
+def test_bad_arguments_are_named(tool: str, arguments: dict[str, Any], problem: str) -> None:
+    with pytest.raises(RequestError, match=problem) as refused:
+        TOOLS[tool].parse_arguments(arguments)
+    assert refused.value.what_to_do.startswith("The arguments are: ")
