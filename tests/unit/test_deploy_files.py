@@ -17,8 +17,10 @@ from ray.autoscaler._private.util import prepare_config, validate_config
 
 import serve_app
 from memory.journal.connections import POLL_TASK
+from parley.errors import ErrorCode
 from parley.settings import REPOSITORY, load_settings, render_env_example
 from serving.api.gate import build_proxy_middleware
+from serving.monitoring.faithfulness import TWIN_GAUGES
 from serving.runtime.embedded_servers import list_embedded_servers
 from serving.workers.nightly_jobs import PERIODIC_TASKS
 
@@ -141,6 +143,15 @@ def test_periodic_task_has_stale_and_absent_alerts(task: str) -> None:
     rules = "\n".join(rule["expr"] for rule in group["rules"])
     for before in ("time() - ", "absent("):
         assert re.search(rf"{re.escape(before)}parley_last_success_timestamp_seconds{{[^}}]*\b{task}\b", rules)
+
+
+def test_twin_anomalies_and_vote_and_sync_errors_raise_alerts() -> None:
+    [group] = read("deploy/prometheus-alerts.yaml")["groups"]
+    rules = "\n".join(rule["expr"] for rule in group["rules"])
+    anomalies = {name for name in TWIN_GAUGES if name.endswith("_alert")}
+    assert set(re.findall(r"parley_twin_(\w+) == 1", rules)) == anomalies
+    [codes] = re.findall(r'parley_errors_total{code=~"(.+?)"}', rules)
+    assert set(codes.split("|")) == {ErrorCode.VOTE_ERROR, ErrorCode.SYNC_ERROR}
 
 
 def test_deploy_files_hold_no_secrets() -> None:
