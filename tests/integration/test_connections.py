@@ -57,6 +57,11 @@ def test_secrets_are_separated_from_connection_settings(kind: str, name: str, gi
     assert spec.every_s == CONNECTOR_KINDS[kind].every_s
 
 
+def test_telegram_is_polled_every_five_minutes_and_twitter_once() -> None:
+    assert validate_connection(CONNECTORS, "telegram", "@choir_club", {"session": SESSION}, None).every_s == 300
+    assert validate_connection(CONNECTORS, "twitter", "ana", {}, None).every_s is None
+
+
 def test_poll_interval_can_be_overridden() -> None:
     assert validate_connection(CONNECTORS, "website", "ana.example", {}, 3600).every_s == 3600
 
