@@ -74,6 +74,7 @@ nav:
       - reference/failures.md
       - reference/results.md
       - reference/architecture.md
+      - reference/requirements.md
       - reference/journal.md
       - reference/glossary.md
   - Decisions:

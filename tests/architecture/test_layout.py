@@ -1,4 +1,4 @@
-"""Word lists stay in locale files, class names are unique, and the docs name modules that exist."""
+"""Word lists stay in locale files, class names are unique, and the docs name modules and tests that exist."""
 
 import re
 from collections import Counter
@@ -13,6 +13,7 @@ from parley.text.words import COMPOUND, LETTERS, PIECE, WORD
 from tests.architecture.dead_names import DeadNames
 from tests.architecture.test_repository import list_tracked_files
 
+REQUIREMENTS = "docs/reference/requirements.md"
 VOCABULARIES: dict[str, set[str]] = {
     "months": set(MONTHS),
     "weekdays": {*WEEKDAYS, *SHORT_WEEKDAYS},
@@ -66,11 +67,17 @@ def test_word_patterns_are_not_duplicated() -> None:
     assert [name for name, text in read_product_sources().items() if again.search(text)] == ["parley/text/words.py"]
 
 
-@pytest.mark.parametrize("page", ["CONTRIBUTING.md", "docs/reference/architecture.md"])
+@pytest.mark.parametrize("page", ["CONTRIBUTING.md", "docs/reference/architecture.md", REQUIREMENTS])
 def test_the_modules_and_folders_that_a_page_names_exist(page: str) -> None:
-    named = set(re.findall(r"`((?!out/)\w[\w/]*(?:\.py|/))`", (REPOSITORY / page).read_text()))
+    named = set(re.findall(r"`((?!out/)\w[\w/]*(?:\.py|/)|deploy/[\w/.-]+)`", (REPOSITORY / page).read_text()))
     tree = "\n".join(f"/{file.relative_to(REPOSITORY)}" for file in list_tracked_files())
     assert named and {each for each in named if f"/{each}" not in tree} == set()
+
+
+def test_the_tests_that_the_requirements_name_exist() -> None:
+    named = re.findall(r"`([^`\s]+)::([^`]+)`", (REPOSITORY / REQUIREMENTS).read_text())
+    missing = [(file, test) for file, test in named if f"def {test}(" not in (REPOSITORY / file).read_text()]
+    assert named and missing == []
 
 
 def test_unused_names_exclude_attributes_of_other_objects() -> None:
