@@ -15,8 +15,9 @@ from actors.profile.fold import ProfileFold
 from actors.profile.merging import hide_successors, merge_readings
 from actors.twin_memory import TwinMemory
 from ingestion.events.claims import ClaimHistory
-from ingestion.events.drafts import UploadContext, build_draft, build_preference_draft
+from ingestion.events.drafts import UploadContext, build_draft
 from ingestion.events.offline_reading import read_offline
+from ingestion.events.stored_texts import StatementIndex, StoredText, rebuild_texts
 from ingestion.events.versions import hash_parts
 from ingestion.extraction.job import build_extractor
 from ingestion.extraction.llm import trim_context
@@ -36,7 +37,6 @@ from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.withheld import fingerprint_statements
 from serving.composition import Adapters
-from serving.text_queue.texts import StatementIndex, StoredText, rebuild_texts
 
 
 def group_by_file(texts: Sequence[QueuedText]) -> list[list[QueuedText]]:
@@ -163,7 +163,7 @@ class _ProfileUpdate:
             known = {each.key for each in text.select_own(self._index).values()}
             for statement in statements:
                 if statement.key not in known:
-                    yield self._build_draft(statement, text)
+                    yield text.build_draft(statement, self._upload)
 
     def merge(self, found: Mapping[StoredText, Sequence[Statement]], *, is_rereading: bool) -> Iterator[Draft]:
         for text, statements in found.items():
@@ -172,7 +172,7 @@ class _ProfileUpdate:
             if any(each.private for each in statements):
                 yield from hide_successors(statements, self._fold, self._now)
             for statement in added:
-                draft = self._build_draft(statement, text)
+                draft = text.build_draft(statement, self._upload)
                 yield draft
                 if statement.private and self._file.project and (old or is_rereading):
                     yield self._withhold(draft, self._file.project)
@@ -183,12 +183,6 @@ class _ProfileUpdate:
             if not is_rereading:
                 withheld = [each for each in stated if each.private]
                 yield from text.build_project_copies(self._upload, withheld, self._claims)
-
-    def _build_draft(self, statement: Statement, text: StoredText) -> Draft[PreferenceStated]:
-        assert statement.span is not None
-        place = f"{text.sha256}:{statement.origin}:{statement.span.start}"
-        upload = self._upload.replace(project=None) if text.is_calendar_note else self._upload
-        return build_preference_draft(upload, statement, statement.span, place, text.revision)
 
     def _withhold(self, stated: Draft[PreferenceStated], project: str) -> Draft:
         """The project has had a copy of the sentence since it was read offline."""

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass
 
 from ingestion.events.claims import ClaimHistory
-from ingestion.events.drafts import UploadContext
+from ingestion.events.drafts import UploadContext, build_preference_draft
 from ingestion.events.items import add_origin
 from ingestion.events.normalise import mark_private
 from ingestion.events.replies import EarlierMessage, add_context
@@ -14,6 +14,7 @@ from ingestion.events.shared_context import build_shared_drafts
 from ingestion.events.statements import build_note_source, outlasts_event
 from ingestion.events.versions import collect_retracted_ids, get_revision
 from parley.events.imports import ChunkImported, ItemImported, Revision, TextImported
+from parley.events.twin import PreferenceStated
 from parley.extraction import ExtractedStatement, SourceText
 from parley.journal import Draft, Episode, select
 from parley.profile.entries import Statement
@@ -58,6 +59,13 @@ class StoredText:
         """Return what this text adds to the profile, given what was `found` in it."""
         lasting = [each for each in found if not self.is_calendar_note or outlasts_event(each.statement)]
         return [self._locate(each) for each in claims.settle(self.source, lasting)]
+
+    def build_draft(self, statement: Statement, upload: UploadContext) -> Draft[PreferenceStated]:
+        """Build the event for one of `list_statements`."""
+        assert statement.span is not None
+        place = f"{self.sha256}:{statement.origin}:{statement.span.start}"
+        upload = upload.replace(project=None) if self.is_calendar_note else upload
+        return build_preference_draft(upload, statement, statement.span, place, self.revision)
 
     def select_own(self, index: "StatementIndex") -> dict[str, Statement]:
         """Return the statements, by ID, that come from a part of this text that is still there."""
