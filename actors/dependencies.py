@@ -40,8 +40,12 @@ async def _find_no_decisions(project: str, query: str, at: datetime) -> list[Fou
     return []
 
 
+class NoWorkspace(RetrievalError):
+    """The twin runs without a server."""
+
+
 async def _open_no_workspace() -> Workspace:
-    raise RetrievalError("this twin runs without a server, so it has no rooms")
+    raise NoWorkspace("this twin runs without a server, so it has no rooms")
 
 
 class ChatJournal(Journal, Protocol):

@@ -22,7 +22,7 @@ from actors.chat.workspace import (
     ToolResult,
     join_results,
 )
-from actors.dependencies import TwinDependencies
+from actors.dependencies import NoWorkspace, TwinDependencies
 from actors.matching.similarity import SimilarityService
 from actors.profile.citations import cite_appointment, cite_entries, describe_entry
 from parley.answers import Answer
@@ -91,6 +91,8 @@ class Toolbox:
             return await self._read(tool, request, in_full=in_full)
         except RequestError as error:
             return [ToolResult(str(error))]
+        except NoWorkspace:
+            return [ToolResult("Without a server, I have no rooms, inbox or recommendations to look up.")]
         except RetrievalError:
             return [ToolResult("I could not look that up just now. Please ask me again in a moment.")]
 
