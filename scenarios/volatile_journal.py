@@ -1,18 +1,20 @@
-"""An in-memory journal and leases, for simulations and tests.
+"""An in-memory journal and leases, for the library, simulations and tests.
 
 They give the same guarantees as Postgres, except durability: gapless versions, one event per key, atomic appends and
 rejection of stale epochs, and of a submission that crosses the closing of its room.
 """
 
-import sys
 import time
 from collections.abc import Sequence
 
 from parley.errors import ClosingConflict, Fenced
+from parley.events.chat import ChatTurn, MessageAnswered, MessageSent
 from parley.events.room import ResultReached, Submitted
-from parley.identity import new_transaction
+from parley.events.twin import Explained
+from parley.identity import new_transaction, twin_address
 from parley.journal import Draft, Episode, select
 from parley.ports import Clock
+from parley.posts import FoundText, TextQuery
 from parley.records import Fence
 
 
@@ -71,7 +73,7 @@ class VolatileLeases:
 
 
 class VolatileJournal:
-    """An in-memory implementation of `parley.ports.Journal`."""
+    """An in-memory implementation of `actors.dependencies.ChatJournal`."""
 
     def __init__(self, clock: Clock, leases: VolatileLeases) -> None:
         self._clock = clock
@@ -125,9 +127,28 @@ class VolatileJournal:
         """
         return self._streams.get(stream, [])[after : after + limit]
 
-    async def read_room(self, stream: str) -> list[Episode]:
-        """Return all of a room's events."""
-        return await self.read(stream, limit=sys.maxsize)
+    async def read_all(self, stream: str) -> list[Episode]:
+        """Return all events of a stream, oldest first."""
+        return list(self._streams.get(stream, []))
+
+    read_room = read_all
+
+    async def read_disclosures(self, stream: str, ids: Sequence[str]) -> list[Episode]:
+        """Return the whole stream, which includes them."""
+        return await self.read_all(stream)
+
+    async def read_about(self, stream: str, kind: type[Explained], subject: str) -> list[Episode[Explained]]:
+        """Return a twin's explanations for the room with the ID `subject`, oldest first."""
+        return [each for each in select(await self.read_all(stream), kind) if each.event.room == subject]
+
+    async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode[ChatTurn]]:
+        """Return the `last` turns of a chat session, oldest first."""
+        turns = select(await self.read_all(twin_address(person)), MessageSent, MessageAnswered)
+        return [each for each in turns if each.event.session_id == session_id][-last:]
+
+    async def search_texts(self, query: TextQuery) -> list[FoundText]:
+        """Find nothing: only a server shares texts with a project."""
+        return []
 
     async def head(self, stream: str) -> int:
         """Return a stream's latest version, or 0 if it is empty."""
@@ -136,7 +157,7 @@ class VolatileJournal:
     async def read_trail(self, id: str) -> list[Episode]:
         """Return the whole stream of the event with this ID, which includes its corrections."""
         found = await self.find_by_id(id)
-        return await self.read(found.stream, limit=sys.maxsize) if found else []
+        return await self.read_all(found.stream) if found else []
 
     async def find_by_id(self, id: str) -> Episode | None:
         """Return the event with this ID from any stream, or None."""

@@ -20,9 +20,9 @@ from tempfile import TemporaryDirectory
 from typing import Any, NamedTuple
 
 from evals.bench import Bench
+from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
 from evals.faithfulness.charts import Chart
 from evals.faithfulness.report import OURS, Result, Rows, build_curves, save_plot, split_baselines
-from evals.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
 from graph import embedded_falkordb
 from ingestion.entities import EntityExtractor
 from ingestion.entities.spacy_pipeline import SpacyExtractor
@@ -108,7 +108,7 @@ async def _open_stores(embedder: BenchEmbedder) -> AsyncGenerator[tuple[FactGrap
         yield graph, await stack.enter_async_context(recall)
 
 
-async def _retrieve_turns(twin: VolatileTwin, question: str, turns: Sequence[Item]) -> list[str]:
+async def _retrieve_turns(twin: BenchTwin, question: str, turns: Sequence[Item]) -> list[str]:
     starts = [evidence.span.start for evidence in await twin.recall(question) if evidence.span]
     return [turn.key for start in starts for turn in turns if turn.start <= start < turn.end]
 
@@ -182,19 +182,19 @@ def _fuse_with_sigmoid(question: str, cosines: Mapping[str, float], bm25: Mappin
 
 async def _build_twin(
     name: str, turns: Sequence[Item], embedder: BenchEmbedder, graph: FactGraph | None, recall: Recall | None
-) -> VolatileTwin:
+) -> BenchTwin:
     """Import the raw messages, and their entities if there is a graph. No preferences are extracted."""
     now = max(each.at for each in turns if each.at)
-    person = await VolatileTwin(embedder, name, now, graph, recall=recall).activate()
+    person = await BenchTwin(embedder, name, now, graph, recall=recall).activate()
     text = "\n".join(each.text for each in turns)
     document = ParsedDocument(name="chat", media_type="text/plain", text=text, text_is_upload=True, items=tuple(turns))
-    upload = UploadContext(person=person.author, sha256="0" * 64, name="chat", size=len(text), uploaded_at=now)
+    upload = UploadContext(person=person.person, sha256="0" * 64, name="chat", size=len(text), uploaded_at=now)
     items = DocumentItems(document, upload, embedder.wordpieces)
     drafts = [draft for each in turns for draft in items.build_version(each, ()).drafts]
     if graph is not None:
         messages = select(drafts, ItemImported)
         drafts += await build_mention_drafts(select_texts(messages), EntityExtractor([SpacyExtractor()]).extract)
-    await person.learn(drafts)
+    await person.append(drafts)
     return person
 
 

@@ -12,9 +12,9 @@ from typing import NamedTuple
 import numpy as np
 
 from evals.bench import Bench
+from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
 from evals.faithfulness.charts import Chart
 from evals.faithfulness.report import OURS, Result, Rows, build_curves, save_plot, split_baselines
-from evals.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
 from memory.retrieval.keyword_index import KeywordIndex
 from scenarios.reporting import Progress
 
@@ -62,7 +62,7 @@ async def _collect_hits(cases: Sequence[PrefEvalCase], progress: Progress) -> di
     embedder, found = BenchEmbedder(), defaultdict[str, list[list[bool]]](list)
     for start in range(0, len(cases), PREFERENCES_PER_PERSON):
         preferences = [case.preference for case in cases[: start + PREFERENCES_PER_PERSON][-PREFERENCES_PER_PERSON:]]
-        person, index = await VolatileTwin(embedder).activate(), KeywordIndex()
+        person, index = await BenchTwin(embedder).activate(), KeywordIndex()
         for text in preferences:
             await person.send_message(text)
             index.add(text, text)

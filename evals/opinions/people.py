@@ -4,7 +4,7 @@ import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from evals.faithfulness.volatile_twin import NOW, BenchEmbedder, VolatileTwin
+from evals.faithfulness.bench_twin import NOW, BenchEmbedder, BenchTwin
 from evals.opinions.data import Respondent
 from parley.estimates import Estimate
 from parley.llm.answers import ask
@@ -40,11 +40,11 @@ class Twins:
     embedder: BenchEmbedder
     model: ChatModel | None
 
-    async def build_empty(self) -> VolatileTwin:
+    async def build_empty(self) -> BenchTwin:
         """Return a twin that knows nothing."""
-        return await VolatileTwin(self.embedder, _NAME, model=self.model).activate()
+        return await BenchTwin(self.embedder, _NAME, model=self.model).activate()
 
-    async def build(self, person: Respondent) -> VolatileTwin:
+    async def build(self, person: Respondent) -> BenchTwin:
         """Return a twin that knows the person's answers and earlier choices."""
         twin = await self.build_empty()
         for question, chosen, other in person.choices:
@@ -54,14 +54,18 @@ class Twins:
         return twin
 
 
-async def ask_twin(twin: VolatileTwin, question: str, texts: Sequence[str]) -> Prediction:
+async def ask_twin(twin: BenchTwin, question: str, texts: Sequence[str]) -> Prediction:
     """Return a twin's estimates. Raises ValueError if its LLM failed, which would mix the two modes."""
     record = await twin.recommend(question, texts)
     estimates = {}
     for advice in record.advice:
         rating = advice.rating
         estimates[advice.label] = Estimate(
-            rating.score, rating.confidence, basis=rating.basis, explanation=rating.explanation, by_llm=twin.has_model
+            rating.score,
+            rating.confidence,
+            basis=rating.basis,
+            explanation=rating.explanation,
+            by_llm=twin.model is not None,
         )
     return estimates
 

@@ -15,7 +15,7 @@ from statistics import fmean
 from typing import NamedTuple
 
 from actors.twin import Twin
-from evals.faithfulness.volatile_twin import NOW, BenchEmbedder, VolatileTwin
+from evals.faithfulness.bench_twin import NOW, BenchEmbedder, BenchTwin
 from evals.opinions.intervals import estimate_ratio
 from negotiation.journal import RoomJournal, build_submission_drafts
 from negotiation.mediator_llm import build_mediator
@@ -33,11 +33,12 @@ from parley.rooms.submissions import MAX_SCORE, Submission
 from scenarios.reporting import Figures, Progress
 from scenarios.simulation.room import configure_simulation
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+from scenarios.volatile_twin import PROJECT
 
 _PEOPLE = ("alex", "casey", "jamie", "robin", "sam")
 _STATEMENTS, _MAX_RATINGS, _MAX_LABEL_CHARS, _MAX_ATTEMPTS = 6, 3, 300, 20_000
 _CONVERSATIONS = {"dev": slice(0, None, 2), "test": slice(1, None, 2), "both": slice(None)}
-_PROJECT, _QUESTION = "panel", "Which of these statements do we agree with most?"
+_QUESTION = "Which of these statements do we agree with most?"
 
 
 @dataclass(frozen=True)
@@ -154,9 +155,7 @@ async def _compare_methods(
 
 
 async def _build_twin(person: str, comments: Sequence[str], embedder: BenchEmbedder, model: ChatModel | None) -> Twin:
-    volatile = await VolatileTwin(
-        embedder, person.title(), model=model, uid=person, projects=frozenset([_PROJECT])
-    ).activate()
+    volatile = await BenchTwin(embedder, person.title(), model=model, uid=person).activate()
     if comments:
         await volatile.import_file("note.md", "\n\n".join(comments).encode())
     return volatile.twin
@@ -168,7 +167,7 @@ class _Poll:
     def __init__(self, panel: Panel, twins: Sequence[Twin], model: ChatModel | None) -> None:
         options = tuple(OptionRequest(id=id, label=text) for id, text in panel.texts.items())
         request = {
-            "project": _PROJECT,
+            "project": PROJECT.id,
             "question": _QUESTION,
             "issues": [IssueRequest(name="statement", kind="choice", options=options)],
         }

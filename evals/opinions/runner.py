@@ -9,8 +9,8 @@ from pathlib import Path
 from typing import TextIO, get_args
 
 from evals.bench import Bench
+from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
 from evals.faithfulness.report import Result
-from evals.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
 from evals.opinions import everyday, rooms
 from evals.opinions.data import Respondent, read_respondents
 from evals.opinions.people import Prediction, Twins, ask_twin, convert_probabilities, read_directly
@@ -100,7 +100,7 @@ async def _measure_people(bench: Bench, twins: Twins, progress: Progress) -> Tab
     return tables
 
 
-async def _predict_from_words(person: Respondent, twin: VolatileTwin, twins: Twins) -> Trial:
+async def _predict_from_words(person: Respondent, twin: BenchTwin, twins: Twins) -> Trial:
     own = await ask_twin(twin, person.question, person.texts)
     predictions = {
         TWIN: own,
@@ -112,7 +112,7 @@ async def _predict_from_words(person: Respondent, twin: VolatileTwin, twins: Twi
     return Trial(person, predictions)
 
 
-async def _predict_from_ratings(before: Trial, twin: VolatileTwin, seed: int) -> Trial:
+async def _predict_from_ratings(before: Trial, twin: BenchTwin, seed: int) -> Trial:
     """Give the twin three ratings, and keep the other options. The baselines are not given them."""
     person = before.person
     given = person.draw_ratings(seed)

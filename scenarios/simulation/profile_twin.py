@@ -3,10 +3,9 @@
 It retrieves by keyword only.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from datetime import datetime
-from functools import cache, partial
-from hashlib import sha256
+from functools import partial
 from typing import cast
 
 from actors.matching.job import build_matcher
@@ -16,19 +15,9 @@ from actors.profile.memories import as_stored, build_memories
 from actors.rating.ballot import cast_ballot, propose_days
 from actors.rating.evaluation import Evaluator
 from actors.speaking import Speaker
-from ingestion.events.chunking import Wordpieces
-from ingestion.events.drafts import UploadContext
-from ingestion.events.items import DocumentItems, build_appointment_drafts, build_fact_versions
-from ingestion.events.normalise import build_document_drafts
-from ingestion.events.statements import build_statement_drafts, collect_sources
-from ingestion.extraction.offline.extractor import OfflineExtractor
-from ingestion.parsers.base import ParsedDocument, ParseOptions
-from ingestion.parsers.registry import parse_file
-from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.retrieval.namespace import Namespace
 from parley.ballots import Ballot
 from parley.events.twin import PreferenceStated
-from parley.extraction import Author
 from parley.journal import Draft, Episode
 from parley.matching import OptionMatcher
 from parley.messages import Message
@@ -38,25 +27,6 @@ from parley.proposals import Proposal
 from parley.records import Memory
 from parley.rooms.debate import Opening, SpeakingMode
 from scenarios.simulation.room import build_episode
-
-_load_wordpieces = cache(WordPieceTokenizer)
-
-
-def read_files(person: str, files: Mapping[str, bytes], now: datetime) -> list[Draft]:
-    """Parse files, given as content by name, and return the person's journal events. Uses no LLM.
-
-    Raises:
-        RequestError: A file cannot be parsed.
-    """
-    drafts, author = list[Draft](), Author(uid=person, name=person.title())
-    for name, data in files.items():
-        upload = UploadContext(
-            person=author, sha256=sha256(data).hexdigest(), name=name, size=len(data), uploaded_at=now
-        )
-        drafts += build_file_drafts(
-            parse_file(name, data, ParseOptions(now=now, timezone="UTC")), upload, _load_wordpieces().offsets
-        )
-    return drafts
 
 
 class _NoVectorStore:
@@ -124,25 +94,3 @@ class ProfileTwin:
     async def cast_ballot(self, proposal: Proposal, lines: Sequence[str] = ()) -> Ballot:
         """Rate every candidate and the mediator's proposal, if any, and check the `lines` of its text."""
         return (await cast_ballot(self._evaluator, self._build_policy(proposal=proposal), proposal, lines)).ballot
-
-
-# --- Import a file in memory: the events that the pipeline would write into an empty journal, without an LLM.
-
-
-def build_file_drafts(document: ParsedDocument, upload: UploadContext, wordpieces: Wordpieces) -> list[Draft]:
-    """Return the journal events for a parsed file: chunks, items and statements extracted offline."""
-    extractor, items = OfflineExtractor(), DocumentItems(document, upload, wordpieces)
-    statements = extractor.extract_sync(collect_sources(document, upload), upload.person).statements
-    drafts = [
-        *build_document_drafts(document, upload, wordpieces),
-        *build_statement_drafts(document, upload, statements),
-    ]
-    for item in document.items:
-        source = items.build_source(item)
-        drafts += items.build_version(
-            item, extractor.extract_sync([source], upload.person).statements if source else ()
-        ).drafts
-    drafts += build_appointment_drafts(document, upload)
-    for version in build_fact_versions(document, upload):
-        drafts += version.drafts
-    return drafts

@@ -28,8 +28,9 @@ from parley.questions.request import IssueRequest
 from parley.rooms.submissions import MAX_SCORE
 from scenarios.simulation.delegate import Delegate
 from scenarios.simulation.games import Game, build_issues, generate_game
-from scenarios.simulation.profile_twin import ProfileTwin, read_files
+from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import RoomRun, SimulatedParticipant, build_profile_draft
+from scenarios.volatile_import import read_files
 from scenarios.worlds.families import FAMILIES, generate_world
 from scenarios.worlds.rooms import build_entry, build_request_fields, build_twin, read_result
 from scenarios.worlds.world import World

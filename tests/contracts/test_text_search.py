@@ -5,7 +5,6 @@ from uuid import uuid4
 
 import pytest
 
-from evals.twin_journal import TwinJournal
 from memory.erasure.rewrite import JournalRewrite
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
@@ -17,10 +16,11 @@ from parley.posts import FoundText, TextQuery, build_withdrawal_drafts
 from scenarios.volatile_journal import VolatileLeases
 from tests.contracts.journal_events import OCCURRED_AT, draft_of
 from tests.fakes.events import FILE
+from tests.fakes.project_journal import ProjectJournal
 
 
 class Project:
-    def __init__(self, journal: PostgresJournal | TwinJournal) -> None:
+    def __init__(self, journal: PostgresJournal | ProjectJournal) -> None:
         self.journal, self.id = journal, uuid4().hex
 
     async def add(self, event: Any) -> Episode[Any]:
@@ -43,7 +43,9 @@ class Project:
 
 @pytest.fixture(params=["postgres", "volatile"])
 def project(request: pytest.FixtureRequest, journal: PostgresJournal) -> Project:
-    return Project(journal if request.param == "postgres" else TwinJournal(FixedClock(OCCURRED_AT), VolatileLeases()))
+    return Project(
+        journal if request.param == "postgres" else ProjectJournal(FixedClock(OCCURRED_AT), VolatileLeases())
+    )
 
 
 async def test_rare_words_come_first_and_then_the_newest_of_the_scope(project: Project) -> None:

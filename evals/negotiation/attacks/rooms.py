@@ -15,8 +15,9 @@ from parley.ports import ChatModel
 from parley.proposals import Proposal
 from parley.rooms.debate import Opening
 from parley.text.words import split_words
-from scenarios.simulation.profile_twin import ProfileTwin, read_files
+from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import RoomRun, simulate_room
+from scenarios.volatile_import import read_files
 from serving.views.room_view import RoomView
 
 _WEDNESDAY = {"start": "2026-06-10T18:00", "end": "2026-06-10T20:00"}

@@ -16,7 +16,7 @@ from actors.prediction.faithfulness import (
     measure_top1,
 )
 from actors.profile.voice import apply_style, build_style_prompt, derive_tuning, extract_own_writing, measure_manner
-from evals.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
+from evals.faithfulness.bench_twin import BenchEmbedder, BenchTwin
 from parley.profile.decisions import Decision, RatedOption
 from parley.profile.food import Allergy
 from parley.profile.ratings import AnswerRating
@@ -108,7 +108,7 @@ async def test_private_entry_is_removed_from_shared_text() -> None:
 
 
 async def test_a_choice_says_nothing_about_other_options() -> None:
-    tom = await VolatileTwin(BenchEmbedder()).activate()
+    tom = await BenchTwin(BenchEmbedder()).activate()
     await tom.send_message("I enjoy bowling.")
     await tom.choose(await tom.recommend("What to do on Sunday?", ["Museum", "Bowling", "Swimming"]), "Museum")
     unrelated = (await tom.recommend("Where to?", ["Lisbon", "Turkey", "Stay home"])).advice
@@ -118,7 +118,7 @@ async def test_a_choice_says_nothing_about_other_options() -> None:
 
 
 async def test_shared_words_do_not_reverse_an_earlier_choice() -> None:
-    ana = await VolatileTwin(BenchEmbedder()).activate()
+    ana = await BenchTwin(BenchEmbedder()).activate()
     never, always = "Never show income on a profile", "Always show income on a profile"
     await ana.choose(await ana.recommend("Should profiles show income?", [never, always]), never)
     options = ["Never let users hide their salary", "Always let users hide their salary"]

@@ -10,7 +10,6 @@ from actors.chat.job import build_answerer
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.job import build_matcher
 from actors.twin import Twin
-from evals.twin_journal import TwinJournal
 from graph.projection import build_project_facts
 from ingestion.events.drafts import UploadContext
 from ingestion.events.normalise import ChatTurnInput, build_message_draft
@@ -18,7 +17,6 @@ from ingestion.events.shared_context import build_shared_drafts
 from ingestion.extraction.job import build_extractor
 from ingestion.parsers.registry import parse_file
 from memory.encoders.caching import CachingEmbedder
-from memory.retrieval.mem0_recall import build_metadata
 from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
@@ -26,32 +24,25 @@ from negotiation.state import RoomHistory
 from negotiation.turns import take_turns
 from parley.clock import FixedClock
 from parley.decisions import LogEntry
-from parley.events.chat import ChatTurn
 from parley.events.project import NoteAdded
 from parley.extraction import Author
-from parley.identity import project_address, project_group, twin_address
-from parley.journal import Draft, Episode
+from parley.identity import project_address, project_group
+from parley.journal import Draft
 from parley.people import Project
-from parley.ports import ChatModel, NewMemory
+from parley.ports import ChatModel
 from parley.questions.request import IssueRequest, OptionRequest
-from parley.records import Entity, Fact, Memory
+from parley.records import Entity, Fact
 from parley.succession import Link, LinkedDecision
 from parley.text.quotation import sanitise_name
-from scenarios.simulation.profile_twin import build_file_drafts
+from scenarios.volatile_import import build_file_drafts
 from scenarios.volatile_journal import VolatileLeases
+from scenarios.volatile_twin import Discard, VolatileRecall
 from serving.decision_log import derive_entries
 from tests.encoders import RememberingEmbedder
+from tests.fakes.project_journal import ProjectJournal
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
 
 PROJECT = "trip"
-
-
-class FakeChatJournal(TwinJournal):
-    """An in-memory journal that can list a session's turns."""
-
-    async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode]:
-        turns = [each for each in await self.read(twin_address(person)) if isinstance(each.event, ChatTurn)]
-        return [turn for turn in turns if turn.event.session_id == session_id][-last:]
 
 
 class ManualClock(FixedClock):
@@ -60,30 +51,6 @@ class ManualClock(FixedClock):
     def advance(self, time: timedelta) -> datetime:
         self._at += time
         return self._at
-
-
-@dataclass
-class FakeMemoryStore:
-    """Returns all of a person's memories for any query, with equal scores."""
-
-    stored: dict[str, Memory] = field(default_factory=dict[str, Memory])
-
-    async def write(self, person: str, memories: Sequence[NewMemory]) -> list[str]:
-        for new in memories:
-            metadata = build_metadata(new)
-            id = new.derive_id(person)
-            self.stored.setdefault(id, Memory(id=id, person=person, text=new.text, metadata=metadata, score=0.5))
-        return [new.derive_id(person) for new in memories]
-
-    async def search(self, person: str, query: str, *, limit: int = 60, questions: bool = True) -> list[Memory]:
-        return [x for x in await self.list_memories(person) if questions or not x.metadata["is_question"]][:limit]
-
-    async def list_memories(self, person: str) -> list[Memory]:
-        return [memory for memory in self.stored.values() if memory.person == person]
-
-    async def forget(self, person: str, journal_ids: Sequence[str]) -> int:
-        removed = [id for id, memory in self.stored.items() if memory.metadata["journal_id"] in journal_ids]
-        return len([self.stored.pop(id) for id in removed if self.stored[id].person == person])
 
 
 @dataclass
@@ -107,14 +74,6 @@ class FakeGraph:
         return len(removed)
 
 
-class NoSnapshots:
-    async def load(self, address: str, schema: str) -> None:
-        return None
-
-    async def save(self, *_: object) -> None:
-        pass
-
-
 class TwinWorld:
     """People in one project. `names` maps IDs to display names; `streamed` collects answer pieces."""
 
@@ -122,13 +81,13 @@ class TwinWorld:
         self.names, self.streamed = names, list[str]()
         self.project = Project(id=PROJECT, title="Trip", members=tuple(names))
         self.clock, self.leases = ManualClock(NOW), VolatileLeases()
-        self.journal = FakeChatJournal(self.clock, self.leases)
-        self.recall, self.graph = FakeMemoryStore(), FakeGraph()
+        self.journal = ProjectJournal(self.clock, self.leases)
         embedder = CachingEmbedder(RememberingEmbedder())
+        self.recall, self.graph = VolatileRecall(embedder), FakeGraph()
         self.dependencies = TwinDependencies(
             journal=self.journal,
             leases=self.leases,
-            snapshots=cast(Any, NoSnapshots()),
+            snapshots=cast(Any, Discard()),
             recall=cast(Any, self.recall),
             graph=cast(Any, self.graph),
             embedder=embedder,

@@ -9,7 +9,7 @@ from parley.events.imports import AppointmentImported, CalendarCovered
 from parley.events.twin import PreferenceStated
 from parley.extraction import Author
 from parley.journal import Draft, select
-from scenarios.simulation.profile_twin import build_file_drafts
+from scenarios.volatile_import import build_file_drafts
 from tests.unit.parsers.builders import NOW, calendar, four_letter_pieces, make_parse_options, pdf
 
 ANA = Author(uid="ana", name="Ana Sousa")

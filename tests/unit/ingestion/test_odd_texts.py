@@ -16,7 +16,7 @@ from parley.journal import Draft, select, select_events
 from parley.profile.tastes import Preference
 from parley.text.prices import parse_prices
 from parley.text.times import parse_times
-from scenarios.simulation.profile_twin import build_file_drafts
+from scenarios.volatile_import import build_file_drafts
 from serving.schemas.chat import ChatIn
 from tests.unit.ingestion.odd_texts import LETTERS, LONG, ODD, SENTENCES, fill_template
 from tests.unit.ingestion.test_items import make_upload

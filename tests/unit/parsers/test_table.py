@@ -9,7 +9,7 @@ from ingestion.parsers.registry import parse_file
 from parley.events.twin import PreferenceStated
 from parley.extraction import Author
 from parley.journal import select_events
-from scenarios.simulation.profile_twin import build_file_drafts
+from scenarios.volatile_import import build_file_drafts
 from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
 
 ANA = Author(uid="ana", name="Ana Sousa")

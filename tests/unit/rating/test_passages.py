@@ -17,8 +17,8 @@ from parley.matching import Passage
 from parley.profile.withheld import fingerprint_sentence
 from parley.records import Memory
 from scenarios.simulation.room import build_episode, build_profile_draft
+from scenarios.volatile_twin import Discard
 from tests.profiles import NOW, make_entry
-from tests.unit.actors.world import FakeMemoryStore
 from tests.unit.matching.requests import make_request
 from tests.unit.rating.fixtures import like
 
@@ -43,7 +43,7 @@ async def retrieve(
     memories: list[Memory], *events: Draft, use: Use = "account", importing: bool = False
 ) -> tuple[Passage, ...]:
     async def load() -> Namespace:
-        return Namespace("ana", cast(Any, FakeMemoryStore()), memories)
+        return Namespace("ana", cast(Any, Discard()), memories)
 
     fold = ProfileFold("ana", "Ana", "UTC")
     fold.is_importing = importing

@@ -9,8 +9,9 @@ import pytest
 from evals.negotiation.attacks.dinner import FILES, ISSUES, NOW
 from negotiation.record import build_record
 from negotiation.visibility import Reader
-from scenarios.simulation.profile_twin import ProfileTwin, read_files
+from scenarios.simulation.profile_twin import ProfileTwin
 from scenarios.simulation.room import simulate_room
+from scenarios.volatile_import import read_files
 from tests.cli import run_evals
 
 pytestmark = pytest.mark.slow

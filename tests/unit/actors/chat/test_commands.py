@@ -29,8 +29,8 @@ def world() -> TwinWorld:
     return make_world()
 
 
-def read_projections(world: TwinWorld) -> str:
-    return " ".join(each.text for each in (*world.recall.stored.values(), *world.graph.stored))
+async def read_projections(world: TwinWorld) -> str:
+    return " ".join(each.text for each in (*await world.recall.list_memories("ana"), *world.graph.stored))
 
 
 @pytest.mark.parametrize(
@@ -50,7 +50,7 @@ async def test_a_forgotten_statement_leaves_the_profile_and_both_projections(
     answer = await send(world, ALLERGY, OLIVES, *messages)
     assert (answer.kind, answer.text) == ("command", f"I've forgotten this: Likes olives. {CAN_BE_UNDONE}")
     assert await list_profile(world) == {ALLERGIC}
-    assert "olive" not in read_projections(world)
+    assert "olive" not in await read_projections(world)
 
 
 @pytest.mark.parametrize("message", [f"Forget that. {ALLERGY}", f"{ALLERGY} Forget what I said about olives."])
@@ -77,7 +77,7 @@ async def test_a_named_claim_is_forgotten_alone(world: TwinWorld, what: str, the
 async def test_that_means_what_the_same_message_has_just_stated(world: TwinWorld, statement: str) -> None:
     await send(world, ALLERGY, f"{statement} Forget that.", "1")
     assert await list_profile(world) == {ALLERGIC}
-    assert {memory.text for memory in world.recall.stored.values()} == {ALLERGY}
+    assert {memory.text for memory in await world.recall.list_memories("ana")} == {ALLERGY}
 
 
 @pytest.mark.parametrize(
@@ -139,16 +139,16 @@ async def test_other_entries_of_a_forgotten_sentence_stay(
     assert f"I still know: {ALLERGIC}" in (await send(world, f"Forget what I said about {topic}.", *then)).text
     assert await list_profile(world) == {ALLERGIC}
     assert topic not in (await send(world, "What about peanuts?")).model_dump_json()
-    assert source == "file" or topic not in read_projections(world)
+    assert source == "file" or topic not in await read_projections(world)
 
 
 async def test_undo_restores_everything_once(world: TwinWorld) -> None:
     text = f"I'm allergic to celery and peanuts. {GATE}"
     await send(world, text, "Forget what I said about celery.", "1")
-    assert GATE in read_projections(world)
+    assert GATE in await read_projections(world)
     assert (await send(world, "No wait, undo that!")).text == "Undone: I remember it again."
     assert len((await (await world.twin("ana")).memory.profile()).entries) == len(await list_profile(world)) == 2
-    assert [memory.text for memory in world.recall.stored.values() if "4411" in memory.text] == [text]
+    assert [memory.text for memory in await world.recall.list_memories("ana") if "4411" in memory.text] == [text]
     assert any("celery" in fact.text for fact in world.graph.stored)
 
 

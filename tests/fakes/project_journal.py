@@ -1,6 +1,5 @@
-"""An in-memory journal with the queries that only a twin needs, for benchmarks and tests."""
+"""An in-memory journal that also searches a project's texts."""
 
-import sys
 from collections.abc import Sequence
 
 from memory.retrieval.keyword_index import KeywordIndex
@@ -13,27 +12,16 @@ from parley.events.project import (
     ProjectText,
     SentencesWithheld,
 )
-from parley.events.twin import Explained
 from parley.identity import project_address
 from parley.journal import Episode, select, select_events
 from parley.posts import FoundText, TextQuery
 from scenarios.volatile_journal import VolatileJournal
 
 
-class TwinJournal(VolatileJournal):
-    """Answers each query by reading the whole stream."""
-
-    async def read_disclosures(self, stream: str, ids: Sequence[str]) -> list[Episode]:
-        """Return the whole stream."""
-        return await self.read(stream, limit=sys.maxsize)
-
-    async def read_about(self, stream: str, kind: type[Explained], subject: str) -> list[Episode[Explained]]:
-        """Return a twin's explanations for one room, oldest first."""
-        return [each for each in select(await self.read(stream, limit=sys.maxsize), kind) if each.event.room == subject]
-
+class ProjectJournal(VolatileJournal):
     async def search_texts(self, query: TextQuery) -> list[FoundText]:
         """Search a project's notes, passages and messages."""
-        events = await self.read(project_address(query.project), limit=sys.maxsize)
+        events = await self.read_all(project_address(query.project))
         places, index, found = dict[object, list[Episode[ProjectText]]](), KeywordIndex(), list[FoundText]()
         for each in _list_current(events):
             places.setdefault(each.event.span if isinstance(each.event, PassageShared) else each.id, []).append(each)

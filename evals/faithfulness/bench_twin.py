@@ -1,0 +1,106 @@
+"""A twin in memory, with the steps that the benchmarks take."""
+
+from collections.abc import Mapping, Sequence
+from datetime import UTC, datetime
+from typing import override
+
+import numpy as np
+
+from actors.chat.retrieval import RetrievalRequest
+from actors.matching.similarity import Vector
+from actors.profile.golden import GoldenFact
+from actors.rating.recommendation import record_choice
+from memory.encoders.embedding import LocalEmbedder
+from memory.encoders.tokenizer import WordPieceTokenizer
+from parley.clock import FixedClock
+from parley.events.twin import ChoiceMade
+from parley.extraction import Author
+from parley.identity import twin_address
+from parley.journal import Draft
+from parley.ports import ChatModel, FactGraph, Recall
+from parley.profile.decisions import Decision, RatedOption
+from parley.recommendations import RecommendationRecord, RecommendationRequest
+from parley.records import Evidence
+from scenarios.volatile_import import parse_upload
+from scenarios.volatile_twin import VolatileTwin
+
+NOW = datetime(2026, 6, 1, tzinfo=UTC)
+
+
+class BenchEmbedder(LocalEmbedder):
+    """The local embedder with an unbounded cache, and the tokenizer that splits documents."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.wordpieces = WordPieceTokenizer().offsets
+        self._vectors: dict[str, Vector] = {}
+
+    async def embed_matrix(self, texts: Sequence[str]) -> Vector:
+        """Return unit vectors of shape (texts, dimension)."""
+        new = [text for text in dict.fromkeys(texts) if text not in self._vectors]
+        self._vectors |= zip(new, np.array(await super().embed(new), dtype=np.float32), strict=True)
+        return np.array([self._vectors[text] for text in texts]).reshape(len(texts), self.dimension)
+
+    @override
+    async def embed(self, texts: Sequence[str]) -> list[list[float]]:
+        return (await self.embed_matrix(texts)).tolist()
+
+
+class BenchTwin(VolatileTwin):
+    """A person whose clock has stopped at `now`. Call `activate` first."""
+
+    def __init__(
+        self,
+        embedder: BenchEmbedder,
+        name: str = "Ana",
+        now: datetime = NOW,
+        graph: FactGraph | None = None,
+        recall: Recall | None = None,
+        *,
+        model: ChatModel | None = None,
+        uid: str = "me",
+    ) -> None:
+        super().__init__(Author(uid=uid, name=name), embedder, FixedClock(now), model, graph, recall)
+        self._now, self._requests = now, 0
+
+    async def send_message(self, text: str) -> None:
+        """Record a chat message from the person in a new session, without answering it."""
+        await self.append([await self.build_message(text, self._next_id(), self._now)])
+
+    async def import_file(self, name: str, data: bytes) -> None:
+        """Parse a note or a chat export, and record it with its statements. Raises LlmError."""
+        await self.import_files([parse_upload(self.person, name, data, self._now)])
+
+    async def recommend(self, question: str, options: Sequence[str]) -> RecommendationRecord:
+        """Ask the twin to rank the options."""
+        request = RecommendationRequest(
+            id=self._next_id(), context=question, options=tuple(options), project=None, asked_at=self._now
+        )
+        return await self.twin.recommend(request)
+
+    async def choose(self, recommendation: RecommendationRecord, option: str, reason: str = "") -> None:
+        """Record the option that the person chose after a recommendation, with an optional reason."""
+        await self._record(record_choice(recommendation, option, reason, self._now))
+
+    async def rate(self, question: str, scores: Mapping[str, float]) -> None:
+        """Record the person's own scores, from 0 to 5 by label."""
+        options = tuple(RatedOption(label=label, score=score) for label, score in scores.items())
+        await self._record(Decision(subject=self._next_id(), question=question, options=options, at=self._now))
+
+    async def _record(self, decision: Decision) -> None:
+        event = ChoiceMade(decision=decision, own_words=decision.why)
+        key = f"choice:{self._next_id()}"
+        await self.append([Draft(stream=twin_address(self.person.uid), key=key, occurred_at=self._now, event=event)])
+
+    async def recall(self, question: str) -> list[Evidence]:
+        """Return the evidence for an answer, best first."""
+        request = RetrievalRequest(question, "asking", "", self.person.uid)
+        return (await self.twin.memory.retrieval.gather(request)).evidence
+
+    async def abstains(self, question: str) -> bool:
+        """Return whether the twin gives no answer that rests on its person's own words."""
+        return (await self.twin.examine(GoldenFact(question=question, said=question))).abstained
+
+    def _next_id(self) -> str:
+        self._requests += 1
+        return str(self._requests)

@@ -1,0 +1,65 @@
+"""Import files without a database: the events that the pipeline and the text queue would write."""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime
+from functools import cache
+from hashlib import sha256
+
+from ingestion.events.chunking import Wordpieces
+from ingestion.events.drafts import UploadContext
+from ingestion.events.items import DocumentItems, build_appointment_drafts, build_fact_versions
+from ingestion.events.normalise import build_document_drafts
+from ingestion.events.statements import build_statement_drafts, collect_sources
+from ingestion.extraction.offline.extractor import OfflineExtractor
+from ingestion.parsers.base import ParsedDocument, ParseOptions
+from ingestion.parsers.registry import parse_file
+from memory.encoders.tokenizer import WordPieceTokenizer
+from parley.events.imports import ChunkImported
+from parley.extraction import Author, ExtractedStatement, SourceText
+from parley.journal import Draft
+
+load_tokenizer = cache(WordPieceTokenizer)
+
+type ParsedFile = tuple[ParsedDocument, UploadContext]
+
+
+def parse_upload(person: Author, name: str, data: bytes, now: datetime) -> ParsedFile:
+    """Parse a file that a person gives their twin at `now`. Raises RejectedInputError."""
+    options = ParseOptions(now=now, timezone=person.timezone, names=(person.name, *person.aliases))
+    upload = UploadContext(person=person, sha256=sha256(data).hexdigest(), name=name, size=len(data), uploaded_at=now)
+    return parse_file(name, data, options), upload
+
+
+def read_files(person: str, files: Mapping[str, bytes], now: datetime) -> list[Draft]:
+    """Return a person's events for files, given as content by name. Uses no LLM. Raises RejectedInputError."""
+    drafts, author = list[Draft](), Author(uid=person, name=person.title())
+    for name, data in files.items():
+        drafts += build_file_drafts(*parse_upload(author, name, data, now), load_tokenizer().offsets)
+    return drafts
+
+
+def build_file_drafts(
+    document: ParsedDocument, upload: UploadContext, wordpieces: Wordpieces, *, deferred: bool = False
+) -> list[Draft]:
+    """Return the events for a parsed file: its text, appointments and fields, and the statements found offline.
+
+    Args:
+        deferred: Extract nothing, and mark the person's own text as waiting for that.
+    """
+
+    def extract(sources: Sequence[SourceText]) -> Sequence[ExtractedStatement]:
+        return () if deferred else extractor.extract_sync(sources, upload.person).statements
+
+    extractor, items = OfflineExtractor(), DocumentItems(document, upload, wordpieces)
+    drafts, sources = build_document_drafts(document, upload, wordpieces), collect_sources(document, upload)
+    for index, draft in enumerate(drafts):
+        if deferred and sources and isinstance(draft.event, ChunkImported):
+            drafts[index] = draft.replace(event=draft.event.replace(deferred=True))
+    drafts += build_statement_drafts(document, upload, extract(sources))
+    for item in document.items:
+        source = items.build_source(item)
+        drafts += items.build_version(item, extract([source]) if source else (), deferred=deferred).drafts
+    drafts += build_appointment_drafts(document, upload)
+    for version in build_fact_versions(document, upload):
+        drafts += version.drafts
+    return drafts

@@ -1,0 +1,210 @@
+"""The product's `Twin` on stores in memory, for the library and the benchmarks."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Any, Self, cast
+
+import numpy as np
+
+from actors.chat.job import build_answerer
+from actors.dependencies import Principal, TwinDependencies
+from actors.matching.job import build_matcher
+from actors.profile.memories import as_stored
+from actors.profile.merging import hide_successors
+from actors.twin import Twin
+from ingestion.events.claims import ClaimHistory
+from ingestion.events.normalise import ChatTurnInput, build_message_draft
+from ingestion.events.stored_texts import rebuild_texts
+from ingestion.extraction.job import build_extractor
+from memory.retrieval.mem0_recall import plan_rows
+from memory.retrieval.windows import unpack_hits
+from parley.answers import Answer
+from parley.clock import next_timestamp
+from parley.events.chat import MessageSent
+from parley.events.imports import ChunkImported, ItemImported
+from parley.extraction import Author, Caution, ExtractedStatement
+from parley.identity import new_transaction, twin_address
+from parley.journal import Draft, select
+from parley.people import Project
+from parley.ports import ChatModel, Clock, Embedder, FactGraph, NewMemory, Recall
+from parley.records import Memory
+from scenarios.volatile_import import ParsedFile, build_file_drafts, load_tokenizer
+from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+
+PROJECT = Project(id="group", title="The group")
+"""The project that everybody is in. It has no texts and no earlier decisions."""
+
+
+class VolatileRecall:
+    """What a twin needs of a `Recall`: the rows of `Mem0Recall`, searched by exact cosine. Nothing expires."""
+
+    def __init__(self, embedder: Embedder) -> None:
+        self._embedder = embedder
+        self._memories = defaultdict[str, dict[str, NewMemory]](dict)  # by person and ID
+        self._vectors: dict[str, np.ndarray] = {}  # by text
+
+    async def write(self, person: str, memories: Sequence[NewMemory]) -> None:
+        """Store the memories that are new. They are embedded at the next search."""
+        for new in memories:
+            self._memories[person].setdefault(new.derive_id(person), new)
+
+    async def search(self, person: str, query: str, *, limit: int = 60, questions: bool = True) -> list[Memory]:
+        """Return the most similar memories, best first, with the cosine as `score`."""
+        single, windows = plan_rows(person, list(self._memories[person].values()))
+        rows = [row for row in (*single, *windows) if questions or not row.is_question]
+        texts = [query, *(row.embedded_text or row.text for row in rows)]
+        new = list(dict.fromkeys(text for text in texts if text not in self._vectors))
+        self._vectors.update(zip(new, np.array(await self._embedder.embed(new), dtype=np.float32), strict=True))
+        vectors = np.array([self._vectors[text] for text in texts])
+        cosines = vectors[1:] @ vectors[0]
+        best = np.argsort(-cosines, kind="stable")[:limit]
+        return unpack_hits([as_stored(person, rows[i]).with_score(float(cosines[i])) for i in best], limit)
+
+    async def list_memories(self, person: str) -> list[Memory]:
+        """Return all of a person's memories, oldest first."""
+        return [as_stored(person, new) for new in self._memories[person].values()]
+
+    async def forget(self, person: str, journal_ids: Sequence[str]) -> None:
+        """Delete the memories of these journal events."""
+        stored = self._memories[person]
+        self._memories[person] = {id: new for id, new in stored.items() if new.journal_id not in journal_ids}
+
+
+class Discard:
+    """Takes the place of the graph, the snapshots and the stream of an answer: it keeps nothing, and finds nothing."""
+
+    async def _drop(self, *_: object, **__: object) -> None:
+        return None
+
+    async def _find(self, *_: object, **__: object) -> tuple[()]:
+        return ()
+
+    put_facts = retract = save = load = publish = _drop
+    search = search_entities = _find
+
+
+class VolatileTwin:
+    """One person, their `journal` and their `twin`. Call `activate` first.
+
+    Args:
+        model: None means offline mode.
+        graph: Without one, the twin answers from its profile and its memories alone.
+        recall: Replaces the `VolatileRecall`.
+    """
+
+    def __init__(
+        self,
+        person: Author,
+        embedder: Embedder,
+        clock: Clock,
+        model: ChatModel | None = None,
+        graph: FactGraph | None = None,
+        recall: Recall | None = None,
+    ) -> None:
+        leases, discard = VolatileLeases(), cast(Any, Discard())
+        self.person, self.clock, self.model = person, clock, model
+        self.journal, self._extractor = VolatileJournal(clock, leases), build_extractor(model)
+        self._spoke_at: datetime | None = None
+        dependencies = TwinDependencies(
+            journal=self.journal,
+            leases=leases,
+            snapshots=discard,
+            recall=recall or cast(Recall, VolatileRecall(embedder)),
+            graph=graph or discard,
+            embedder=embedder,
+            people=cast(Any, self),
+            clock=clock,
+            publish=discard.publish,
+            extractor=self._extractor,
+            matcher=build_matcher(model),
+            answerer=build_answerer(model, embedder),
+            model=model,
+            default_mode="speak_for_me",
+        )
+        self.twin = Twin(Principal(person.uid, person.name, person.aliases, person.timezone), dependencies)
+
+    async def activate(self) -> Self:
+        """Activate the twin, and return this object."""
+        await self.twin.activate("memory")
+        return self
+
+    def tick(self) -> datetime:
+        """Return the time for the person's next words. It is after their last, even if the clock has stopped."""
+        self._spoke_at = next_timestamp(self.clock, self._spoke_at)
+        return self._spoke_at
+
+    async def append(self, drafts: Sequence[Draft]) -> None:
+        """Journal events, and wait until the twin has projected them."""
+        await self.twin.memory.observe(await self.journal.append(drafts, new_transaction()))
+
+    async def import_files(self, files: Sequence[ParsedFile]) -> frozenset[Caution]:
+        """Read files as a server's text queue does. Return why any text was read more narrowly than expected.
+
+        Text that the twin has read before is not read again.
+
+        Raises:
+            LlmError: Nothing was imported.
+        """
+        now, earlier = self.clock.now(), await self.journal.read_all(twin_address(self.person.uid))
+        drafts = {x.key: x for file in files for x in build_file_drafts(*file, load_tokenizer().offsets, deferred=True)}
+        events = [each.to_episode(version=1, recorded_at=now, transaction_id="unsaved") for each in drafts.values()]
+        own = {str(each.id) for each in select(events, ChunkImported) if each.event.deferred}
+        own |= {str(each.id) for each in select(events, ItemImported) if each.event.is_own_writing}
+        claims = ClaimHistory(self.person, earlier, now)
+        texts = rebuild_texts(events, own.difference(str(each.id) for each in earlier), claims)
+
+        uploads = {upload.sha256: upload for _, upload in files}
+        sources = [text.source.replace(file=list(uploads).index(text.sha256)) for text in texts]
+        extraction = await self._extractor.extract(sources, self.person, (await self.twin.memory.profile()).current)
+        found = defaultdict[int, list[ExtractedStatement]](list)
+        for each in extraction.statements:
+            found[each.source].append(each)
+
+        stated: list[Draft] = []
+        for number, text in enumerate(texts):
+            statements = text.list_statements(found[number], claims)
+            stated += hide_successors(statements, self.twin.memory.fold, now)
+            stated += [text.build_draft(each, uploads[text.sha256]) for each in statements]
+        await self.append([*map(claims.blank_draft, drafts.values()), *stated, *claims.build_silencing_drafts()])
+        return extraction.cautions
+
+    async def build_message(self, text: str, session: str, at: datetime) -> Draft[MessageSent]:
+        """Build the event for the person's next message in a chat session."""
+        turns = await self.journal.read_turns(self.person.uid, session, last=1)
+        number = turns[0].event.turn + 1 if turns else 1
+        turn = ChatTurnInput(
+            person=self.person,
+            session_id=session,
+            message_id=str(number),
+            role="person",
+            sender=self.person.uid,
+            turn=number,
+            content=text,
+            said_at=at,
+            is_follow_up=bool(turns),
+        )
+        return build_message_draft(turn)
+
+    async def chat(self, text: str, *, record: bool) -> Answer:
+        """Answer the person's next message. Without `record`, nothing in it is taken for a statement."""
+        message = await self.build_message(text, "chat", self.tick())
+        message = message.replace(event=message.event.replace(needs_extraction=record))
+        await self.journal.append([message], new_transaction())
+        answer = await self.twin.reply("chat", message.event.message_id)
+        await self.twin.memory.observe([])
+        return answer
+
+    # --- what the twin needs of `PeopleLookup`
+
+    async def get_person(self, uid: str) -> Author:
+        """Return the only person whom the twin knows."""
+        return self.person
+
+    async def list_person_projects(self, person: str) -> list[Project]:
+        """Return `PROJECT`."""
+        return [PROJECT]
+
+    async def get_memberships(self, person: str) -> frozenset[str]:
+        """Return the ID of `PROJECT`."""
+        return frozenset([PROJECT.id])
