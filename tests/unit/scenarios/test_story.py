@@ -1,6 +1,7 @@
 """Loading stories, parsing event streams, and starting a demo."""
 
 import json
+import re
 from functools import partial
 from itertools import repeat
 from pathlib import Path
@@ -15,9 +16,11 @@ from ingestion.parsers.base import ParseOptions
 from ingestion.parsers.registry import parse_file
 from parley.client import Client, Timeouts
 from parley.client.sse import ServerEvent
+from parley.records import Value
+from parley.settings import REPOSITORY
 from scenarios.demo import command, runner
 from scenarios.demo.runner import run_story, strip_control_characters
-from scenarios.demo.story import Story, list_stories, load_story
+from scenarios.demo.story import Expectation, RoomPlan, Story, StoryPerson, StoryProject, list_stories, load_story
 from tests.cli import run_cli
 from tests.sse import parse_events
 
@@ -160,3 +163,28 @@ def test_a_failed_request_is_shown(
     monkeypatch.setattr(runner, "Client", partial(Client, transport=transport))
     assert run_story(story, "http://api", tmp_path, console, Timeouts(sleep=Mock())) == 1
     assert expected in console.export_text()
+
+
+REFERENCE = (REPOSITORY / "docs/reference/scenario.md").read_text()
+
+
+@pytest.mark.parametrize(
+    ("heading", "model"),
+    {
+        "The story": Story,
+        "project": StoryProject,
+        "people": StoryPerson,
+        "room": RoomPlan,
+        "expect": Expectation,
+    }.items(),
+)
+def test_the_reference_lists_every_field_and_marks_the_required(heading: str, model: type[Value]) -> None:
+    section = REFERENCE.partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
+    listed = {name: bool(bold) for bold, name in re.findall(r"(?m)^\| (\*\*)?`(\w+)`", section)}
+    from_folder = {"name", "folder"} if model is Story else set()
+    assert listed == {name: x.is_required() and name not in from_folder for name, x in model.model_fields.items()}
+
+
+def test_the_example_of_the_reference_is_a_story(tmp_path: Path) -> None:
+    (tmp_path / "scenario.yaml").write_text(REFERENCE.partition("```yaml\n")[2].partition("```")[0])
+    assert load_story(tmp_path).members == ["ana", "ben"]
