@@ -44,6 +44,7 @@ nav:
       - how-to/manage-accounts.md
       - how-to/monitor.md
       - how-to/plan-tasks.md
+      - how-to/use-the-library.md
       - how-to/run-a-study.md
       - how-to/add-a-voting-rule.md
   - Reference:
@@ -71,6 +72,7 @@ nav:
       - reference/formats.md
       - reference/integrations.md
       - reference/studies.md
+      - reference/scenario.md
       - reference/failures.md
       - reference/results.md
       - reference/architecture.md

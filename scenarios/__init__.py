@@ -1,1 +1,1 @@
-"""Demos, simulations, benchmarks and chaos tests."""
+"""Parley without a server: the library (`scenarios.library`), simulations and studies. Also the demos."""

@@ -34,6 +34,11 @@ for environment in server client; do "$uv" venv --quiet --python "$repository/.v
   done
 
 server/bin/python -c 'import ray.serve'
+server/bin/python - <<'PYTHON'
+from scenarios.library import Twin, decide
+
+assert decide("Dinner: satay or pizza?", [Twin("Ana", "I love pizza.")]).winner == "pizza"
+PYTHON
 url=$("$parley" serve --json | client/bin/python -c 'import json, sys; print(json.load(sys.stdin)["url"])')
 "$parley" people add ana
 "$parley" people add ben

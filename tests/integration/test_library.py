@@ -1,0 +1,144 @@
+"""The library in a script, in a notebook, and with a scripted LLM.
+
+To save the notebook's output again, run `python -m tests.integration.test_library`.
+"""
+
+import json
+import os
+import re
+import subprocess
+import sys
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+from typing import Any, override
+
+import nbformat
+import pytest
+from nbclient import NotebookClient
+
+from evals.local_endpoint import EndpointResponse, build_error, find_schema_name
+from parley.errors import LlmError
+from parley.settings import REPOSITORY
+from parley.settings.model_choice import LLM_VARIABLES
+from scenarios.library import Twin, decide
+from tests.fakes.agreeable import DECISION, POSITION, AgreeableEndpoint
+
+PAGE = (REPOSITORY / "docs/how-to/use-the-library.md").read_text()
+NOTEBOOK = REPOSITORY / "examples/library.ipynb"
+OFFLINE = {name: value for name, value in os.environ.items() if not name.startswith(LLM_VARIABLES)}
+OFFLINE |= {"PYTHONPATH": str(REPOSITORY), "PARLEY_ENV_FILE": ""}
+
+_AUDIT = """
+import runpy, sys
+
+def refuse(event, arguments):
+    if event in ("subprocess.Popen", "os.fork", "os.posix_spawn", "socket.connect"):
+        print("refused", event, arguments, file=sys.stderr)
+
+sys.addaudithook(refuse)
+runpy.run_path("ten_lines.py")
+assert not {"ray", "mem0", "graphiti_core", "fastapi", "serving"} & sys.modules.keys()
+"""
+
+
+def find_block(language: str) -> str:
+    (block,) = re.findall(rf"```{language}\n(.*?)```", PAGE, re.DOTALL)
+    return block
+
+
+def test_the_ten_lines_print_what_the_page_shows_without_a_process_or_a_state_folder(tmp_path: Path) -> None:
+    code = find_block("python")
+    assert len(code.splitlines()) == 10 and code in (REPOSITORY / "README.md").read_text()
+    (tmp_path / "ten_lines.py").write_text(code)
+    environment = OFFLINE | {"PARLEY_STATE": str(tmp_path / "state")}
+    run = subprocess.run([sys.executable, "-c", _AUDIT], cwd=tmp_path, env=environment, capture_output=True, text=True)
+    assert (run.returncode, run.stderr) == (0, "")
+    shown = find_block("text").splitlines()
+    assert [line for line in run.stdout.splitlines() if line in shown] == shown
+    assert not re.search("peanut|allerg|vegetarian", run.stdout.partition("\n")[2])
+    assert [each.name for each in tmp_path.iterdir()] == ["ten_lines.py"]
+
+
+def run_notebook() -> nbformat.NotebookNode:
+    client = NotebookClient(nbformat.read(NOTEBOOK, as_version=4), timeout=None, record_timing=False)
+    return client.execute(cwd=NOTEBOOK.parent, env=OFFLINE)
+
+
+def test_the_notebook_gives_its_saved_output_in_a_real_kernel() -> None:
+    saved = [cell.get("outputs") for cell in nbformat.read(NOTEBOOK, as_version=4).cells]
+    assert any(saved) and [cell.get("outputs") for cell in run_notebook().cells] == saved
+
+
+class ScriptedEndpoint(AgreeableEndpoint):
+    """Counts its prompts, and refuses the key for the schemas in `failing`. Chat has the schema None."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.prompts, self.failing = Counter[tuple[str | None, str]](), set[str | None]()
+
+    @override
+    def respond(self, request: Mapping[str, Any]) -> EndpointResponse:
+        self.prompts[find_schema_name(request), json.dumps(request["messages"])] += 1
+        return build_error(401, "no") if find_schema_name(request) in self.failing else super().respond(request)
+
+    @override
+    def answer(self, request: Mapping[str, Any]) -> str:
+        return super().answer(request) if find_schema_name(request) else "Something simple [1]. [no statement]"
+
+    def join_prompts(self, *schemas: str) -> str:
+        return " ".join(prompt for schema, prompt in self.prompts if schema in schemas)
+
+
+@pytest.fixture
+def llm(monkeypatch: pytest.MonkeyPatch) -> Iterator[ScriptedEndpoint]:
+    with ScriptedEndpoint() as endpoint:
+        for name, value in (endpoint.environment | {"PARLEY_ENV_FILE": "", "PARLEY_PAUSE_SCALE": "0"}).items():
+            monkeypatch.setenv(name, value)
+        yield endpoint
+
+
+def test_the_configured_llm_extracts_answers_debates_and_mediates(llm: ScriptedEndpoint, tmp_path: Path) -> None:
+    (diary := tmp_path / "diary.md").write_text("I keep things plain these days. The boiler broke again.")
+    ana, ben = Twin("Ana", diary), Twin("Ben", "I never want any fuss.")
+    assert "in the file diary.md" in llm.join_prompts("ExtractionResponse")
+    assert str(ana) == f"Ana's twin\n  The group may hear:\n    {POSITION}"
+
+    answer = ana.ask("What do I want?")
+    assert (str(answer), [each.source_file for each in answer.evidence]) == ("Something simple.", ["diary.md"])
+
+    decision = decide("How do we celebrate?", [ana, ben], context="We share a flat.")
+    assert sorted(decision.debate.splitlines()) == [f"Ana's twin: {POSITION}", f"Ben's twin: {POSITION}"]
+    assert decision.winner == "The middle way" and DECISION in decision.record
+    public = llm.join_prompts("Speech", "MediatorText")
+    assert "We share a flat." in public and "boiler" not in public
+
+
+def test_a_room_asks_nothing_twice_and_the_next_asks_afresh(llm: ScriptedEndpoint) -> None:
+    twins = [Twin(name, "I never want any fuss. I am allergic to peanuts.") for name in ("Ana", "Ben")]
+    for rooms in (1, 2):
+        decide("Dinner?", twins, options=["satay", "pizza"])
+        assert {count for (schema, _), count in llm.prompts.items() if schema == "Judgements"} == {rooms}
+
+
+def test_a_failed_import_leaves_nothing_and_a_repeated_one_costs_nothing(llm: ScriptedEndpoint, tmp_path: Path) -> None:
+    (diary := tmp_path / "diary.md").write_text("I keep things plain these days.")
+    ana, llm.failing = Twin("Ana"), {"ExtractionResponse"}
+    with pytest.raises(LlmError):
+        ana.learn(diary)
+    llm.failing = set()
+    ana.learn(diary)
+    requests = llm.prompts.total()
+    ana.learn(diary)
+    assert (len(ana.profile.current), llm.prompts.total()) == (1, requests)
+
+
+@pytest.mark.parametrize("schema", [None, "QuestionDraft", "Speech", "MediatorText"])
+def test_an_unavailable_llm_is_an_error_and_not_a_worse_result(llm: ScriptedEndpoint, schema: str | None) -> None:
+    ana, llm.failing = Twin("Ana", "I never want any fuss."), {schema}
+    with pytest.raises(LlmError):
+        decide("How do we celebrate?", [ana]) if schema else ana.ask("What do I want?")
+
+
+if __name__ == "__main__":
+    nbformat.write(run_notebook(), NOTEBOOK)

@@ -1,0 +1,135 @@
+"""The library without an LLM."""
+
+import re
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import pytest
+
+from scenarios.demo.story import CATALOGUE
+from scenarios.library import Twin, decide
+
+DINNER = "Dinner: satay or pizza?"
+CHAT = "01/05/2026, 10:00 - Mo: I love pizza.\n01/05/2026, 10:01 - Kim: I love sushi.\n01/05/2026, 10:02 - Mo: ok\n"
+
+
+@pytest.fixture(autouse=True)
+def fix_settings(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("PARLEY_ENV_FILE", "")
+    monkeypatch.setenv("PARLEY_NOW", "2026-06-01T09:00:00+00:00")
+
+
+def list_quotes(twin: Twin) -> list[str]:
+    return [each.quote for each in twin.profile.current]
+
+
+async def test_a_private_limit_rules_an_option_out_even_inside_a_running_event_loop() -> None:
+    ana, ben = Twin("Ana", "I am allergic to peanuts."), Twin("李雷", "I love satay. I like pizza.")
+    decision = decide(DINNER, [ana, ben])
+    assert decision.winner == "pizza" and "peanut" not in str(decision)
+    assert decision.ratings == {"Ana": {"satay": 0, "pizza": None}, "李雷": {"satay": 5, "pizza": 4}}
+    assert str(ana) == "Ana's twin\n  Only the mediator may hear:\n    I cannot have any peanut."
+
+
+def test_a_secret_counts_but_is_not_said() -> None:
+    decision = decide(DINNER, [Twin("Ana", "Don't tell anyone, but I love satay.")])
+    assert (decision.winner, decision.debate) == ("satay", "")
+
+
+def test_later_texts_and_messages_change_the_twin() -> None:
+    ana = Twin("Ana", "I love satay.")
+    ana.learn("I don't like satay any more.")
+    ana.ask("I like pizza.")
+    assert decide(DINNER, [ana]).winner == "pizza"
+    ana.ask("Forget that I like pizza.")
+    assert "pizza" not in f"{ana} {ana.ask('Do I like pizza?').evidence}"
+
+
+def test_a_question_changes_no_result_but_an_unread_limit_is_shown_and_does() -> None:
+    ana = Twin("Ana", "I love pizza. I hate satay.")
+    ana.ask("Is there anything I can't eat?")
+    assert "**Decided: pizza.**" in decide(DINNER, [ana]).record
+    ana.learn("I can't eat whatever they put in that sauce.")
+    assert "may be a limit:\n    I can't eat" in str(ana)
+    assert "**Provisional: pizza.**" in decide(DINNER, [ana]).record
+
+
+def test_a_string_is_written_today_and_may_be_indented() -> None:
+    ana = Twin("Ana", "\n    I love pizza.\n\n    I am not available tomorrow.\n")
+    assert decide("Which day: 2 June or 3 June?", [ana]).ratings["Ana"]["2 June"] == 0
+
+
+def test_a_calendar_counts_and_a_decision_books_nothing() -> None:
+    ana = Twin("Ana", CATALOGUE / "barbecue/ana/calendar.ics", timezone="Europe/Lisbon")
+    assert "Choir festival" in ana.ask("Am I free on 13 June?").text
+    assert [decide("Which day: 13 June or 20 June?", [ana]).winner for _ in range(2)] == ["20 June"] * 2
+
+
+def test_the_seed_breaks_a_tie_in_any_thread() -> None:
+    twins = [Twin("Ana", "I love satay. I hate pizza."), Twin("Ben", "I love pizza. I hate satay.")]
+    with ThreadPoolExecutor(4) as pool:
+        winners = list(pool.map(lambda seed: decide(DINNER, twins, seed=seed).winner, [*range(12)] * 2))
+    assert winners[:12] == winners[12:] and set(winners) == {"satay", "pizza"}
+
+
+def test_the_rule_and_the_options_reach_the_room() -> None:
+    decision = decide("Which?", [Twin("Ana", "I love tea.")], options=["coffee", "tea"], rule="borda")
+    assert (decision.winner, decision.history.get_config().rule) == ("tea", "borda")
+
+
+def test_only_the_persons_own_lines_of_a_chat_count(tmp_path: Path) -> None:
+    (chat := tmp_path / "WhatsApp Chat.txt").write_text(CHAT)
+    assert list_quotes(Twin("Maurice", chat, aliases=["Mo"])) == ["I love pizza."]
+    with pytest.warns(UserWarning) as caught:
+        assert list_quotes(Twin("Zed", chat)) == []
+    assert "one of Kim, Mo, set `aliases`" in str(caught[0].message) and caught[0].filename == __file__
+    assert "found no view or limit" in str(caught[1].message)
+
+
+def test_an_unreadable_file_is_skipped_in_a_folder_and_refused_alone(tmp_path: Path) -> None:
+    with pytest.raises(ValueError, match="has no files"):
+        Twin("Ana", tmp_path)
+    (tmp_path / "notes.md").write_text("I love pizza.")
+    (tmp_path / "program.bin").write_bytes(bytes(range(256)))
+    with pytest.warns(UserWarning, match="Skipped .*program.bin"):
+        assert list_quotes(Twin("Ana", tmp_path)) == ["I love pizza."]
+    with pytest.raises(ValueError, match="unsupported file type"):
+        Twin("Ana", tmp_path / "program.bin")
+
+
+@pytest.mark.parametrize("message", ["What is my shoe size?", "What is waiting?", "Where is the spare key?"])
+def test_an_answer_points_to_no_page_and_promises_no_retry(message: str) -> None:
+    answer = Twin("Ana", "I love pizza.\n\nThe spare key is under the mat.").ask(message)
+    assert "Without" in answer.text and not re.search("page|press|again", answer.text)
+
+
+@pytest.mark.parametrize(
+    ("call", "error", "words"),
+    [
+        (lambda: Twin("I love pizza. I hate sushi."), ValueError, "is not a name"),
+        (lambda: Twin("Ana", "ana/diary.md"), ValueError, "pass Path('ana/diary.md')"),
+        (lambda: Twin("Ana", " "), ValueError, "is empty"),
+        (lambda: Twin("Ana", ["I love pizza."]), TypeError, "not a list"),
+        (lambda: Twin("Ana", Path("missing.md")), FileNotFoundError, "missing.md"),
+        (lambda: Twin("Ana", timezone="Mars"), ValueError, "not an IANA time zone"),
+        (lambda: Twin("Ana").ask(""), ValueError, "is empty"),
+        (lambda: decide(DINNER, []), ValueError, "at least one twin"),
+        (lambda: decide(DINNER, Twin("Ana")), TypeError, "as a list"),
+        (lambda: decide(DINNER, [Twin("Ana"), Twin("ana")]), ValueError, "listed twice"),
+        (lambda: decide("", [Twin("Ana")]), ValueError, "there is no question"),
+        (lambda: decide("Which?", [Twin("Ana")], options="tea"), TypeError, "as a list"),
+        (lambda: decide(DINNER, [Twin("Ana")], rule="dice"), ValueError, "Use star"),
+    ],
+)
+def test_bad_input_is_explained_in_one_line(call: Callable[[], object], error: type[Exception], words: str) -> None:
+    with pytest.raises(error, match=re.escape(words)) as caught:
+        call()
+    assert "\n" not in str(caught.value)
+
+
+def test_twins_with_different_settings_cannot_meet(monkeypatch: pytest.MonkeyPatch) -> None:
+    ana = Twin("Ana")
+    monkeypatch.setenv("PARLEY_NOW", "2027-06-01T09:00:00+00:00")
+    with pytest.raises(ValueError, match="same settings"):
+        decide(DINNER, [ana, Twin("Ben")])
