@@ -62,8 +62,8 @@ class VolatileRecall:
         return unpack_hits([as_stored(person, rows[i]).with_score(float(cosines[i])) for i in best], limit)
 
     async def list_memories(self, person: str) -> list[Memory]:
-        """Return all of a person's memories, oldest first."""
-        return [as_stored(person, new) for new in self._memories[person].values()]
+        """Return all of a person's memories, the last written first."""
+        return [as_stored(person, new) for new in reversed(self._memories[person].values())]
 
     async def forget(self, person: str, journal_ids: Sequence[str]) -> None:
         """Delete the memories of these journal events."""
