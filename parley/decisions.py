@@ -57,7 +57,7 @@ class ExplainedDecision(LoggedDecision):
     reasons: tuple[str, ...] = Field(default=(), description="Those that its room shows to this reader today.")
     open_points: tuple[str, ...] = Field(default=(), description="The same for open points and next steps.")
     related: tuple[str, ...] = Field(
-        default=(), description="Standing decisions that may contradict it, until an organiser says whether they do."
+        default=(), description="The latest three standing decisions that may contradict it, until an organiser says."
     )
 
 

@@ -76,9 +76,9 @@ class DecisionRows:
         return await self._read("decisions_held", at=at, **page)
 
     async def list_related(self, id: str) -> list[LogEntry]:
-        """List the standing decisions that may contradict this one, if it stands itself, oldest first."""
+        """List the latest three standing decisions that may contradict this one, if it stands itself, oldest first."""
         rows = await self.postgres.fetch_all("related_decisions", id=id)
-        return [LogEntry.model_validate_json(entry) for (entry,) in rows]
+        return [LogEntry.model_validate_json(entry) for (entry,) in reversed(rows)]
 
     async def list_made(self, at: datetime, limit: int, offset: int) -> list[LinkedDecision]:
         """List a page of all decisions that had been made by a time, newest first."""
