@@ -8,15 +8,15 @@ from parley.events.twin import ChoiceMade, Disclosed, Recommended, TwinEvent
 from parley.identity import twin_address
 from parley.journal import Episode, select
 
-_MAX_ROOMS = 200
+_MAX_ROOMS = _MAX_FEEDBACK = 200
 
 
 class FeedbackStore(PostgresStore):
     """Reads feedback without activating a twin. All methods raise `SyncError` if Postgres fails."""
 
     async def list_feedback(self, person: str) -> list[Episode]:
-        """List a person's choices and their ratings of answers, oldest first."""
-        rows = await self._postgres.fetch_all("feedback_events", stream=twin_address(person))
+        """List a person's latest 200 choices and 200 ratings of answers, oldest first."""
+        rows = await self._postgres.fetch_all("feedback_events", stream=twin_address(person), most=_MAX_FEEDBACK)
         return list(parse_valid_episodes(rows))
 
     async def save_faithfulness(self, person: str, revision: int, report: str) -> None:

@@ -230,7 +230,10 @@ WHERE e.stream = ANY(ARRAY(SELECT stream FROM room WHERE met_import AND status =
 -- The sum keeps the planner from walking the whole stream in order.
 -- name: feedback_events
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
-FROM event WHERE kind IN ('choice_made', 'answer_rated') AND stream = %(stream)s ORDER BY version + 0;
+FROM unnest(ARRAY['choice_made', 'answer_rated']) AS wanted, LATERAL (
+    SELECT * FROM event WHERE kind IN ('choice_made', 'answer_rated') AND kind = wanted AND stream = %(stream)s
+    ORDER BY version DESC LIMIT %(most)s) latest
+ORDER BY version;
 
 -- name: disclosures_of_sources
 WITH naming AS MATERIALIZED (

@@ -48,7 +48,7 @@ class Ratings(Value):
 
 
 class Faithfulness(Value):
-    """How well a twin's ballots and recommendations match its person's decisions. Null means no data."""
+    """How well a twin's ballots and recommendations match its person's latest 200 decisions. Null means no data."""
 
     decisions: int
     top1: float | None = Field(description="How often the twin's top option was the person's. Ties count in part.")

@@ -1,12 +1,18 @@
 """Statements that reach into the JSON of events, which no type checker follows."""
 
+from datetime import UTC, datetime
 from functools import partial
 
 from memory.erasure.export import export_shared_events
+from memory.feedback import FeedbackStore
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
 from parley.events.room import ResultReached, Submitted
+from parley.events.twin import ChoiceMade
+from parley.identity import parse_owner
+from parley.options import Candidate
 from parley.outcomes import Question
+from parley.profile.answers import record_answer
 from parley.rooms.submissions import Left
 from tests.contracts.journal_events import draft_of, new_stream
 from tests.contracts.sample_events import list_room_events
@@ -26,3 +32,13 @@ async def test_an_export_has_own_room_events_but_no_questions_to_others(
 
     kinds = {each.event.kind for each in exported if each.stream == stream}
     assert kinds == {"days", "position", "ballot", "absence", "reply", "submission", "action"}
+
+
+async def test_accuracy_rests_on_the_latest_choices(journal: PostgresJournal, postgres: Postgres) -> None:
+    stream, option = new_stream(), Candidate(id="up", label="Up")
+    choice = ChoiceMade(decision=record_answer(option, ["limit"], datetime.now(UTC), possible=True))
+    await journal.append([draft_of(stream, str(n), choice) for n in range(205)], "t")
+
+    feedback = await FeedbackStore(postgres).list_feedback(parse_owner(stream))
+
+    assert [each.version for each in feedback] == list(range(6, 206))
