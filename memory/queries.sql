@@ -890,7 +890,7 @@ WITH topics AS (
 ), related AS (
     SELECT id, payload FROM with_marks(ARRAY(
         SELECT %(stream)s || '/topic/' || md5(split_part(topic, '|', 1)) FROM topics
-        UNION SELECT %(stream)s || '/correction'))
+        UNION SELECT %(stream)s || '/hidden'))
 ), wanted AS (
     SELECT id FROM related
     UNION SELECT (SELECT id FROM event WHERE id = named::uuid AND kind = 'preference_stated')

@@ -24,7 +24,7 @@ class FileQueries:
         files: Collection[str] = (),
         keys: Collection[str] = (),
     ) -> list[Episode]:
-        """Return the person's corrections and what bears on a new reading, with its retractions, oldest first.
+        """Return what hides a sentence or bears on a new reading, with its corrections, oldest first.
 
         Args:
             found: Earlier statements on their topics are included. A secret with an end can concern any topic.

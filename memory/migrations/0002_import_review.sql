@@ -30,8 +30,10 @@ BEGIN
         SELECT stream || '/topic/' || md5(split_part(topic, '|', 1))
         FROM jsonb_array_elements_text((payload #> '{statement,supersedes}') || (payload -> 'topic')) AS topic
         UNION ALL SELECT stream || '/sentence/' || jsonb_array_elements_text(payload #> '{statement,sentences}')
-        UNION ALL SELECT stream || '/correction' WHERE kind = 'corrected' OR payload #> '{statement,correction}' <> 'null'
-                                                    OR payload -> 'silenced' <> '[]' OR payload -> 'undoes' <> 'null'
+        -- Every import looks for the sentences that are hidden. It finds other corrections by their sentence or topic.
+        UNION ALL SELECT stream || '/hidden' WHERE payload -> 'silenced' <> '[]' OR payload -> 'undoes' <> 'null'
+            OR (kind = 'corrected' OR payload #> '{statement,correction}' <> 'null') AND payload @? '$.** ? (@.change == "not_me"
+                || exists(@.span.document) && (@.private == true || @.valid_until != null || !exists(@.sentences[0])))'
         UNION ALL SELECT stream || '/item/' || md5(jsonb_array_elements_text(payload -> 'items'))
         UNION ALL SELECT stream || '/link/' || (payload ->> 'sha256') WHERE kind = 'files_linked' OR payload -> 'item' <> 'null'
         UNION ALL SELECT stream || '/link/' || (payload ->> 'earlier') WHERE kind = 'files_linked'

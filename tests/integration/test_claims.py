@@ -16,6 +16,7 @@ from actors.profile.forms import Form
 from actors.twin import Twin
 from ingestion.connectors.calendars.ical import build_snapshot
 from ingestion.pipeline import IngestionPipeline
+from memory.journal.file_queries import FileQueries
 from memory.journal.rows import parse_episode
 from memory.journal.uploads import NewFile
 from parley.identity import new_transaction, person_group, twin_address
@@ -341,3 +342,14 @@ async def test_an_import_reads_no_more_events_after_many_others(ana: Member, for
     assert counts[-1] == counts[3]
     profile = await ana.twin.memory.profile()
     assert (len(profile.current), len(profile.busy)) == ((7, 0) if form == "message" else (0, 1))
+
+
+@pytest.mark.parametrize(
+    ("change", "is_read"), [("confirm", False), ("group", False), ("private", True), ("not_any_more", True)]
+)
+async def test_an_unrelated_import_reads_only_corrections_that_hide_a_sentence(
+    ana: Member, change: str, is_read: bool
+) -> None:
+    await ana.upload("note", SAILING)
+    await ana.change("sailing", change)
+    assert bool(await FileQueries(ana.harness.adapters.journal.query_events, ana.uid).read_claims()) == is_read
