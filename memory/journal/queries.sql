@@ -71,7 +71,7 @@ SELECT stream FROM (
     FROM project_member m JOIN seat_request r USING (project) WHERE m.person = %(person)s AND NOT is_declined
 ) found
 WHERE opened_at IS NOT NULL
-ORDER BY opened_at DESC, stream LIMIT %(limit)s;
+ORDER BY opened_at DESC, stream LIMIT %(limit)s OFFSET %(offset)s;
 
 -- name: rooms_with_request
 SELECT DISTINCT stream FROM seat_request WHERE stream = ANY(%(streams)s) AND NOT is_declined;

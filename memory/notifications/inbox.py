@@ -55,9 +55,8 @@ class InboxStore(PostgresStore):
         )
 
     async def count_unread(self, person: str) -> int:
-        """Count a person's unread notifications."""
-        [(count,)] = await self._postgres.fetch_all("count_unread", person=person)
-        return count
+        """Count a person's unread notifications, up to 100."""
+        return await self._postgres.fetch_value("count_unread", person=person)
 
     async def mark_read(self, person: str, up_to: int | None = None, room: str | None = None) -> None:
         """Mark notifications as read: all of them, or only those up to an ID or about one room."""

@@ -643,7 +643,7 @@ class Excerpt(Model):
 
 
 class Faithfulness(Model):
-    """How well a twin's ballots and recommendations match its person's decisions. Null means no data."""
+    """How well a twin's ballots and recommendations match its person's latest 200 decisions. Null means no data."""
 
     decisions: int
     top1: float | None
@@ -838,7 +838,7 @@ class Inbox(Model):
     """A page of notifications, newest first."""
 
     unread: int
-    """In the whole inbox."""
+    """In the whole inbox. 100 means that many or more."""
     notifications: list[NotificationOut]
 
 

@@ -955,9 +955,11 @@ class Operations:
     ) -> None:
         """Publish evaluation results, which /metrics shows until they are replaced."""
 
-    @operation("GET", "/people/{uid}/questions", query=["room"])
-    def list_questions(self, uid: str, *, room: str | None = NOT_GIVEN) -> list[parley.outcomes.Question]:
-        """List what waits for you in up to 50 rooms, your latest 10 uploads and your profile, or in one `room`."""
+    @operation("GET", "/people/{uid}/questions", query=["room", "limit", "offset"])
+    def list_questions(
+        self, uid: str, *, room: str | None = NOT_GIVEN, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN
+    ) -> list[parley.outcomes.Question]:
+        """List what waits for you in a page of rooms, your latest 10 uploads and your profile, or in one `room`."""
 
     @operation("POST", "/people/{uid}/answers")
     def answer_question(

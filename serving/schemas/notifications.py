@@ -30,7 +30,7 @@ class NotificationOut(Schema):
 class Inbox(Schema):
     """A page of notifications, newest first."""
 
-    unread: int = Field(description="In the whole inbox.")
+    unread: int = Field(description="In the whole inbox. 100 means that many or more.")
     notifications: list[NotificationOut]
 
 

@@ -23,7 +23,7 @@ from serving.imports.replacements import list_replacements
 from serving.imports.review import describe_authorship, group_speakers
 from serving.replica import Replica
 from serving.room_index import ListedRoom, load_listed_room, query_rooms
-from serving.schemas.base import Uid
+from serving.schemas.base import Limit, Offset, Uid
 from serving.schemas.import_review import ReplacementAnswer, SpeakerAnswer
 from serving.schemas.messages import PositionIn
 from serving.schemas.rooms import AnswerIn, CloseIn, SubmissionOut, SupersessionIn
@@ -44,23 +44,27 @@ log = logging.getLogger(__name__)
 _TWIN = "twin"
 _YES_OR_NO = ("yes", "no")
 _DISMISS, _NOBODY = "dismiss", "none of them"
-_MAX_ROOMS, _RECENT_UPLOADS = 50, 10
+_RECENT_UPLOADS = 10
 _UNSENT = "Do you want to send this position to the group? Until then, only the mediator reads it."
 _UNREAD = "Your twin could not read this. If it states a limit, enter that in your profile before you dismiss it."
 
 
 @operation(is_self("uid") & if_present(in_room, "room"))
-async def list_questions(replica: Replica, access: Access, uid: Uid, room: Uid | None = None) -> list[Question]:
-    """List what waits for you in up to 50 rooms, your latest 10 uploads and your profile, or in one `room`."""
+async def list_questions(
+    replica: Replica, access: Access, uid: Uid, room: Uid | None = None, limit: Limit = 50, offset: Offset = 0
+) -> list[Question]:
+    """List what waits for you in a page of rooms, your latest 10 uploads and your profile, or in one `room`."""
     await replica.adapters.registry.get_person(uid)
     journal = replica.adapters.journal
     if room:
         listed = await load_listed_room(journal, room)
         return await _ask_in_rooms([listed], [listed.stream], uid, replica, access)
     now = replica.adapters.clock.now()
-    rooms = await query_rooms(journal, "asking_rooms", person=uid, now=now, limit=_MAX_ROOMS)
+    rooms = await query_rooms(journal, "asking_rooms", person=uid, now=now, limit=limit, offset=offset)
     conflicts = await journal.find_rooms("rooms_with_conflict", person=uid)
     questions = await _ask_in_rooms(rooms, conflicts, uid, replica, access)
+    if offset:
+        return questions
     questions += [each async for each in _ask_about_uploads(uid, replica)]
     return questions + await _ask_about_unread(uid, replica)
 

@@ -10,6 +10,7 @@ import pytest
 
 from memory import embedded_postgres
 from memory.notifications.inbox import ConflictStore
+from memory.notifications.outbox import NotificationDraft, NotificationOutbox
 from negotiation.journal import RoomJournal, build_submission_drafts
 from negotiation.outcomes.conflicts import RoomConflict, build_decision_query
 from negotiation.room import Room
@@ -45,6 +46,7 @@ from serving.services.questions import list_questions
 from serving.services.recommendations import recommend
 from serving.workers.recounts import RoomChecks
 from serving.workers.tasks import Dispatcher
+from tests.contracts.journal_events import event
 from tests.fakes.events import make_appointment
 from tests.fakes.room_people import ScriptedTwin, issue, make_config
 from tests.fakes.twin_handle import make_handle
@@ -116,6 +118,20 @@ async def test_lists_inbox_chat_and_conflict_checks_replay_no_events(ana: Ana, m
     assert [each.kind for each in await list_questions(*ana.calls, "ana")] == ["unknown", "position"] * 2
     assert await report_conflicts(*ana.calls, "ana", ["new"]) == await list_notices(*ana.calls, "ana") == []
     assert (len(await ana.chat.list_targets("ana")), len(await ana.chat.list_waiting("ana"))) == (3, 4)
+
+
+async def test_questions_are_paged_by_room(ana: Ana) -> None:
+    whole = await list_questions(*ana.calls, "ana")
+    assert [await list_questions(*ana.calls, "ana", limit=1, offset=n) for n in (0, 1)] == [whole[:2], whole[2:]]
+
+
+async def test_the_unread_count_stops_at_100(ana: Ana) -> None:
+    rooms = [f"room/{n}" for n in range(120)]
+    await ana.adapters.journal.append([event(each, "any") for each in rooms], "t")
+    news = NotificationDraft(person="ana", kind="decided", version=1)
+    for room in rooms:
+        await NotificationOutbox(ana.adapters.postgres).put(room, "p", news)
+    assert (await list_notifications(*ana.calls, "ana", limit=0)).unread == 100
 
 
 async def test_a_list_shows_a_submission_that_is_not_counted_yet(ana: Ana) -> None:
@@ -198,7 +214,7 @@ async def test_news_is_checked_against_exactly_the_decisions_that_it_can_break(a
 
     later = adapters.clock.now() + timedelta(days=31)
     for query in ("current_rooms", "asking_rooms"):
-        rooms = await adapters.journal.find_rooms(query, person="ana", now=later, limit=None)
+        rooms = await adapters.journal.find_rooms(query, person="ana", now=later, limit=None, offset=0)
         assert set(rooms) == {"room/open", "room/meeting"}
 
 
