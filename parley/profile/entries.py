@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime, timedelta
+from functools import cached_property
 from typing import Annotated, Any, Literal, Self, get_args, override
 
 from pydantic import AwareDatetime, Field
@@ -291,22 +292,22 @@ class Profile(Value):
     unread: tuple[UnreadSentence, ...] = ()
     titles: dict[str, str] = Field(default_factory=dict)
 
-    @property
+    @cached_property
     def current(self) -> tuple[ProfileEntry, ...]:
         """The entries that have not been superseded."""
         return tuple(entry for entry in self.entries if entry.superseded_at is None)
 
-    @property
+    @cached_property
     def constraints(self) -> tuple[ProfileEntry, ...]:
         """The current entries that can rule an option out."""
         return tuple(entry for entry in self.current if entry.value.is_hard)
 
-    @property
+    @cached_property
     def soft_limits(self) -> tuple[ProfileEntry, ...]:
         """The current limits that lower the rating of an option that exceeds them, but never rule it out."""
         return tuple(entry for entry in self.current if entry.value.is_soft_limit)
 
-    @property
+    @cached_property
     def precedents(self) -> dict[str, Decision]:
         """The current choices and votes by journal ID, oldest first, without answers about constraints."""
         return {id: each for id, each in self.decisions.items() if each.valid_until is None and each.answer is None}
