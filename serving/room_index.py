@@ -13,15 +13,10 @@ from pydantic import BaseModel, TypeAdapter, ValidationError
 from memory.journal.events import PostgresJournal, RoomQuery
 from memory.journal.rows import InvalidEventError
 from negotiation.journal import find_opening
-from negotiation.outcomes.conflicts import (
-    AskTwin,
-    RoomConflict,
-    build_decision_query,
-    find_conflict,
-    lies_ahead,
-)
+from negotiation.outcomes.conflicts import AskTwin, RoomConflict, build_decision_query, find_conflict, lies_ahead
 from negotiation.state import RoomHistory
 from negotiation.summary import summarise_room
+from parley.conflicts import ConflictCause, ConflictQuery
 from parley.errors import RequestError
 from parley.events.room import RoomOpened
 from parley.identity import room_address
@@ -89,16 +84,20 @@ class ListedRoom:
         self, person: str, ask_twin: AskTwin, journal: Journal, now: datetime
     ) -> RoomConflict | None:
         """Like `find_conflict`. It is replayed only for a vote by hand, or once the twin objects to a decision."""
-        summary = self.summary
+        summary, asked, causes = self.summary, None, ()
         if person not in summary.participants:
             return None
         if summary.status == "closed" and (config := await read_config(journal, self.stream)):
-            query = build_decision_query(self.closings[-1], config.proposal, person, now)
-            if not (query.choices and await ask_twin(query)):
+            asked = build_decision_query(self.closings[-1], config.proposal, person, now)
+            if not (asked.choices and (causes := await ask_twin(asked))):
                 return None
         elif summary.status != "open" or person not in summary.voters:
             return None
-        return await find_conflict(RoomHistory(await read_listed_room(journal, self.stream)), person, ask_twin, now)
+
+        async def ask_once(query: ConflictQuery) -> Sequence[ConflictCause]:
+            return causes if query == asked else await ask_twin(query)
+
+        return await find_conflict(RoomHistory(await read_listed_room(journal, self.stream)), person, ask_once, now)
 
 
 async def load_listed_rooms(journal: PostgresJournal, streams: Sequence[str]) -> list[ListedRoom]:

@@ -218,6 +218,13 @@ async def test_news_is_checked_against_exactly_the_decisions_that_it_can_break(a
         assert set(rooms) == {"room/open", "room/meeting"}
 
 
+async def test_a_twin_that_objects_to_a_decision_is_asked_once(ana: Ana) -> None:
+    [room] = await load_listed_rooms(ana.adapters.journal, ["room/closed"])
+    ask_twin = AsyncMock(return_value=[Mock(issue="film", candidate="up", kind="violated", ids=["new"])])
+    assert await room.find_conflict("ana", ask_twin, ana.adapters.journal, ana.adapters.clock.now())
+    ask_twin.assert_awaited_once()
+
+
 class Checks:
     """Follows Ana's events, and notes in which rooms her twin is asked for conflicts, and how urgently."""
 
