@@ -83,9 +83,7 @@ def rate_option(request: MatchRequest, option: MatchOption) -> list[Estimate]:
     estimates, matches = list[Estimate](), list[tuple[float, _Subject]]()
     cues = _collect_cues(option.candidate.label) | _collect_cues(option.candidate.description) | PROFILE_STEMS
     for entry in request.profile.current:
-        value = entry.value
-        is_unrelated = isinstance(value, Preference) and not (value.over or cues & _collect_cues(value.subject))
-        if is_unrelated or not is_in_force(entry, option.candidate, request.asked_at):
+        if not (_may_concern(entry.value, cues) and is_in_force(entry, option.candidate, request.asked_at)):
             continue
         subjects = list(_list_subjects(entry))
         for subject in subjects:
@@ -99,6 +97,16 @@ def rate_option(request: MatchRequest, option: MatchOption) -> list[Estimate]:
             fit = min(fit, _PARTLY) if _says_more(option, subject.text) else fit
             estimates.append(_cite(subject.entry, subject.weight, fit))
     return estimates
+
+
+def _may_concern(value: ProfileValue, cues: frozenset[str]) -> bool:
+    """Whether a value can rate an option with these cues. Most entries of a large profile need no closer look."""
+    if isinstance(value, Preference):
+        return bool(value.over or cues & _collect_cues(value.subject))
+    if isinstance(value, Opinion):
+        stems = collect_stems(value.statement)
+        return not stems or bool(cues & stems)
+    return isinstance(value, Skill)
 
 
 @lru_cache(maxsize=20_000)
