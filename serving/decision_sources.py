@@ -1,8 +1,8 @@
 """Select the standing decisions that a room reads."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from itertools import chain, zip_longest
+from itertools import chain, islice, zip_longest
 
 from parley.context import DecisionSource
 from parley.decisions import LogEntry, LoggedDecision
@@ -52,9 +52,10 @@ def add_unnamed(question: str, labels: Iterable[str]) -> str:
 async def select_sources(log: ProjectLog, query: DecisionQuery) -> list[DecisionSource]:
     """Return the decisions of rooms that best match, with their items, oldest first. Raises RetrievalError."""
     newest = await log.list_held(END_OF_TIME, _MATCHES_PER_QUERY + 1)
-    ranked = _cite_standing(newest, query)
-    if len(newest) > _MATCHES_PER_QUERY or _measure([*chain(*ranked)]) > _MAX_CHARACTERS:
-        matches = [await _search(log, text, query) for text in query.texts]
+    ranked = list(_cite_standing(newest, query)) if len(newest) <= _MATCHES_PER_QUERY else None
+    if ranked is None or _measure([*chain(*ranked)]) > _MAX_CHARACTERS:
+        found = [await log.search_standing(text, 2 * _MATCHES_PER_QUERY) for text in query.texts]
+        matches = [islice(_cite_standing(each, query), _MATCHES_PER_QUERY) for each in found]
         ranked = list(filter(None, chain(*zip_longest(*matches))))
     selected, left = dict[str, list[DecisionSource]](), _MAX_CHARACTERS
     for position, (id, sources) in enumerate({each[0].source: each for each in ranked}.items()):
@@ -65,20 +66,14 @@ async def select_sources(log: ProjectLog, query: DecisionQuery) -> list[Decision
     return sorted(chain(*cited, *reversed(selected.values())), key=lambda each: each.entry.decision.valid_at)
 
 
-async def _search(log: ProjectLog, text: str, query: DecisionQuery) -> list[list[DecisionSource]]:
-    return _cite_standing(await log.search_standing(text, 2 * _MATCHES_PER_QUERY), query)[:_MATCHES_PER_QUERY]
-
-
-def _cite_standing(found: Iterable[LinkedDecision], query: DecisionQuery) -> list[list[DecisionSource]]:
-    """Return the sources of each decision of another room that would stand without the asking room."""
-    sources = []
+def _cite_standing(found: Iterable[LinkedDecision], query: DecisionQuery) -> Iterator[list[DecisionSource]]:
+    """Yield the sources of each decision of another room that would stand without the asking room."""
     for linked in found:
         later = [each for each in linked.later if each.entry.decision.room_id != query.room]
         decision, plan = linked.replace(later=later).resolve(), linked.entry.first_version
         is_own = decision.room_id == query.room or (plan is not None and plan == query.first_version)
         if decision.room_id and not (is_own or decision.invalid_at) and (decision.binding or query.with_unsettled):
-            sources.append(_cite(decision, linked.entry, query))
-    return sources
+            yield _cite(decision, linked.entry, query)
 
 
 def _measure(sources: Sequence[DecisionSource]) -> int:
