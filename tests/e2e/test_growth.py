@@ -18,13 +18,6 @@ STILL_GROWING = {
     "disconnect": {"rows"},
     # A twin that was unloaded builds its keyword index again.
     "chat: after an erasure": {"rows"},
-    # It reads up to 50 rooms that have a question, and has no smaller page.
-    "list_questions": {"rows"},
-    # It reads all of the person's corrections.
-    "set_speaker": {"rows"},
-    # Each listed decision comes with all that may contradict it.
-    "get_brief": {"rows"},
-    "get_brief: topic": {"rows"},
 }
 """Known shortcomings, with the counts that are not bounded."""
 
