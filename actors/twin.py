@@ -14,7 +14,7 @@ from actors.profile.fold import drop_credential_entries
 from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile_editor import ProfileEditor
 from actors.rating.ballot import Cast, cast_ballot, propose_days, select_listed
-from actors.rating.conflicts import ConflictChecker, digest_stated_limits
+from actors.rating.conflicts import ConflictChecker, digest_stated_limits, drop_plain_views
 from actors.rating.evaluation import Evaluator
 from actors.rating.recommendation import Adviser
 from actors.rating.replay import replay_votes
@@ -226,6 +226,7 @@ class Twin:
     async def find_conflicts(self, query: ConflictQuery) -> list[ConflictCause]:
         """List what speaks against a decision or a vote, for the person's eyes only. Raises VoteError."""
         async with self._enter_room(query.proposal) as policy:
+            policy.whole = drop_plain_views(policy.whole)
             return await self._conflicts.find_causes(policy.profile, query)
 
     async def digest_limits(self) -> str:

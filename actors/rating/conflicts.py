@@ -7,7 +7,7 @@ from typing import Literal
 from weakref import WeakValueDictionary
 
 from actors.profile.citations import cite_appointment, cite_entries
-from actors.profile.validity import stands_in
+from actors.profile.validity import get_category, stands_in
 from actors.rating.checks import find_clashes
 from actors.rating.evaluation import Evaluation, Evaluator
 from actors.rating.workload import list_exceeded
@@ -35,6 +35,12 @@ type _Findings = dict[str, Literal["violated", "unknown", "soft"]]
 def may_cause_conflict(value: ProfileValue | Unread) -> bool:
     """Return whether a value is a hard constraint, a strong dislike, or knowledge about an option."""
     return value.is_hard or isinstance(value, Knowledge) or _is_strong_dislike(value)
+
+
+def drop_plain_views(profile: Profile) -> Profile:
+    """Keep the entries that can cause a conflict, stand in for one that can, or put it out of use."""
+    entries = [x for x in profile.entries if x.unused or x.is_narrow or get_category(x) or may_cause_conflict(x.value)]
+    return profile.replace(entries=entries)
 
 
 def digest_limits(profile: Profile) -> str:

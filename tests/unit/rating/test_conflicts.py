@@ -6,9 +6,11 @@ from typing import Any
 
 import pytest
 
+from actors.rating.conflicts import drop_plain_views
 from actors.rating.evaluation import Evaluator
 from negotiation.outcomes.conflicts import RoomConflict, find_conflict, is_current
 from parley.profile.bookings import derive_event_uid
+from parley.profile.scope import Scope
 from parley.rooms.submissions import CloseRequested, Joined, ProfileChanged, Reopened
 from serving.projection.recounts import has_changed
 from tests.unit.privacy.group import Group
@@ -223,3 +225,12 @@ async def test_simultaneous_checks_of_a_room_share_one_judgement(group: Group, m
 
     monkeypatch.setattr(Evaluator, "evaluate", record)
     assert all(await asyncio.gather(check(group, room), check(group, room))) and len(requests) == 1
+
+
+async def test_a_check_passes_over_plain_views_but_not_over_exceptions(group: Group) -> None:
+    await tell(group, "ana", f"{ALLERGY} I love chess. I hate opera.")
+    profile = await group.twins["ana"].memory.profile()
+    allergy, chess, opera = (next(x for x in profile.entries if word in x.key) for word in ("peanut", "chess", "opera"))
+    others = [chess.replace(unused=True), chess.replace(scope=Scope(occasion="holidays"))]
+    kept = drop_plain_views(profile.replace(entries=[allergy, chess, opera, *others])).entries
+    assert kept == (allergy, opera, *others)
