@@ -70,8 +70,8 @@ class DecisionLog:
         made = await log.list_from(room_address(proposal.room))
         if not made:
             return ""
-        related = await log.list_related(made[-1].id) if with_quotes and made[-1].is_doubted else []
-        return made[-1].describe_sequel(related, with_quotes=with_quotes)
+        related = await log.find_related([made[-1].id]) if with_quotes and made[-1].is_doubted else {}
+        return made[-1].describe_sequel(related.get(made[-1].id, ()), with_quotes=with_quotes)
 
     async def write_facts(self, project: str) -> None:
         """Write the decisions that have changed to the graph. Only one call per project may run at a time."""

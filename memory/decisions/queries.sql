@@ -147,10 +147,12 @@ WITH match AS (
 SELECT d.linked, coalesce(places, '{}')
 FROM best, LATERAL (SELECT linked, number FROM linked_decision WHERE id = best.id LIMIT 1) d ORDER BY rank, d.number DESC;
 
--- The latest standing decisions that may contradict one that stands itself, newest first.
+-- For each of some decisions, the latest standing ones that may contradict it, newest first. None if it has ended.
 -- name: related_decisions
-SELECT entry::text FROM decision
-WHERE id = ANY(ARRAY(SELECT earlier FROM decision_link WHERE later = %(id)s AND NOT replaces
-                     UNION ALL SELECT later FROM decision_link WHERE earlier = %(id)s AND NOT replaces))
-  AND NOT isfinite(ends_at) AND (SELECT NOT isfinite(ends_at) FROM decision WHERE id = %(id)s)
-ORDER BY valid_at DESC, number DESC LIMIT 3;
+SELECT own.id, ARRAY(
+    SELECT entry::text FROM decision
+    WHERE id = ANY(ARRAY(SELECT earlier FROM decision_link WHERE later = own.id AND NOT replaces
+                         UNION ALL SELECT later FROM decision_link WHERE earlier = own.id AND NOT replaces))
+      AND NOT isfinite(ends_at) AND NOT isfinite(own.ends_at)
+    ORDER BY valid_at DESC, number DESC LIMIT 3)
+FROM decision own WHERE id = ANY(%(ids)s);

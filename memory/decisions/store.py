@@ -75,10 +75,10 @@ class DecisionRows:
         page = {"limit": limit, "offset": offset, "plans": plans}
         return await self._read("decisions_held", at=at, **page)
 
-    async def list_related(self, id: str) -> list[LogEntry]:
-        """List the latest three standing decisions that may contradict this one, if it stands itself, oldest first."""
-        rows = await self.postgres.fetch_all("related_decisions", id=id)
-        return [LogEntry.model_validate_json(entry) for (entry,) in reversed(rows)]
+    async def find_related(self, ids: list[str]) -> dict[str, list[LogEntry]]:
+        """Return by ID the latest three decisions that may contradict one of these while both stand, oldest first."""
+        rows = await self.postgres.fetch_all("related_decisions", ids=ids)
+        return {id: [LogEntry.model_validate_json(each) for each in reversed(entries)] for id, entries in rows}
 
     async def list_made(self, at: datetime, limit: int, offset: int) -> list[LinkedDecision]:
         """List a page of all decisions that had been made by a time, newest first."""

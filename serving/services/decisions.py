@@ -86,17 +86,15 @@ async def explain_decisions(
     log: ProjectLog, decisions: Sequence[LoggedDecision], replica: Replica, access: Access
 ) -> list[ExplainedDecision]:
     """Add the reasons that the caller may see, which reads each room. One that was deleted meanwhile is left out."""
-    explained = []
+    related, explained = await log.find_related([each.id for each in decisions]), []
     for decision in decisions:
         if decision.room_id is None:
             explained.append(ExplainedDecision(**dict(decision)))
-            continue
-        episodes = await read_listed_room(replica.adapters.journal, room_address(decision.room_id))
-        if episodes:
+        elif episodes := await read_listed_room(replica.adapters.journal, room_address(decision.room_id)):
             room = RoomView(episodes)
             room.reader = await identify_reader(room.history.get_config(), access)
-            related = [each.describe() for each in await log.list_related(decision.id)]
-            explained.append(_explain(decision, room).replace(related=related))
+            quotes = [each.describe() for each in related.get(decision.id, ())]
+            explained.append(_explain(decision, room).replace(related=quotes))
     return explained
 
 

@@ -134,5 +134,5 @@ async def test_a_room_searches_again_only_after_a_change(trip: Trip, graph: Grap
 async def test_only_the_latest_related_decisions_are_listed(trip: Trip) -> None:
     later = [make_entry(str(n), f"Pizza in week {n}?", n).replace(related=["1"]) for n in range(2, 7)]
     log = await trip.decide(make_entry("1", "Pizza?", 1), *later)
-    assert [each.decision.id for each in await log.list_related("1")] == ["4", "5", "6"]
-    assert [each.decision.id for each in await log.list_related("2")] == ["1"]
+    related = await log.find_related(["1", "2"])
+    assert {id: [x.decision.id for x in each] for id, each in related.items()} == {"1": ["4", "5", "6"], "2": ["1"]}
