@@ -55,7 +55,7 @@ type EventQuery = Callable[..., Awaitable[list[Episode]]]
 type RoomQuery = (
     Literal["rooms_of_project", "room_of_proposal", "latest_plan_room", "open_rooms", "rooms_with_request"]
     | Literal["rooms_of_person", "rooms_to_leave", "feed_rooms", "asking_rooms"]
-    | Literal["current_rooms", "overlapping_rooms", "rooms_with_conflict", "settled_rooms"]
+    | Literal["current_rooms", "overlapping_rooms", "rooms_with_conflict", "conflicts_among", "settled_rooms"]
 )
 
 

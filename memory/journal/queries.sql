@@ -52,6 +52,9 @@ WHERE is_current AND period IS NOT NULL AND over_at > %(now)s
 -- name: rooms_with_conflict
 SELECT stream FROM notification WHERE person = %(person)s AND kind = 'conflict';
 
+-- name: conflicts_among
+SELECT stream FROM notification WHERE person = %(person)s AND kind = 'conflict' AND stream = ANY(%(streams)s);
+
 -- The rooms in which a person's conflict may have ended without a change to their limits: it is over, it is about one of
 -- the `options` that they have answered for, or it has a time and their calendar has changed.
 -- name: settled_rooms

@@ -61,7 +61,7 @@ async def list_questions(
         return await _ask_in_rooms([listed], [listed.stream], uid, replica, access)
     now = replica.adapters.clock.now()
     rooms = await query_rooms(journal, "asking_rooms", person=uid, now=now, limit=limit, offset=offset)
-    conflicts = await journal.find_rooms("rooms_with_conflict", person=uid)
+    conflicts = await journal.find_rooms("conflicts_among", person=uid, streams=[each.stream for each in rooms])
     questions = await _ask_in_rooms(rooms, conflicts, uid, replica, access)
     if offset:
         return questions
