@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from parley.processes import ServerFailed
 
-FORMAT = "7"
+FORMAT = "8"
 """The format of 0.3. That of 0.2.0 is 3, and the others were never released."""
 
 
@@ -28,6 +28,7 @@ _OLD_FORMATS = {
     "4": _OldFormat("0dfa8cd2", "0001_format_4.sql", _IMPORT_HERE),
     "5": _OldFormat("63f454f7", "0001_format_5.sql", _IMPORT_HERE),
     "6": _OldFormat("578d009e", "0001_format_6.sql", _IMPORT_HERE),
+    "7": _OldFormat("f79e217d", "0001_format_7.sql", _IMPORT_HERE),
 }
 _UNMARKED_FORMAT = "1"
 _MARKER = "format"
