@@ -9,17 +9,8 @@ from evals.growth.team import list_operations
 from evals.growth.tours import EXEMPT, SEARCHES, WHOLE_HISTORY
 from parley.settings import REPOSITORY
 
-ALLOWANCE = {"statements": 15, "rows": 20, "graph_queries": 10}
+ALLOWANCE = {"statements": 10, "rows": 20, "graph_queries": 10}
 """History may change an operation's course a little. One more of anything for each room or message is over this."""
-
-STILL_GROWING = {
-    # The twin replays its stream from the last snapshot before what was erased: here, up to a few hundred events.
-    "erase_upload": {"rows"},
-    "disconnect": {"rows"},
-    # A twin that was unloaded builds its keyword index again.
-    "chat: after an erasure": {"rows"},
-}
-"""Known shortcomings, with the counts that are not bounded."""
 
 
 def test_every_operation_is_visited_and_its_counts_are_bounded(tmp_path: Path) -> None:
@@ -32,10 +23,11 @@ def test_every_operation_is_visited_and_its_counts_are_bounded(tmp_path: Path) -
     assert list_operations().keys() - visited == EXEMPT.keys(), "add a visit to evals/growth/tours.py"
     assert visits.keys() >= SEARCHES | WHOLE_HISTORY.keys()
     assert all(visits["open_room"][f"fresh_{count}"] for count in ALLOWANCE), "the meter is blind"
+    assert visits["chat: after an erasure"]["fresh_loaded"], "the meter no longer knows what a twin loads"
     grown = []
     for name in sorted(visits.keys() - WHOLE_HISTORY.keys()):
         for count, allowance in ALLOWANCE.items():
             fresh, aged = visits[name][f"fresh_{count}"], visits[name][f"aged_{count}"]
-            if aged > fresh + allowance and count not in STILL_GROWING.get(name, ()):
+            if aged > fresh + allowance:
                 grown.append(f"{name}: {fresh:.0f} {count} have become {aged:.0f}")
     assert not grown, "\n".join(grown)
