@@ -1,6 +1,7 @@
 """Adapt a twin's answers to its person's writing style and to their ratings of earlier answers."""
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import datetime
 from statistics import median
@@ -20,7 +21,7 @@ from parley.style import StyleTally, describe_style
 from parley.style.description import measure_formality, measure_median_length
 from parley.text.quotation import split_by_author, split_quotable
 
-_MAX_SAMPLE_TEXTS, _MAX_SAMPLE_CHARS = 200, 20_000
+_MAX_SAMPLE_TEXTS, _MAX_SAMPLE_CHARS = 100, 10_000
 _MIN_QUOTES = 5
 _MIN_SENTENCES = 10  # from which offline answers imitate the style
 _TRAIT_THRESHOLD = 0.5  # weaker traits have no effect
@@ -44,10 +45,11 @@ class _Text(NamedTuple):
     version: int
     event_id: str
     text: str
+    is_typed: bool
 
 
 class WritingSample:
-    """A person's latest texts, by the time of writing: up to 200 of them, or 20,000 characters."""
+    """A person's latest 100 texts or 10,000 characters from their files, and as many that they typed into Parley."""
 
     def __init__(self) -> None:
         self._texts: dict[object, _Text] = {}  # by their place in a file, or else by journal ID
@@ -59,12 +61,15 @@ class WritingSample:
             return
         span = episode.event.statement.span if isinstance(episode.event, PreferenceStated) else None
         place = (span.document, span.start) if span else event_id
-        self._texts.setdefault(place, _Text(episode.occurred_at, episode.version, event_id, text[:_MAX_SAMPLE_CHARS]))
-        if len(self._texts) > 2 * _MAX_SAMPLE_TEXTS:
+        is_typed = isinstance(episode.event, MessageSent | WordsPosted)
+        found = _Text(episode.occurred_at, episode.version, event_id, text[:_MAX_SAMPLE_CHARS], is_typed)
+        self._texts.setdefault(place, found)
+        if len(self._texts) > 4 * _MAX_SAMPLE_TEXTS:
             self._drop_oldest()
 
-    def list_ids(self) -> list[str]:
-        """Return the journal IDs of the texts."""
+    @property
+    def ids(self) -> list[str]:
+        """The journal IDs of the texts."""
         self._drop_oldest()
         return [each.event_id for each in self._texts.values()]
 
@@ -81,11 +86,12 @@ class WritingSample:
 
     def _drop_oldest(self) -> None:
         newest_first = sorted(self._texts.items(), key=lambda item: item[1], reverse=True)
-        self._texts, chars = {}, 0
-        for place, each in newest_first[:_MAX_SAMPLE_TEXTS]:
-            if chars < _MAX_SAMPLE_CHARS:
+        self._texts, texts, chars = {}, Counter[bool](), Counter[bool]()
+        for place, each in newest_first:
+            if texts[each.is_typed] < _MAX_SAMPLE_TEXTS and chars[each.is_typed] < _MAX_SAMPLE_CHARS:
                 self._texts[place] = each
-                chars += len(each.text)
+                texts[each.is_typed] += 1
+                chars[each.is_typed] += len(each.text)
 
 
 def extract_own_writing(event: Event) -> str:

@@ -171,7 +171,7 @@ def stepped_server(settings: Mapping[str, str]) -> Generator[tuple[str, Path, Me
             "negotiation.journal.RoomJournal.write_answer": RoomJournal.write,
             "negotiation.journal.HEARTBEAT_INTERVAL_S": 3600,
             "actors.twin_memory._SNAPSHOT_INTERVAL": 1,  # or a reload would replay a varying number of events
-            "actors.profile.voice._MAX_SAMPLE_TEXTS": 10,  # so that a young project fills it
+            "actors.profile.voice._MAX_SAMPLE_TEXTS": 5,  # so that a young project fills it
             "parley.batching.BATCH_SIZE": 1,
         }
         for target, replacement in replacements.items():
