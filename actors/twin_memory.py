@@ -20,6 +20,7 @@ from actors.profile.withdrawals import build_withdrawal_drafts, find_restricted,
 from actors.reconciliation import repair_projections, write_projections
 from parley.errors import LlmError, RetrievalError, SyncError, is_outage
 from parley.events.chat import MessageSent
+from parley.events.twin import Confided
 from parley.extraction import ProfileUpdate
 from parley.identity import new_transaction, person_group, twin_address
 from parley.journal import Draft, Episode
@@ -106,6 +107,7 @@ class TwinMemory:
     async def refresh(self) -> None:
         """Catch up without waiting for an LLM. Offline, that includes reading the waiting messages."""
         await self.catch_up()
+        await self._record_secrets()
         if self._dependencies.model is None:
             await self._try_reading(self.fold.state.unextracted)
         await self._retract_unposted()
@@ -127,6 +129,11 @@ class TwinMemory:
     def _apply_events(self, episodes: Sequence[Episode]) -> None:
         self.fold.read(episodes)
         self.unprojected += [episode for episode in episodes if episode.version > self._position]
+
+    async def _record_secrets(self) -> None:
+        for key, transaction in list(self.fold.state.unconfided.items()):
+            draft = Draft(stream=self._stream, key=key, occurred_at=self._dependencies.clock.now(), event=Confided())
+            await self._apply_written(await self._dependencies.journal.append([draft], transaction, fence=self.fence))
 
     async def _retract_unposted(self) -> None:
         if self.fold.state.unposted:

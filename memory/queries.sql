@@ -481,13 +481,15 @@ FROM unnest(%(address)s::text[], %(shape)s::text[]) WITH ORDINALITY AS call (add
 
 -- name: snapshot_events
 SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
-FROM event WHERE id = ANY((SELECT events FROM snapshot WHERE address = %(address)s)::uuid[]) ORDER BY version;
+FROM event WHERE stream = %(address)s AND version = ANY((SELECT versions FROM snapshot WHERE address = %(address)s)::bigint[])
+ORDER BY version;
 
 -- name: save_snapshot
 WITH owned AS (SELECT address FROM lease WHERE address = %(address)s AND epoch = %(epoch)s FOR SHARE)
-INSERT INTO snapshot SELECT address, %(shape)s, %(state)s, %(ids)s::uuid[], %(transaction_id)s FROM owned
+INSERT INTO snapshot
+SELECT address, %(shape)s, %(state)s, ARRAY(SELECT version FROM event WHERE id = ANY(%(ids)s::uuid[])), %(transaction_id)s FROM owned
 ON CONFLICT (address) DO UPDATE
-SET (shape, state, events, transaction_id) = (excluded.shape, excluded.state, excluded.events, excluded.transaction_id);
+SET (shape, state, versions, transaction_id) = (excluded.shape, excluded.state, excluded.versions, excluded.transaction_id);
 
 -- name: rewind_leases
 UPDATE lease SET position = 0, epoch = epoch + 1, transaction_id = %(transaction_id)s

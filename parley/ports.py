@@ -105,7 +105,7 @@ class Snapshots(Protocol):
     """The saved state of a stream's owner, and the events that complete it. Without one, the whole stream is read."""
 
     async def load(self, address: str, schema: str) -> tuple[str, list[Episode]] | None:
-        """Return the state's JSON and those of its events that are not erased, oldest first, or None.
+        """Return the state's JSON and its events as they are now, oldest first, or None.
 
         Args:
             address: The address of a journal stream, such as "twin/ana".

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from datetime import datetime
+from uuid import UUID
 
 from pydantic import BaseModel, Field
 
@@ -22,6 +23,7 @@ from parley.events.imports import (
 )
 from parley.events.twin import (
     ChoiceMade,
+    Confided,
     ConsentChanged,
     Corrected,
     Disclosed,
@@ -36,7 +38,7 @@ from parley.events.twin import (
     VerdictRemembered,
     WordsPosted,
 )
-from parley.identity import make_chat_key
+from parley.identity import derive_id, make_chat_key
 from parley.journal import Episode
 from parley.profile.bookings import Booking
 from parley.profile.calendars import CalendarSpan, KnownBusy
@@ -75,15 +77,13 @@ class UndoBuffer(BaseModel):
 
 
 class _LastMessage(BaseModel):
-    """The person's latest message. Their next one may ask to keep its `entries` confidential.
+    """The person's latest message. Their next one may ask to keep it confidential.
 
     `announces_secret` means that the session opened with such a request, which then applies to the next message.
     """
 
-    id: str
-    session: str
+    session: UUID  # a hash
     transaction: str
-    entries: tuple[str, ...] = ()
     announces_secret: bool = False
 
 
@@ -130,7 +130,9 @@ class FoldState(BaseModel):
     corrected: dict[str, Change] = Field(default_factory=dict)
     ratings: tuple[AnswerRating, ...] = ()
     last_message: _LastMessage | None = None
+    stated_in: dict[str, list[str]] = Field(default_factory=dict)  # the entries of each transaction
     confidential_transactions: frozenset[str] = frozenset()
+    unconfided: dict[str, str] = Field(default_factory=dict)  # those without their `Confided` event yet, by its key
     unextracted: tuple[str, ...] = ()  # messages, posts and choices that wait for extraction, oldest first
     set_aside: dict[str, int] = Field(default_factory=dict)  # unreadable messages, with their number of statements
     posts: dict[str, str] = Field(default_factory=dict)  # the `WordsPosted` that state each entry
@@ -158,6 +160,8 @@ class Snapshot(BaseModel):
     shared_with: set[str]
     has_deferred_items: bool
     checked_version: int
+    last_message: _LastMessage | None
+    unconfided: dict[str, str]
 
 
 class ProfileFold:
@@ -194,16 +198,20 @@ class ProfileFold:
             shared_with=state.shared_with,
             has_deferred_items=state.has_deferred_items,
             checked_version=state.told.checked_version,
+            last_message=state.last_message,
+            unconfided=state.unconfided,
         )
-        ids = state.lasting.union(snapshot.unanswered, state.unextracted, state.set_aside, self.writing.list_ids())
-        if state.last_message:
-            ids.add(state.last_message.id)
-        return snapshot, ids
+        return snapshot, state.lasting.union(snapshot.unanswered, state.unextracted, state.set_aside, self.writing.ids)
 
     def restore(self, snapshot: Snapshot, episodes: Sequence[Episode]) -> None:
-        """Bring a new fold to a snapshot. `episodes` are those of its events that are not erased, oldest first."""
-        self.read(episodes)
+        """Bring a new fold to a snapshot. `episodes` are its events as they are now, oldest first."""
         state, found = self.state, {str(each.id) for each in episodes}
+        for episode in episodes:
+            state.last_message = None  # These messages were not neighbours.
+            self.read([episode])
+        for transaction in snapshot.unconfided.values():
+            self._confide(transaction)
+        state.last_message, state.unconfided = snapshot.last_message, snapshot.unconfided
         state.position, state.read_at = snapshot.position, snapshot.read_at
         state.unanswered = {key: each for key, each in state.unanswered.items() if str(each.id) in snapshot.unanswered}
         state.unextracted = tuple(id for id in state.unextracted if id in snapshot.unextracted)
@@ -406,6 +414,9 @@ class ProfileFold:
                 state.ratings = (*earlier, rating)[-_MAX_RATINGS:]
             case Corrected():
                 self._correct(event, episode.occurred_at)
+            case Confided():
+                if state.unconfided.pop(episode.key, None) != episode.transaction_id:
+                    self._confide(episode.transaction_id)
             case UnreadDismissed(fingerprints=fingerprints):
                 state.dismissed |= frozenset(fingerprints)
             case ConsentChanged(change=change):
@@ -468,36 +479,38 @@ class ProfileFold:
         is_unmarked_secret = not statement.confidential and has_credentials(statement.quote)
         if is_unmarked_secret or episode.transaction_id in state.confidential_transactions:
             self._make_confidential(entry_id)
-        if state.last_message and state.last_message.transaction == episode.transaction_id:
-            state.last_message.entries += (entry_id,)
+        state.stated_in.setdefault(episode.transaction_id, []).append(entry_id)
 
     def _add_message(self, episode: Episode, message: MessageSent) -> None:
         """A request for confidentiality applies to the previous message or, if there is none, to the next."""
-        state, event_id, session = self.state, str(episode.id), message.session_id
+        state, event_id, session = self.state, str(episode.id), derive_id("session", message.session_id)
         if message.needs_extraction:
             state.unextracted += (event_id,)
         if state.undo_buffer and state.undo_buffer.next_message is None:
             state.undo_buffer.next_message = event_id
             state.lasting.add(event_id)
-        last, requests_secrecy = state.last_message, message.requests_secrecy
-        if requests_secrecy or message.is_amendment or (last and last.announces_secret):
-            state.lasting.update([event_id, last.id] if last else [event_id])  # They must stay neighbours.
-        previous = last if last and last.session == session else None
-        awaits_secret = previous is None or (previous.announces_secret and not previous.entries)
+        if requests_secrecy := message.requests_secrecy:
+            state.lasting.add(event_id)  # It also takes back the account of values.
+        previous = state.last_message if state.last_message and state.last_message.session == session else None
+        entries = state.stated_in.get(previous.transaction, []) if previous else []
+        awaits_secret = previous is None or (previous.announces_secret and not entries)
         if previous and requests_secrecy:
-            state.confidential_transactions |= {previous.transaction}  # It may not have been extracted yet.
-            for entry_id in previous.entries:
-                self._make_confidential(entry_id)
-        if previous:
-            amends_secret = message.is_amendment and any(map(self._is_confidential, previous.entries))
-            if amends_secret or (awaits_secret and not requests_secrecy):
-                state.confidential_transactions |= {episode.transaction_id}
+            self._confide(previous.transaction, cause=episode)
+        amends_secret = message.is_amendment and any(map(self._is_confidential, entries))
+        if previous and (amends_secret or (awaits_secret and not requests_secrecy)):
+            self._confide(episode.transaction_id, cause=episode)
         state.last_message = _LastMessage(
-            id=event_id,
-            session=session,
-            transaction=episode.transaction_id,
-            announces_secret=requests_secrecy and awaits_secret,
+            session=session, transaction=episode.transaction_id, announces_secret=requests_secrecy and awaits_secret
         )
+
+    def _confide(self, transaction: str, cause: Episode | None = None) -> None:
+        """Make a message's entries confidential, also those still to come. With a `cause`, no event says so yet."""
+        self.state.confidential_transactions |= {transaction}
+        for entry_id in self.state.stated_in.get(transaction, ()):
+            self._make_confidential(entry_id)
+        if cause:
+            key = derive_id("confided", cause.key, cause.occurred_at.timestamp(), transaction == cause.transaction_id)
+            self.state.unconfided[f"confided:{key.hex}"] = transaction
 
     def _correct(self, correction: Corrected, at: datetime) -> None:
         state = self.state

@@ -430,7 +430,7 @@ CREATE TABLE snapshot (
     address        text PRIMARY KEY REFERENCES stream (address),
     shape          text NOT NULL,
     state          text NOT NULL,
-    events         uuid[] NOT NULL,
+    versions       bigint[] NOT NULL, -- The ID of an erased event could confirm a guess at its text.
     transaction_id text NOT NULL
 );
 

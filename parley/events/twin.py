@@ -150,6 +150,15 @@ class Forgotten(Event):
         return self.awaits_erasure and bool(self.restorable or self.silenced)
 
 
+class Confided(Event):
+    """The chat message of this event's transaction was told in confidence, as a neighbouring message says.
+
+    It outlasts the erasure of that neighbour.
+    """
+
+    kind: Literal["confided"] = "confided"
+
+
 class UnreadDismissed(Event):
     """The person has entered unread sentences in the form, or says that they state no limit.
 
@@ -265,6 +274,7 @@ TwinEvent = (
     | Corrected
     | Retracted
     | Forgotten
+    | Confided
     | UnreadDismissed
     | ValuesWritten
     | ValueStated

@@ -19,6 +19,7 @@ from parley.events.project import (
 )
 from parley.events.twin import (
     ChoiceMade,
+    Confided,
     ConsentChanged,
     Corrected,
     Disclosed,
@@ -116,6 +117,7 @@ def list_twin_events() -> list[JournalEvent]:
         ),
         ValueStated(text="Calm first."),
         ValueRejected(statement="a1", cited=["b2"]),
+        Confided(),
         UnreadDismissed(fingerprints=["c3"]),
         VerdictRemembered(project="trip", room="r1", text="Decided: a."),
         Erased(),

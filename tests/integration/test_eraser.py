@@ -17,6 +17,7 @@ from memory.journal.leases import PostgresSnapshots
 from memory.postgres import Connection
 from parley.clock import FixedClock
 from parley.errors import RequestError, SyncError
+from parley.events.chat import MessageSent
 from parley.events.twin import Explained, Retracted
 from parley.identity import new_transaction, person_group, project_group, twin_address
 from parley.journal import Draft
@@ -127,6 +128,29 @@ async def test_a_snapshot_outlasts_an_erasure_and_gives_nothing_of_what_is_erase
     stored = await PostgresSnapshots(harness.adapters.postgres).load(twin_address(uid), _SNAPSHOT_SCHEMA)
     assert stored and "axolotl" not in str(stored) and "newts" in str(stored)
     assert [each.quote for each in (await (await harness.activate(uid)).memory.profile()).entries] == ["I breed newts"]
+
+
+@pytest.mark.parametrize("interval", [1, 200], ids=["from a snapshot", "from the whole stream"])
+@pytest.mark.parametrize(
+    "messages", [("Keep this private.", "I love karaoke."), ("I love karaoke.", "Keep that private.")]
+)
+async def test_a_secret_outlasts_the_request_for_secrecy(
+    harness: TwinHarness, messages: tuple[str, str], interval: int
+) -> None:
+    uid = await harness.person(f"secret-{interval}-{len(messages[0])}")
+    with patch("actors.twin_memory._SNAPSHOT_INTERVAL", interval):
+        twin = await harness.activate(uid)
+        for id, message in zip("ab", messages, strict=True):
+            await harness.say(uid, message, "talk", id)
+            await twin.reply("talk", id)
+        await harness.project_everything()
+    sent = await harness.adapters.journal.read_kinds(twin_address(uid), [MessageSent])
+    [request] = [str(each.id) for each in sent if each.event.requests_secrecy]
+
+    await make_eraser(harness, rewrite_after_s=3600).erase(ErasureTarget(what="memory", of=uid, name=request))
+
+    [entry] = (await (await harness.activate(uid)).memory.profile()).entries
+    assert (entry.quote, entry.confidential, entry.audience) == ("I love karaoke.", True, "self")
 
 
 async def test_explanations_go_only_if_their_twin_knew_what_is_erased(harness: TwinHarness) -> None:

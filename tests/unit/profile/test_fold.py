@@ -13,6 +13,7 @@ from actors.profile.fold import ProfileFold, Snapshot
 from parley.disclosure import DisclosureRecord
 from parley.events.chat import MessageSent
 from parley.events.twin import (
+    Confided,
     Disclosed,
     ExtractionFinished,
     Forgotten,
@@ -117,7 +118,16 @@ def test_style_follows_the_texts_that_were_written_last() -> None:
     folded = fold(*write(range(1, 6), "hey there!!! 🙂", days=0))
     assert folded.writing.count_style().emoji == {"🙂": 5}
     folded.read([*write(range(6, 506), "I walk a lot.", days=1), *write(range(506, 520), "yo", days=-1)])
-    assert folded.writing.count_style() == sum([StyleTally.from_text("I walk a lot.")] * 200, StyleTally())
+    assert folded.writing.count_style() == sum([StyleTally.from_text("I walk a lot.")] * 100, StyleTally())
+
+
+def test_an_import_that_is_erased_has_not_displaced_what_the_person_typed() -> None:
+    typed = [make_event(number, make_chat_turn("I row a lot.", message_id=str(number))) for number in range(1, 9)]
+    imported = [make_event(number, make_imported_item("yo", own=True)) for number in range(9, 500)]
+    answered = [
+        make_answer(500 + each.version, each.version, each.event.session_id) for each in select(typed, MessageSent)
+    ]
+    assert reload(fold(*typed, *imported, *answered), typed).writing.count_style().texts == 8
 
 
 def make_message(number: int, session: str = "s", **fields: Any) -> Episode:
@@ -171,8 +181,8 @@ def test_a_snapshot_has_no_words_and_needs_none_of_the_history() -> None:
             make_event(number + 6, VerdictRemembered(project="p", room=f"r{number}", text="Axolotls won.")),
         ]
     snapshot, ids = fold(*events).take_snapshot()
-    first_disclosure, last_message = events[6], events[-7]
-    assert ids == {str(each.id) for each in (liking, first_disclosure, last_message)}
+    first_disclosure = events[6]
+    assert ids == {str(each.id) for each in (liking, first_disclosure)}
     assert "xolotl" not in snapshot.model_dump_json()
 
 
@@ -186,7 +196,7 @@ def make_next_event(random: Random, events: Sequence[Episode]) -> Episode:
     stated = [str(each.id) for each in select(events, PreferenceStated)]
     kind, recent = random.choice("mmmmaaeessdfi"), random.choice(messages[-2:] or [None])
     if recent and kind == "a":
-        answer = make_answer(number, recent.version, recent.event.session_id)
+        answer = make_answer(number, len(messages) - 1, messages[-1].event.session_id)
         if all(each.key != answer.key for each in events):
             return answer
     if recent and kind == "e":
@@ -203,14 +213,18 @@ def make_next_event(random: Random, events: Sequence[Episode]) -> Episode:
     if kind == "i":
         return make_event(number, make_imported_item("I walk a lot.", own=True).replace(project=f"p{number}"))
     flags = {name: random.random() < 0.15 for name in ("requests_secrecy", "is_amendment", "needs_extraction")}
-    return make_message(number, random.choice("sst"), message_id=str(number), **flags)
+    return make_message(number, random.choice("sst"), message_id=str(len(messages)), **flags)
 
 
 @pytest.mark.parametrize("seed", range(30))
 def test_a_fold_that_is_restored_again_and_again_equals_one_that_has_read_everything(seed: int) -> None:
     random, events, whole, restored = Random(seed), list[Episode](), fold(), fold()
     for _ in range(100):
-        events.append(make_next_event(random, events))
+        event = make_next_event(random, events)
+        if random.random() < 0.5 or isinstance(event.event, Forgotten):  # The twin records secrets before it acts.
+            for key, transaction in whole.state.unconfided.items():
+                events.append(make_event(len(events) + 1, Confided()).replace(key=key, transaction_id=transaction))
+        events.append(event.replace(version=len(events) + 1))
         whole.read(events)
         restored.read(events)
         if random.random() < 0.3:
