@@ -175,8 +175,8 @@ class Twin:
             ValueError: The message is empty.
             LlmError: The LLM failed.
         """
-        if not message.strip():
-            raise ValueError("The message is empty.")
+        if not (isinstance(message, str) and message.strip()):
+            raise ValueError('Give a message: twin.ask("What do I like?").')
         answer = _run(self.core.chat(message, record=not message.rstrip().endswith("?")))
         if answer.kind == "unanswered":
             raise LlmError("The LLM gave no usable answer. Test it with: parley doctor")
@@ -264,6 +264,8 @@ def decide(
         raise TypeError('Give the options as a list: options=["satay", "pizza"].')
     if len({each.settings for each in twins}) != 1:
         raise ValueError("Give at least one twin, and make all of them with the same settings.")
+    if len({each.core.person.uid for each in twins}) < len(twins):
+        raise ValueError("Give each twin once, and each a name of its own.")
     load_rule(rule)
     people, settings = [each.core for each in twins], twins[0].settings
     with _explain_bad_input():

@@ -49,10 +49,7 @@ def report_submitted_plan(plan: PlanReview) -> Json:
 
 def report_opened_room(room: RoomOut) -> Json:
     """Report how the question was understood."""
-    return {
-        "room_id": room.room_id,
-        "understood": f"{room.understanding.text}\n{room.understanding.assumption}".strip(),
-    }
+    return {"room_id": room.room_id, "understood": room.understanding.text}
 
 
 def report_room(state: RoomState, ballot: OwnBallot | None = None) -> Json:

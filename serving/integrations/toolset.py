@@ -57,6 +57,8 @@ class _Vote(Schema):
     def _require_an_answer(self) -> Self:
         if not (self.answers or self.proposal):
             raise ValueError("give `answers` for the options of the `ballot` in get_room")
+        if len({each.option.casefold() for each in self.answers}) < len(self.answers):
+            raise ValueError("give one answer for each option")
         if self.proposal and not self.proposal_id:
             raise ValueError("give `proposal_id`: the `id` of the ballot's `proposal` in get_room")
         return self
