@@ -292,15 +292,16 @@ class TwinMemory:
 
     async def _replace_memory(self, journal_id: str, text: str) -> None:
         """An empty text only removes the memory."""
-        if text == self._profile_texts.get(journal_id):
+        memory = build_profile_memory(journal_id, text, self._dependencies.clock.now())
+        if text == self._profile_texts.get(journal_id) or self.retrieval.is_indexed(memory):
             return
-        memories = [build_profile_memory(journal_id, text, self._dependencies.clock.now())] if text else []
+        memories = [memory] if text else []
         try:
-            await self._dependencies.recall.forget(self.principal.uid, [journal_id])
+            await self._dependencies.recall.forget(self.principal.uid, [memory.journal_id])
             await self._dependencies.recall.write(self.principal.uid, memories)
         except RetrievalError as error:
             raise SyncError(f"the profile of {self._stream} cannot be written: {error}", retryable=True) from error
-        await self.retrieval.update_index([], [journal_id])
+        await self.retrieval.update_index([], [memory.journal_id])
         await self.retrieval.update_index(memories, [])
         self._profile_texts[journal_id] = text
 

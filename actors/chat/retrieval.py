@@ -171,6 +171,11 @@ class Retrieval:
                 found[message.id] = message.with_score(max(0.0, sumprod(query, vector)))
         return sorted(found.values(), key=lambda each: (-each.score, each.id))[:limit]
 
+    def is_indexed(self, new: NewMemory) -> bool:
+        """Whether the index has this memory with the same text. No store is queried."""
+        stored = self._namespace.known.get(as_stored(self._principal.uid, new).id) if self._namespace else None
+        return stored is not None and stored.text == new.text
+
     async def gather(self, request: RetrievalRequest) -> Retrieved:
         """Query all sources at once. One that is unavailable is named in `missing`."""
         found, started = Retrieved(), time.perf_counter()
