@@ -45,7 +45,9 @@ class _RoomQuestion(RoomTerms):
         }
     )
     question: FreeText = Field(min_length=3, max_length=2_000)
-    participants: list[PersonId] = Field([], max_length=MAX_PARTICIPANTS, description="Defaults to all members.")
+    participants: list[PersonId] = Field(
+        default_factory=list, min_length=1, max_length=MAX_PARTICIPANTS, description="Defaults to all members."
+    )
     issues: list[IssueRequest] | None = Field(None, max_length=MAX_ISSUES + MAX_TASKS)
     goal: Goal | None = Field(None, description=_GOAL)
     topics: list[Topic] | None = Field(

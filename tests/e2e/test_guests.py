@@ -144,9 +144,10 @@ async def test_guests_and_members_cannot_question_each_others_twins_until_promot
     choir.join("gus", choir.make_link(choir.ask())).raise_for_status()
     ana, gus = choir.uid("ana"), choir.uid("gus")
     for asker, person in (("gus", ana), ("ana", gus)):
-        reason = assert_problem(choir[asker].chat(person, "Hello?"), 403)["detail"]
+        assert_problem(choir[asker].chat(person, "Hello?"), 403)
+        reason = assert_problem(choir[asker].http.get(f"/twin/{person}/profile"), 403)["detail"]
         await assert_agents_are_refused(
-            choir.server, choir.uid(asker), reason, "ask_twin", person=person, question="Hi"
+            choir.server, choir.uid(asker), reason, "tell_twin", person=person, message="Hi"
         )
         token = issue_local_token(choir.server.state, choir.uid(asker))
         with pytest.raises(InvalidStatus, match="403"), open_socket(choir.server, person, token):

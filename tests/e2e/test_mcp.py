@@ -98,7 +98,7 @@ async def test_pydantic_ai_tells_a_twin_and_votes_from_the_inbox(
     from pydantic_ai.models.openai import OpenAIChatModel
     from pydantic_ai.providers.openai import OpenAIProvider
 
-    room = client.decide(team.id, "Bowling or karaoke?", [], wait_for_people=True)["room_id"]
+    room = client.decide(team.id, "Bowling or karaoke?", [team.ana, team.ben], wait_for_people=True)["room_id"]
     wait_for(lambda: client.api.list_notifications(team.ana).unread, "Ana is invited")
 
     def call(name: str, **arguments: object) -> ChatReply:
@@ -177,7 +177,7 @@ async def test_no_to_a_day_on_the_ballot_rules_it_out(server: RunningServer, cli
 
 
 async def test_a_vote_reopens_a_firm_result_only_if_asked(server: RunningServer, client: ApiClient, team: Team) -> None:
-    room = client.decide(team.id, "Grilled corn or soup?", [], wait_for_people=True)["room_id"]
+    room = client.decide(team.id, "Grilled corn or soup?", [team.ana, team.ben], wait_for_people=True)["room_id"]
     client.api.transfer_project(team.id, owner=team.ben)
     client.api.close_room(room)
     vote = {"room_id": room, "answers": answer(soup="yes")}
@@ -193,7 +193,7 @@ async def test_a_vote_reopens_a_firm_result_only_if_asked(server: RunningServer,
 
 @pytest.mark.parametrize("caller", ["planner", "ben"])
 async def test_nobody_else_acts_as_a_person(server: RunningServer, client: ApiClient, team: Team, caller: str) -> None:
-    room = client.decide(team.id, "Bowling or karaoke?", [], wait_for_people=True)["room_id"]
+    room = client.decide(team.id, "Bowling or karaoke?", [team.ana, team.ben], wait_for_people=True)["room_id"]
     [card] = client.api.list_questions(team.ana)
     calls: dict[str, dict[str, Any]] = {
         "tell_twin": {"message": ALLERGY},
