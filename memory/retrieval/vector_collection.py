@@ -45,7 +45,8 @@ CREATE INDEX IF NOT EXISTS memory_text_lemmatized_idx
 ALTER INDEX memory_text_lemmatized_idx ALTER COLUMN 1 SET STATISTICS 0;
 
 CREATE INDEX IF NOT EXISTS memory_created ON memory ((payload->>'user_id'), (payload->'created_epoch'), id);
-CREATE INDEX IF NOT EXISTS memory_expiry ON memory (((payload->>'expires_epoch')::numeric));
+-- Both casts are those of Mem0's filter: see findings/mem0-range-filter-skips-a-numeric-index.sh.
+CREATE INDEX IF NOT EXISTS memory_expiry ON memory (((payload->>'expires_epoch')::numeric::float8));
 CREATE INDEX IF NOT EXISTS memory_members ON memory
     USING gin (jsonb_path_query_array((payload->>'members')::jsonb, 'strict $.**.journal_id')) WITH (fastupdate = off);
 """

@@ -24,6 +24,8 @@ def test_every_operation_is_visited_and_its_counts_are_bounded(tmp_path: Path) -
     assert visits.keys() >= SEARCHES | WHOLE_HISTORY.keys()
     assert all(visits["open_room"][f"fresh_{count}"] for count in ALLOWANCE), "the meter is blind"
     assert visits["chat: after an erasure"]["fresh_loaded"], "the meter no longer knows what a twin loads"
+    trimming = visits["run_task: trim"]  # It runs for all people, and its index depends on how Mem0 words a filter.
+    assert trimming["aged_scanned"] <= trimming["fresh_scanned"] + ALLOWANCE["rows"]
     grown = []
     for name in sorted(visits.keys() - WHOLE_HISTORY.keys()):
         for count, allowance in ALLOWANCE.items():
